@@ -108,14 +108,15 @@ groups:
           summary: "{{ $value | humanize }} cells are queued. Submissions are rejected above five million."
           runbook: docs/operations.md#queue-deep
       - alert: ScenarioGridMonitorFailing
-        # The states are 0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error and 7 paused.
+        # The states are 0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error, 7 paused and
+        # 8 conditional.
         expr: max by (owner, monitor) (scenariogrid_monitor_state == 2)
         labels: {severity: critical}
         annotations:
           summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} breaches a limit.
           runbook: docs/operations.md#monitor-failing
       - alert: ScenarioGridMonitorUndecided
-        expr: max by (owner, monitor) (scenariogrid_monitor_state == 3 or scenariogrid_monitor_state == 4)
+        expr: max by (owner, monitor) (scenariogrid_monitor_state == 3 or scenariogrid_monitor_state == 4 or scenariogrid_monitor_state == 8)
         labels: {severity: warning}
         annotations:
           summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} is not shown to meet its limits.

@@ -55,7 +55,7 @@ sweep:                                # REPLACE: the alternatives to compare
 uncertainties:                        # stress cases, in which the limit must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
-assumptions:                          # other plausible values of a guess; a failure causes a warning
+assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
   ltv: maximise lending.capitalEfficiency.mean

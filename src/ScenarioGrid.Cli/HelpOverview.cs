@@ -24,7 +24,7 @@ internal static class HelpOverview
         (ExitCode.Internal, "internal error"),
         (ExitCode.CannotWrite, "cannot read or write a file"),
         (ExitCode.Busy, "cluster busy"),
-        (ExitCode.Undecided, "undecided, or not tested"),
+        (ExitCode.Undecided, "conditional, undecided or not tested"),
         (ExitCode.LimitViolated, "fail: a limit is violated"),
         (ExitCode.TimedOut, "timed out"),
         (ExitCode.Interrupted, "interrupted"),

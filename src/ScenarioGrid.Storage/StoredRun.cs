@@ -48,14 +48,13 @@ public static class StoredRun
         return new RunOutcome(state.Campaign, state.Grid, state.Results, state.Frontier, assessment, provenance)
         {
             Evidence = state.Evidence,
-            Passive = PassiveComparison.FindAll(state),
         };
     }
 
     private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome, bool withSeries)
     {
         var plan = new ScenarioPlan(outcome.Campaign, folder.Manifest.BlockPaths);
-        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence.AttackCases);
+        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence.AttackCases, outcome.Evidence.AssumptionChecks);
         var feedbackCells = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, frontier);
         var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
         var missingFeedback = storedFeedback is null ? feedbackCells : [];

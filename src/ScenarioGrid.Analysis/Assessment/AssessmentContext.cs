@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -27,7 +26,4 @@ internal sealed class AssessmentContext(DecisionState state) : ResultLookup(stat
 
     /// <summary>The current configuration, the reported one and the proposal, in that order and each once.</summary>
     public IReadOnlyList<EvaluatedCell> AssessedCells { get; } = [.. state.Frontier.FindAssessed(state.Campaign)];
-
-    /// <summary>The results of the assessed cells with passive borrowers.</summary>
-    public IReadOnlyList<PassiveComparison> Passive { get; } = PassiveComparison.FindAll(state);
 }

@@ -12,13 +12,10 @@ internal static class FindingRules
 {
     private static readonly IFindingRule[] All =
     [
-        new DraftRule(),
         new LimitRule(),
         new StressCaseRule(),
-        new AssumptionRule(),
         new TacticRule(),
         new RefinementRule(),
-        new UncalibratedBehaviourRule(),
         new AdjacentFailureRule(),
         new RareEventRule(),
         new LossAttributionRule(),

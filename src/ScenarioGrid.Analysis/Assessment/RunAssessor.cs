@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>
 /// Derives the status of a run from its results. Only the check of the time step
-/// (<see cref="RunAssessment.Given"/>) and a proposal that does not pass can change that status afterwards.
+/// (<see cref="RunAssessment.Given"/>), the proposal and the assumed inputs can change that status afterwards.
 /// </summary>
 /// <remarks>
 /// Results are added one at a time and in any order, each cell once. Memory use is constant, so this class also serves
@@ -66,7 +66,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
 
         var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
-        assessment = ProposalAssessment.Apply(assessment, context);
+        assessment = ConditionAssessment.Apply(ProposalAssessment.Apply(assessment, context), context);
         if (assessment.Status == RunStatus.Undecided
             && context.AssessedCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
         {

@@ -29,11 +29,6 @@ public sealed record RunOutcome(
     /// </summary>
     public IReadOnlyList<CostBenefit> CostBenefits { get; init; } = [];
 
-    /// <summary>
-    /// The current and the reported configuration with passive borrowers. It is empty if behaviour is calibrated.
-    /// </summary>
-    public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
-
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
 

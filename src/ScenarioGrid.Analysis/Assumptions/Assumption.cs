@@ -1,7 +1,10 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Assumptions;
@@ -12,98 +15,135 @@ namespace ScenarioGrid.Analysis.Assumptions;
 /// </remarks>
 internal sealed class Assumption
 {
-    /// <summary>The number of times that a value is moved halfway to the default in order to satisfy a constraint.
-    /// </summary>
-    private const int MaxHalvings = 3;
+    /// <summary>The deepest plausible discount of a token whose oracle is fixed (assumed).</summary>
+    private const double FailedPegDiscount = 0.3;
 
-    private Assumption(IReadOnlyList<CampaignInput> inputs) => Inputs = inputs;
+    private readonly ParameterInfo _parameter;
 
-    /// <summary>The inputs. There is at least one.</summary>
-    public IReadOnlyList<CampaignInput> Inputs { get; }
-
-    /// <summary>The parameter.</summary>
-    public ParameterInfo Parameter => Inputs[0].Parameter;
-
-    /// <summary>The value that the run uses, in base units.</summary>
-    public double Value => Inputs[0].Value;
-
-    /// <summary>Returns the values that a campaign lists under <c>assumptions</c>.</summary>
-    public static Trial[] GetListedTrials(Campaign campaign)
+    private Assumption(CampaignInput[] inputs, IEnumerable<double> alternatives)
     {
-        var inputs = new CampaignInputs(campaign);
-        var trials = new List<Trial>();
-        foreach (var axis in campaign.Assumptions)
-        {
-            var assumption = new Assumption([inputs.Find(axis.Owner, axis.Field)!]);
-            var values = Enumerable.Range(0, axis.Levels).Select(axis.Value);
-            trials.AddRange(values.Where(v => !Axis.IsSame(v, assumption.Value)).Select(v => new Trial(assumption, v)));
-        }
-
-        return [.. trials];
+        _parameter = inputs[0].Parameter;
+        double[] values = [.. alternatives.Append(inputs[0].Value).Distinct().Order()];
+        string[] owners = [.. inputs.Select(input => input.Owner)];
+        Range = new AssumedRange(owners, _parameter.Name, inputs[0].Value, values[0], values[^1]);
+        IsContinuous = _parameter.Unit is not null && values.All(double.IsFinite);
+        double[] ends = IsContinuous ? [Range.Low, Range.High] : values;
+        var isLowerWorse = _parameter.Uncertainty?.Direction == AdverseDirection.Lower;
+        Ends = [.. ends.OrderBy(end => end == Range.Value).ThenBy(end => isLowerWorse ? end : -end)];
     }
 
-    /// <summary>
-    /// Returns the assumed defaults and sourced estimates of a campaign. Tactics have their own search, and for an
-    /// input under <c>uncertainties</c> or <c>assumptions</c> the user has stated which values are plausible.
-    /// </summary>
-    public static Assumption[] FindAll(Campaign campaign) =>
-    [
-        .. new CampaignInputs(campaign).All
-            .Where(input => IsScreened(campaign, input))
-            .GroupBy(input => $"{input.Kind.Name}.{input.Parameter.Name}")
-            .SelectMany(inputs => inputs.GroupBy(input => input.Value))
-            .Select(inputs => new Assumption([.. inputs])),
-    ];
+    public AssumedRange Range { get; }
 
-    private static bool IsScreened(Campaign campaign, CampaignInput input) =>
-        IsEligible(input) && !input.IsStressed && input.Parameter.Role != ParameterRole.Tactic
-        && campaign.Assumptions.All(axis => axis.Name != input.Key)
-        && (input.Parameter.Name != WellKnownNames.Parameters.AssetClass || MayBeLongTail(campaign, input));
+    /// <summary>False if there are no values between the ends, as for a choice or for <c>none</c>.</summary>
+    public bool IsContinuous { get; }
 
-    /// <summary>Returns true for a traded token that is major only by default, and is not named ETH or BTC.</summary>
-    private static bool MayBeLongTail(Campaign campaign, CampaignInput assetClass)
-    {
-        var traded = campaign.Instances.Where(instance => instance.Kind.Family == Family.Venues)
-            .SelectMany(venue => venue.Slots.GetValueOrDefault(WellKnownNames.Slots.Market) ?? []);
-        return (AssetClass)assetClass.Value == AssetClass.Major && traded.Contains(assetClass.Owner)
-            && !assetClass.Owner.Split('-').Any(FactorNames.IsMajor);
-    }
+    /// <summary>The ends of the range, or all its discrete values. Those that are likely adverse come first.</summary>
+    public double[] Ends { get; }
 
-    /// <summary>Returns the plausible values that satisfy the constraints between parameters in one case.</summary>
-    public IEnumerable<Trial> GetTrials(ScenarioPlan plan, double[] settings)
-    {
-        foreach (var end in PlausibleValues.Get(Parameter, Value))
-        {
-            var value = end;
-            for (var halving = 0; halving <= MaxHalvings && !Axis.IsSame(value, Value); halving++)
-            {
-                if (Accepts(value, plan, settings))
-                {
-                    yield return new Trial(this, value);
-                    break;
-                }
+    /// <summary>True if the campaign lists the values under <c>assumptions</c>.</summary>
+    public bool IsListed { get; private init; }
 
-                value = PlausibleValues.Restrict(Parameter, (value + Value) / 2);
-            }
-        }
-    }
-
-    /// <summary>Returns true if a value satisfies the constraints between parameters in one case.</summary>
-    public bool Accepts(double value, ScenarioPlan plan, double[] settings) =>
-        Inputs.All(input => IsValid(input, value, plan, settings));
-
-    private static bool IsEligible(CampaignInput input) => input.Origin == InputOrigin.AssumedDefault
-        || (input.Origin == InputOrigin.SourcedDefault && input.Parameter.Sourced is { IsEstimate: true } sourced
-            && input.Source == sourced.Source);
-
-    private static bool IsValid(CampaignInput input, double value, ScenarioPlan plan, double[] settings)
+    /// <summary>Returns the listed assumptions, the assumed defaults and the sourced estimates of one case.</summary>
+    public static Assumption[] FindAll(ScenarioPlan plan, double[] settings)
     {
         var campaign = plan.Campaign;
-        var instance = campaign.Instances.ToList().FindIndex(spec => spec.Name == input.Owner);
-        double[] values = instance >= 0
-            ? [.. plan.GetParameterValues(instance, settings)]
-            : plan.GetParameterValues(campaign.Shocks.First(spec => spec.Name == input.Owner), settings);
-        values[input.Kind.IndexOf(input.Parameter.Name)] = value;
-        return !input.Kind.Check(values).Any();
+        var inputs = new CampaignInputs(campaign);
+        var listed = campaign.Assumptions.Select(axis => new Assumption(
+            [inputs.Find(axis.Owner, axis.Field)!], Enumerable.Range(0, axis.Levels).Select(axis.Value))
+        {
+            IsListed = true,
+        });
+
+        var defaults = new List<(CampaignInput Input, double[] Ends)>();
+        foreach (var input in inputs.All.Where(input => campaign.Assumptions.All(axis => axis.Name != input.Key)))
+        {
+            // A stress case that sets a mild value must not switch the check off, and a harsh one must stay harsh.
+            var value = GetValues(plan, input.Owner, settings).Values[input.Kind.IndexOf(input.Parameter.Name)];
+            double[] ends = [.. GetAlternatives(campaign, input).Append(input.Value).Order()];
+            if (ends.Length > 1 && (value == input.Value || (ends[0] < value && value < ends[^1])))
+            {
+                defaults.Add((input with { Value = value }, ends));
+            }
+        }
+
+        var shared = defaults.GroupBy(
+            entry => (entry.Input.Kind.Name, entry.Input.Parameter.Name, entry.Input.Value, entry.Ends[0]));
+        return [.. listed, .. shared.Select(all => new Assumption([.. all.Select(e => e.Input)], all.First().Ends))];
     }
+
+    /// <summary>Returns the kind of an instance, attack or shock, and a copy of its values in one case.</summary>
+    public static (ComponentKind Kind, double[] Values) GetValues(ScenarioPlan plan, string owner, double[] settings)
+    {
+        if (plan.Campaign.Shocks.FirstOrDefault(spec => spec.Name == owner) is { } shock)
+        {
+            return (shock.Kind, plan.GetParameterValues(shock, settings));
+        }
+
+        var (index, instance) = plan.Campaign.Instances.Index().First(spec => spec.Item.Name == owner);
+        return (instance.Kind, [.. plan.GetParameterValues(index, settings)]);
+    }
+
+    /// <summary>Converts two uniform random numbers into a plausible value.</summary>
+    /// <remarks>
+    /// The position between the ends is triangular, with the stated value as its median. A discrete input keeps its
+    /// stated value in three draws of four.
+    /// </remarks>
+    public double Draw(double first, double second)
+    {
+        const double StatedShare = 0.75;
+        if (IsContinuous)
+        {
+            var position = first - second;
+            return Interpolate(position < 0 ? Range.Low : Range.High, Math.Abs(position));
+        }
+
+        return first < StatedShare ? Range.Value : Ends[(int)(second * (Ends.Length - 1))];
+    }
+
+    /// <summary>Returns the value at a share of the way to an end, on a logarithmic scale where possible.</summary>
+    public double Interpolate(double end, double share)
+    {
+        var stated = Range.Value;
+        var value = stated * end > 0 ? stated * LaneMath.Pow(end / stated, share) : stated + (end - stated) * share;
+        return end == stated ? stated : Math.Clamp(PlausibleValues.Restrict(_parameter, value), Range.Low, Range.High);
+    }
+
+    /// <summary>Returns the overrides that give the input a value. The stated value needs none.</summary>
+    public IEnumerable<InputOverride> Set(double value) =>
+        value == Range.Value ? [] : Range.Owners.Select(owner => new InputOverride(owner, Range.Parameter, value));
+
+    private static double[] GetAlternatives(Campaign campaign, CampaignInput input)
+    {
+        if (IsDepegAtFixedOracle(campaign, input))
+        {
+            return [-FailedPegDiscount];
+        }
+
+        var isEstimate = input.Origin == InputOrigin.SourcedDefault
+            && input.Parameter.Sourced is { IsEstimate: true } sourced && input.Source == sourced.Source;
+
+        // Tactics have a search of their own.
+        var isVaried = (isEstimate || input.Origin == InputOrigin.AssumedDefault)
+            && input.Parameter.Role != ParameterRole.Tactic
+            && (input.Parameter.Name != WellKnownNames.Parameters.AssetClass || MayBeLongTail(campaign, input));
+        return isVaried ? PlausibleValues.Get(input.Parameter, input.Value) : [];
+    }
+
+    /// <summary>Returns true for the size of a mild fall that triggers no liquidation, however deep it is.</summary>
+    private static bool IsDepegAtFixedOracle(Campaign campaign, CampaignInput input)
+    {
+        var isMildFall = input is { Parameter.Name: WellKnownNames.Parameters.Size, Value: < 0 and > -FailedPegDiscount }
+            && input.Kind.Shock?.StressInput == WellKnownNames.Ports.LogShift
+            && campaign.Sweep.Axes.All(axis => axis.Name != input.Key);
+        var oracles = campaign.Instances.Where(spec => spec.Kind.Name == WellKnownNames.Kinds.FixedPriceOracle);
+        return isMildFall && GetMarkets(oracles).Contains(campaign.Shocks.First(s => s.Name == input.Owner).Target);
+    }
+
+    /// <summary>Returns true for a traded token that is major only by default, and is not named ETH or BTC.</summary>
+    private static bool MayBeLongTail(Campaign campaign, CampaignInput assetClass) =>
+        GetMarkets(campaign.Instances.Where(spec => spec.Kind.Family == Family.Venues)).Contains(assetClass.Owner)
+        && !assetClass.Owner.Split('-').Any(FactorNames.IsMajor);
+
+    private static IEnumerable<string> GetMarkets(IEnumerable<InstanceSpec> instances) =>
+        instances.SelectMany(spec => spec.Slots.GetValueOrDefault(WellKnownNames.Slots.Market) ?? []);
 }

@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Assumptions;
 
-/// <summary>The values that are tried in place of a default.</summary>
+/// <summary>The ends of the range from which a default is drawn.</summary>
 /// <remarks>
 /// A <see cref="PlausibleAttribute"/> takes precedence. Otherwise the default is multiplied and divided by a factor
 /// that depends on its unit, on a scale that respects the parameter's natural bounds. The factors are assumed.

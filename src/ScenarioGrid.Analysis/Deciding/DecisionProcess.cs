@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Assumptions;
-using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
@@ -65,9 +64,9 @@ public static class DecisionProcess
     [
         .. CreateVerdictSteps(),
         new MissingCellsStep(),
+        new AssumptionStep(),
         new NeighbourPathsStep(),
         new ChangeCostStep(),
-        new AssumptionStep(),
-        new PassiveBorrowersStep(),
+        new ConditionStep(),
     ];
 }

@@ -36,11 +36,8 @@ public sealed record DecisionEvidence
     /// <summary>The costs of moving to the recommended configuration, the next step and the options.</summary>
     public IReadOnlyList<ChangeCost> ChangeCosts { get; init; } = [];
 
-    /// <summary>The screening of default inputs, or null if the run has nothing to judge.</summary>
-    public AssumptionScreening? Assumptions { get; init; }
-
-    /// <summary>The results of the assessed cells with passive borrowers, unless behaviour is calibrated.</summary>
-    public IReadOnlyList<CellResult> PassiveResults { get; init; } = [];
+    /// <summary>The results of varying the assumed inputs, in the order in which the cells were checked.</summary>
+    public IReadOnlyList<AssumptionCheck> AssumptionChecks { get; init; } = [];
 
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }

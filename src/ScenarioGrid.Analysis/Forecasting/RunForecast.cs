@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Refinement;
@@ -98,18 +99,14 @@ public sealed record RunForecast(
         return (Scale(predicted.Average(cell => cell.Swept)), Scale(predicted.Average(cell => cell.Exhaustive)));
     }
 
-    /// <summary>Returns the expected paths of the tactic searches, the screening and the further paths.</summary>
+    /// <summary>Returns the expected paths of the tactic searches, the assumed inputs and the further paths.</summary>
     private static double CountCheckPaths(Campaign campaign, double exhaustive)
     {
-        if (campaign.CriterionStatistics().Count == 0)
-        {
-            return 0;
-        }
-
-        var screening = Assumptions.PathBudget.GetTotal(campaign, (long)exhaustive);
+        // Typically one configuration is confirmed, and another is refuted and gets its break-even value.
+        var assumptions = 2.0 * JointDraws.EstimatePaths(campaign.InitialPaths);
         return campaign.Limits.Count == 0
-            ? screening
-            : screening + RefinementShare * exhaustive + TacticBudget.EstimatePaths(campaign, exhaustive);
+            ? 0
+            : assumptions + RefinementShare * exhaustive + TacticBudget.EstimatePaths(campaign, exhaustive);
     }
 
     /// <summary>Returns the work of the time-step check and the report, in paths of the campaign's grid.</summary>
@@ -117,9 +114,7 @@ public sealed record RunForecast(
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var reported = Math.Min(grid.Count, 2);
-        var cases = campaign.StressCases.IsUserDefined ? 1 + campaign.StressCases.All.Count : 1;
-        var hasPassiveRuns = PassiveBorrowers.FindUncalibrated(campaign, grid.Settings(0)).Count > 0;
-        var fullCases = (hasPassiveRuns ? cases : 0) + (campaign.Costs.Count > 0 ? 1 : 0);
+        var fullCases = campaign.Costs.Count > 0 ? 1 : 0;
         return TimeStepChecker.EstimatePathTicks(campaign, exhaustive) / campaign.Ticks
             + Math.Min(RerunCells, 2 * grid.Count) * DiagnosticReruns.GetPathCount(campaign)
             + (double)reported * fullCases * campaign.InitialPaths;

@@ -19,6 +19,15 @@ public sealed record EvaluatedCell(
     /// <summary>Display name of a preset or of the current configuration. It is null for other cells.</summary>
     public string? Name { get; init; }
 
+    /// <summary>The result of varying the assumed inputs, or null if only the stated values were simulated.</summary>
+    public AssumptionCheck? Assumptions { get; init; }
+
+    /// <summary>True if the cell passes at the stated values, but not when the assumed inputs vary.</summary>
+    public bool IsConditional => Assumptions is { Holds: false } && Passes && IsTested;
+
+    /// <summary>True if the cell passes at the stated values, and is shown to when the assumed inputs vary.</summary>
+    public bool HoldsAcrossRanges => Assumptions is { Holds: true } && Passes && IsTested;
+
     /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
     public string Title => string.Create(
         CultureInfo.InvariantCulture, $"cell {Index}{(Name is null ? "" : ", ")}{Name}");

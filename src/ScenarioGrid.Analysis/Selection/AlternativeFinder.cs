@@ -53,6 +53,12 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         Recommendation recommendation, List<EvaluatedCell> contenders)
     {
         var choice = recommendation.Cell;
+        if (choice.IsConditional)
+        {
+            var holding = _passing.Where(cell => cell.HoldsAcrossRanges);
+            yield return (holding.MinBy(ranking.GetChangeSize), OptionKind.Unconditional);
+        }
+
         if (recommendation.Action != RecommendedAction.Change)
         {
             yield return (ranking.Choose(_passing), OptionKind.BestPassing);

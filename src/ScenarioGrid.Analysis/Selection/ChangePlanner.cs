@@ -64,6 +64,7 @@ internal sealed class ChangePlanner(DecisionRule rule, CellRanking ranking)
             { AttackVerdict: Verdict.Fail } => ChangeReason.Limit,
             _ when lostCase is not null => ChangeReason.StressCase,
             { Verdict: Verdict.Fail } => ChangeReason.Limit,
+            { IsConditional: true } when !choice.IsConditional => ChangeReason.Assumptions,
             _ when rule.Goal.IsClearlyBetter(choice, reverted) => ChangeReason.Goal,
             _ => ChangeReason.Undecided,
         };

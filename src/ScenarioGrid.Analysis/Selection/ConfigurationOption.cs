@@ -6,6 +6,9 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The reason why a configuration is listed as an option.</summary>
 public enum OptionKind
 {
+    /// <summary>It passes when the assumed inputs vary, whereas the recommended configuration is conditional.</summary>
+    Unconditional,
+
     /// <summary>It is the configuration that the rule would choose if a change were required.</summary>
     BestPassing,
 

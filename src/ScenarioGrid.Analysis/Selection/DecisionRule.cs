@@ -128,7 +128,8 @@ public sealed class DecisionRule(
             (_, _, not null) => DecisionReason.CurrentNotEvaluated,
             _ => DecisionReason.NoCurrent,
         };
-        return new Recommendation(choice, reason);
+        var unconditional = choice.IsConditional ? ranking.Choose(passing.FindAll(c => c.HoldsAcrossRanges)) : null;
+        return new Recommendation(unconditional ?? choice, reason);
     }
 
     private Recommendation DecideWhetherToKeep(

@@ -47,11 +47,12 @@ public sealed record Frontier(
     /// <param name="grid">Its cells.</param>
     /// <param name="results">Results, one per cell, in any order.</param>
     /// <param name="attacks">The results of the tactics that searches found, or null for none.</param>
+    /// <param name="checks">The checks.</param>
     public static Frontier Compute(
         Campaign campaign, CellGrid grid, IEnumerable<CellResult> results,
-        IEnumerable<AttackCaseResult>? attacks = null)
+        IEnumerable<AttackCaseResult>? attacks = null, IEnumerable<AssumptionCheck>? checks = null)
     {
-        var frontier = Recommend(campaign, grid, results, attacks);
+        var frontier = Recommend(campaign, grid, results, attacks, checks);
         var cells = frontier.Cells;
         var objectives = frontier.Objectives;
         if (cells.Count == 0 || objectives.Count == 0)
@@ -106,13 +107,14 @@ public sealed record Frontier(
     /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
     public static Frontier Recommend(
         Campaign campaign, CellGrid grid, IEnumerable<CellResult> results,
-        IEnumerable<AttackCaseResult>? attacks = null)
+        IEnumerable<AttackCaseResult>? attacks = null, IEnumerable<AssumptionCheck>? checks = null)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(grid);
         var sorted = results.OrderBy(r => r.Cell).ToList();
         var evaluated = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r));
         var cells = AttackConstraints.Apply(campaign, evaluated, attacks ?? []).ToList();
+        cells = cells.ConvertAll(cell => cell with { Assumptions = checks?.FirstOrDefault(c => c.Cell == cell.Index) });
         var frontier = Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
         if (frontier.Recommendation is not { } recommendation)
         {

@@ -11,6 +11,9 @@ public enum ChangeReason
     /// <summary>Without the change, a stress case breaks the configuration.</summary>
     StressCase,
 
+    /// <summary>Without the change, a limit is breached when the assumed inputs vary.</summary>
+    Assumptions,
+
     /// <summary>Without the change, the goal is clearly worse.</summary>
     Goal,
 

@@ -43,7 +43,7 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
         }
 
         var residuals = result.Residuals.Select((old, i) => limits.Contains(criteria[i]) ? source.Residuals[i] : old);
-        return result with { Estimates = estimates, Residuals = [.. residuals] };
+        return result with { Estimates = estimates, Residuals = [.. residuals], PathValues = source.PathValues };
     }
 
     /// <inheritdoc/>

@@ -35,7 +35,7 @@ internal static class ExitCode
     /// <summary>The cluster accepts no more work at the moment.</summary>
     public const int Busy = 75;
 
-    /// <summary>The result is undecided or not tested.</summary>
+    /// <summary>The result is conditional, undecided or not tested.</summary>
     public const int Undecided = 98;
 
     /// <summary>A limit is exceeded.</summary>
@@ -51,7 +51,7 @@ internal static class ExitCode
     {
         RunStatus.Pass or RunStatus.NoLimits => Ok,
         RunStatus.Fail => LimitViolated,
-        RunStatus.Undecided or RunStatus.NotTested => Undecided,
+        RunStatus.Conditional or RunStatus.Undecided or RunStatus.NotTested => Undecided,
         _ => Failed,
     };
 

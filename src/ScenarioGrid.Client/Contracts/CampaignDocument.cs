@@ -23,7 +23,9 @@ namespace ScenarioGrid.Client.Contracts;
 /// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is
 /// null.
 /// </param>
-/// <param name="Status">The verdict: pass, fail, undecided, not-tested, disputed, incomplete or no-limits.</param>
+/// <param name="Status">
+/// The verdict: pass, conditional, fail, undecided, not-tested, disputed, incomplete or no-limits.
+/// </param>
 /// <param name="Layout">Hash of the names and order of the values in each result.</param>
 public sealed record CampaignDocument(
     string Campaign, string Owner, CampaignState State, long Cells, long Done, long Failed,

@@ -35,4 +35,7 @@ public enum MonitorState
 
     /// <summary>The monitor is paused and evaluates nothing.</summary>
     Paused,
+
+    /// <summary>The limits are met at the stated values, but not when the assumed inputs vary.</summary>
+    Conditional,
 }

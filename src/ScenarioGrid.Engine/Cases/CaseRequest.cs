@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Statistics;
+
 namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>A replacement for one input of a campaign.</summary>
@@ -37,4 +39,10 @@ public sealed record CaseRequest(double[] Settings, int Paths)
 
     /// <summary>True to compute only the measures that objectives and limits use. The others have no data.</summary>
     public bool MeasuresOnlyCriteria { get; init; }
+
+    /// <summary>
+    /// True to return <see cref="CellResult.PathValues"/>, so that several cases can be pooled into one sample.
+    /// Importance splitting then needs only one group of paths.
+    /// </summary>
+    public bool KeepsPathValues { get; init; }
 }

@@ -18,7 +18,11 @@ public static class CaseSimulator
 
     /// <summary>Creates the plan whose cell 0 has the result of <see cref="Run"/>.</summary>
     public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request) =>
-        new(CreateCampaign(campaign, request)) { MeasuresOnlyCriteria = request.MeasuresOnlyCriteria };
+        new(CreateCampaign(campaign, request))
+        {
+            MeasuresOnlyCriteria = request.MeasuresOnlyCriteria,
+            KeepsPathValues = request.KeepsPathValues,
+        };
 
     /// <summary>Returns the campaign whose only cell is the requested case.</summary>
     /// <remarks>
@@ -32,7 +36,8 @@ public static class CaseSimulator
         Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
         double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
-        var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths);
+        var minGroups = request.KeepsPathValues ? 1 : RareEventSpec.MinGroups;
+        var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths, minGroups);
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
         return ApplyOverrides(campaign, request) with
         {
@@ -47,10 +52,10 @@ public static class CaseSimulator
     }
 
     /// <summary>Returns the number of paths that is simulated. Importance splitting needs whole groups.</summary>
-    public static int RoundPaths(Campaign campaign, int paths)
+    public static int RoundPaths(Campaign campaign, int paths, int minGroups = RareEventSpec.MinGroups)
     {
         var groups = (paths + RareEventSpec.GroupSize - 1) / RareEventSpec.GroupSize;
-        return campaign.RareEvent is null ? paths : Math.Max(groups, RareEventSpec.MinGroups) * RareEventSpec.GroupSize;
+        return campaign.RareEvent is null ? paths : Math.Max(groups, minGroups) * RareEventSpec.GroupSize;
     }
 
     private static Campaign ApplyOverrides(Campaign campaign, CaseRequest request)

@@ -10,15 +10,15 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
     /// <summary>The name of the section.</summary>
     public const string Key = "assumptions";
 
-    /// <summary>The largest number of values in the section. Each costs a simulation with all paths.</summary>
+    /// <summary>The largest number of values in the section.</summary>
     private const int MaxValues = 100;
 
     /// <summary>Returns one axis per input, with the values to try as its levels.</summary>
     /// <param name="root">The campaign's tree.</param>
     /// <param name="sweep">The sweep, including the settings that only presets change.</param>
     /// <param name="stressCases">The stress cases.</param>
-    /// <param name="hasCriteria">True if the campaign has an objective or a limit.</param>
-    public List<Axis> Read(SpecMap root, Sweep sweep, StressCaseSet stressCases, bool hasCriteria)
+    /// <param name="hasLimits">True if the campaign has a limit.</param>
+    public List<Axis> Read(SpecMap root, Sweep sweep, StressCaseSet stressCases, bool hasLimits)
     {
         if (keys.OptionalMap(root, Key) is not { } map)
         {
@@ -32,9 +32,9 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
             return [];
         }
 
-        if (axes.Count > 0 && !hasCriteria)
+        if (axes.Count > 0 && !hasLimits)
         {
-            keys.Problems.Warn(map, "NO_EFFECT", "assumptions has no effect without an objective or a limit; add one");
+            keys.Problems.Warn(map, "NO_EFFECT", "assumptions has no effect without a limit; add one");
             return [];
         }
 

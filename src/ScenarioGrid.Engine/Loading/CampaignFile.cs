@@ -104,7 +104,7 @@ public static class CampaignFile
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
-            .Read(map, sweep, stressCases, hasCriteria: objectives.Count + limits.Count > 0);
+            .Read(map, sweep, stressCases, hasLimits: limits.Count > 0);
         if (problems.HasErrors)
         {
             return null;

@@ -57,7 +57,7 @@ public sealed partial class CampaignSchema
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
             ("description",
                 new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
-            ("draft", Switch("The file still has placeholder values, so its reports start with a warning.")),
+            ("draft", Switch("The file still has placeholder values, so the run is at best conditional.")),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("extraPaths", ExtraPaths()),
@@ -67,8 +67,8 @@ public sealed partial class CampaignSchema
             ("sweep", Sweep()),
             ("presets", Presets()),
             ("uncertainties", Uncertainties()),
-            (AssumptionBinder.Key, Levels("Other plausible values of inputs that are guesses. The run reports "
-                + "whether one of them would change the verdict.")),
+            (AssumptionBinder.Key, Levels("Other plausible values of inputs that are guesses. If a limit breaks "
+                + "within their ranges, the status is conditional.")),
             ("current", Current()),
             ("change", StepLimits()),
             ("labels", Labels()),

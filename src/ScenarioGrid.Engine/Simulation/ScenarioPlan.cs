@@ -94,6 +94,9 @@ public sealed class ScenarioPlan
     /// <summary>True if even the base case computes only the measures that objectives and limits use.</summary>
     public bool MeasuresOnlyCriteria { get; init; }
 
+    /// <summary>True if results include <see cref="CellResult.PathValues"/>.</summary>
+    public bool KeepsPathValues { get; init; }
+
     /// <summary>
     /// For each measure, true if an objective, a limit or the score of importance splitting depends on it.
     /// </summary>

@@ -175,7 +175,14 @@ public sealed class StressCaseSequence
             StressCases = [.. _stressResults],
             Residuals = _baseResiduals,
             IsStopped = _isStopped,
+            PathValues = _plan.KeepsPathValues ? CopyPathValues() : [],
         };
+    }
+
+    private double[][] CopyPathValues()
+    {
+        var limits = _plan.Campaign.Limits.Select(limit => _values[limit.Measure][..Paths]);
+        return _plan.Campaign.RareEvent is null ? [.. limits] : [.. limits, _values[^1][..Paths]];
     }
 
     /// <summary>Stores the result of the current case.</summary>

@@ -16,6 +16,9 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// <summary>The bit of the version byte that stores <see cref="IsStopped"/>.</summary>
     private const byte StoppedFlag = 0x80;
 
+    /// <summary>The bit of the version byte that is set if <see cref="PathValues"/> follow the error.</summary>
+    private const byte PathValuesFlag = 0x40;
+
     // The header is the format version (1 byte), the cell number (8 bytes) and the length of the error (4 bytes).
     private const int CellOffset = 1;
     private const int ErrorLengthOffset = CellOffset + sizeof(long);
@@ -42,6 +45,12 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// </summary>
     public bool IsStopped { get; init; }
 
+    /// <summary>
+    /// The value of each limit's measure on every path, followed by the weights of importance splitting if it is used.
+    /// It is empty unless a single case has asked for it.
+    /// </summary>
+    public IReadOnlyList<double[]> PathValues { get; init; } = [];
+
     /// <summary>Number of paths that were run, or 0 if the cell could not be computed.</summary>
     public int Paths => Estimate.CountPaths(Estimates);
 
@@ -61,20 +70,22 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         + stressCases * GetListByteCount(estimatesPerCase);
 
     /// <summary>
-    /// Serialises the result in little-endian order: version, cell, error, batch residuals, base case estimates and
-    /// stress case estimates.
+    /// Serialises the result in little-endian order: version, cell, error, any path values, batch residuals, base case
+    /// estimates and stress case estimates.
     /// </summary>
     public byte[] ToBytes()
     {
         var error = Encoding.UTF8.GetBytes(Error ?? "");
+        var pathValues = SerialisePathValues();
         var bytes = new byte[GetByteCount(Estimates.Length, residuals: Residuals.Count) + error.Length
-            + StressCases.Sum(w => GetListByteCount(w.Length))];
+            + pathValues.Length + StressCases.Sum(w => GetListByteCount(w.Length))];
         var rest = bytes.AsSpan();
-        rest[0] = (byte)(FormatVersion | (IsStopped ? StoppedFlag : 0));
+        rest[0] = (byte)(FormatVersion | (IsStopped ? StoppedFlag : 0) | (PathValues.Count > 0 ? PathValuesFlag : 0));
         BinaryPrimitives.WriteInt64LittleEndian(rest[CellOffset..], Cell);
         BinaryPrimitives.WriteInt32LittleEndian(rest[ErrorLengthOffset..], Error is null ? -1 : error.Length);
         error.CopyTo(rest[HeaderBytes..]);
-        rest = rest[(HeaderBytes + error.Length)..];
+        pathValues.CopyTo(rest[(HeaderBytes + error.Length)..]);
+        rest = rest[(HeaderBytes + error.Length + pathValues.Length)..];
         BinaryPrimitives.WriteInt32LittleEndian(rest, Residuals.Count);
         rest = rest[4..];
         foreach (var residual in Residuals.SelectMany(n => n))
@@ -103,7 +114,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     {
         // Every result also has the number of residuals and the number of estimates.
         const int CountBytes = 2 * sizeof(int);
-        if (bytes.Length < HeaderBytes + CountBytes || (bytes[0] & ~StoppedFlag) != FormatVersion)
+        if (bytes.Length < HeaderBytes + CountBytes || (bytes[0] & ~(StoppedFlag | PathValuesFlag)) != FormatVersion)
         {
             throw new InvalidDataException("not a cell result of this version");
         }
@@ -123,6 +134,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             rest = rest[errorLength..];
         }
 
+        var pathValues = (bytes[0] & PathValuesFlag) != 0 ? ReadPathValues(cell, ref rest) : [];
         var residuals = ReadResiduals(cell, ref rest);
         var estimates = ReadList(cell, ref rest);
         var stressCases = new List<Estimate[]>();
@@ -133,6 +145,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 
         return new CellResult(cell, estimates, error)
         {
+            PathValues = pathValues,
             Residuals = residuals,
             StressCases = stressCases,
             IsStopped = (bytes[0] & StoppedFlag) != 0,
@@ -169,6 +182,44 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             BinaryPrimitives.WriteInt32LittleEndian(to[32..], estimate.Paths);
             to = to[EstimateBytes..];
         }
+    }
+
+    /// <summary>Returns the number of columns, the number of paths and the values, or nothing without any.</summary>
+    private byte[] SerialisePathValues()
+    {
+        if (PathValues.Count == 0)
+        {
+            return [];
+        }
+
+        var bytes = new byte[8 + PathValues.Count * PathValues[0].Length * sizeof(double)];
+        BinaryPrimitives.WriteInt32LittleEndian(bytes, PathValues.Count);
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(4), PathValues[0].Length);
+        foreach (var (index, value) in PathValues.SelectMany(column => column).Index())
+        {
+            BinaryPrimitives.WriteDoubleLittleEndian(bytes.AsSpan(8 + index * sizeof(double)), NormaliseNaN(value));
+        }
+
+        return bytes;
+    }
+
+    private static double[][] ReadPathValues(long cell, ref ReadOnlySpan<byte> from)
+    {
+        var columns = BinaryPrimitives.ReadInt32LittleEndian(from);
+        var paths = BinaryPrimitives.ReadInt32LittleEndian(from[4..]);
+        from = from[8..];
+        if (columns <= 0 || paths <= 0 || from.Length / sizeof(double) <= (long)columns * paths)
+        {
+            throw new InvalidDataException($"the result of cell {cell} is truncated");
+        }
+
+        var values = new double[columns * paths];
+        for (var i = 0; i < values.Length; i++, from = from[sizeof(double)..])
+        {
+            values[i] = BinaryPrimitives.ReadDoubleLittleEndian(from);
+        }
+
+        return [.. values.Chunk(paths)];
     }
 
     private static float[][] ReadResiduals(long cell, ref ReadOnlySpan<byte> from)

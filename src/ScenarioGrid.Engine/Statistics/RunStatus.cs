@@ -15,7 +15,10 @@ public enum RunStatus
     [JsonStringEnumMemberName("incomplete")]
     Incomplete,
 
-    /// <summary>Every limit is met at 95 % confidence, and the scenario lets every attack take effect.</summary>
+    /// <summary>
+    /// Every limit is met at 95 % confidence and also when the assumed inputs vary, and the scenario lets every attack
+    /// take effect.
+    /// </summary>
     [JsonStringEnumMemberName("pass")]
     Pass,
 
@@ -40,6 +43,12 @@ public enum RunStatus
     /// <summary>The campaign sets no limits, so nothing can pass or fail.</summary>
     [JsonStringEnumMemberName("no-limits")]
     NoLimits,
+
+    /// <summary>
+    /// The limits are met at the stated values, but not when the assumed inputs vary, or the campaign is a draft.
+    /// </summary>
+    [JsonStringEnumMemberName("conditional")]
+    Conditional,
 }
 
 /// <summary>Operations on <see cref="RunStatus"/>.</summary>

@@ -31,7 +31,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <param name="group">The number of paths per group.</param>
 public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory<double> weights, int group)
 {
-    private readonly double _t = StudentT.Quantile(Estimate.OneSidedLevel, values.Length / group - 1);
+    private readonly double _t = StudentT.Quantile(Estimate.OneSidedLevel, Math.Max(1, values.Length / group - 1));
     private readonly Lazy<(double[] Values, double[] TailShares)> _sorted = new(() => Sort(values, weights));
 
     /// <summary>Estimates the weighted mean of a function of the values.</summary>

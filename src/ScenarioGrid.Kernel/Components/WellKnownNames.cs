@@ -16,6 +16,9 @@ public static class WellKnownNames
         /// <summary>The shock that halts a chain.</summary>
         public const string ChainHalt = "chain-halt";
 
+        /// <summary>The oracle that returns a constant.</summary>
+        public const string FixedPriceOracle = "fixed-price-oracle";
+
         /// <summary>The shock that withdraws liquidity from a venue.</summary>
         public const string LiquidityFlight = "liquidity-flight";
 
@@ -137,6 +140,9 @@ public static class WellKnownNames
 
         /// <summary>True if traders meet every initial margin from the start.</summary>
         public const string TradersAdapt = "tradersAdapt";
+
+        /// <summary>Relative price change of a shock.</summary>
+        public const string Size = "size";
 
         /// <summary>Liquidity class of a market.</summary>
         public const string AssetClass = "assetClass";

@@ -1,8 +1,8 @@
 namespace ScenarioGrid.Kernel.Units;
 
 /// <summary>
-/// Declares the values that the screening of assumptions tries in place of a default. Use it where the rule for the
-/// unit does not fit, as for a default of zero. An end that equals the default is not tried.
+/// Declares the range from which a default is drawn when the assumed inputs vary. Use it where the rule for the unit
+/// does not fit, as for a default of zero. If both ends equal the default, it is not varied.
 /// </summary>
 /// <param name="low">Lowest plausible value, in base units.</param>
 /// <param name="high">Highest plausible value, in base units.</param>

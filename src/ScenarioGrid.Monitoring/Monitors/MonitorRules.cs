@@ -327,6 +327,7 @@ internal static class MonitorRules
     private static MonitorState ToState(RunStatus status) => status switch
     {
         RunStatus.Pass => MonitorState.Pass,
+        RunStatus.Conditional => MonitorState.Conditional,
         RunStatus.Fail => MonitorState.Fail,
         RunStatus.Undecided => MonitorState.Undecided,
         RunStatus.NotTested => MonitorState.NotTested,
@@ -336,8 +337,9 @@ internal static class MonitorRules
     private static int GetSeverity(RunStatus status) => status switch
     {
         RunStatus.Pass => 0,
-        RunStatus.NotTested => 1,
-        RunStatus.Undecided => 2,
-        _ => 3,
+        RunStatus.Conditional => 1,
+        RunStatus.NotTested => 2,
+        RunStatus.Undecided => 3,
+        _ => 4,
     };
 }

@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 
@@ -29,7 +30,10 @@ internal static class RunSummaries
         var problems = string.Join("; ", limits.Where(limit => limit.Verdict == decisive).Select(Describe));
         var summary = status switch
         {
-            RunStatus.Pass => DescribePass(assessment, cell),
+            RunStatus.Pass => "the current configuration meets every limit",
+            RunStatus.Conditional when cell.IsConditional =>
+                $"the limits hold {ConditionText.Describe(campaign, cell.Assumptions!)}",
+            RunStatus.Conditional => "the limits hold, but the campaign is a draft with placeholder values",
             RunStatus.NotTested =>
                 $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
             _ when problems.Length > 0 => problems,
@@ -61,28 +65,10 @@ internal static class RunSummaries
             return $"{axis.Name} from {axis.FormatValue(change.Current)} to {axis.FormatValue(change.Recommended)}";
         });
         var caveat = recommendation.IsProvisional ? "; a wider range could contain a better configuration" : "";
-        return $"change {string.Join(" and ", changes)}{caveat}";
-    }
-
-    /// <summary>Describes a pass together with the reservations that do not change its status.</summary>
-    private static string DescribePass(RunAssessment assessment, EvaluatedCell cell)
-    {
-        var text = "the current configuration meets every limit";
-        if (cell.BrokenCases.Count() is > 0 and var failed)
-        {
-            text += FormattableString.Invariant(
-                $" in the base case, but fails {failed} of {cell.StressCases.Count} stress cases");
-        }
-
-        bool Has(FindingCode code) => assessment.Findings.Any(finding => finding.Code == code);
-        if (Has(FindingCode.LimitReliesOnBehaviour) || Has(FindingCode.StressCaseReliesOnBehaviour))
-        {
-            return text + "; it does not pass with passive borrowers, and their behaviour is not calibrated";
-        }
-
-        return Has(FindingCode.UncalibratedBehaviour)
-            ? text + "; this assumes that borrowers defend their positions, which is not calibrated"
-            : text;
+        var condition = recommendation.Cell is { IsConditional: true, Assumptions: { } check }
+            ? $"; the limits then hold {ConditionText.Describe(state.Campaign, check)}"
+            : "";
+        return $"change {string.Join(" and ", changes)}{condition}{caveat}";
     }
 
     /// <summary>Lists the base case, followed by the stress cases and tactics that prevent a pass.</summary>

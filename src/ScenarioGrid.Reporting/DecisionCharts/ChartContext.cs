@@ -182,6 +182,11 @@ internal sealed class ChartContext
 
     private VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
     {
+        if (cell.IsConditional)
+        {
+            return new VerdictLabel(Verdict.Undecided) { Word = "conditional" };
+        }
+
         var label = new VerdictLabel(cell.Verdict);
         if (cell is { Passes: true, IsTested: false })
         {

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 using static ScenarioGrid.Reporting.Formats.JsonValues;
 
@@ -26,14 +27,8 @@ internal static class EvidenceJson
             ["cheapestGriefing"] = search.CheapestGriefing is { } other ? ConvertTactic(data.Campaign, other) : null,
         }));
 
-    public static JsonObject? ConvertAssumptions(ReportData data, CampaignInputs inputs) =>
-        data.Outcome.Evidence.Assumptions is not { } screening ? null : new JsonObject
-        {
-            ["inputsEligible"] = screening.InputsEligible,
-            ["inputsScreened"] = screening.InputsScreened,
-            ["inputsWithoutRange"] = screening.InputsWithoutRange,
-            ["effects"] = ToArray(screening.Effects.Select(effect => ConvertEffect(data.Campaign, inputs, effect))),
-        };
+    public static JsonArray ConvertAssumptions(ReportData data) =>
+        ToArray(data.Outcome.Evidence.AssumptionChecks.Select(check => ConvertCheck(data.Campaign, check)));
 
     public static JsonArray ConvertInputs(CampaignInputs inputs) => ToArray(inputs.All.Select(input => new JsonObject
     {
@@ -63,25 +58,43 @@ internal static class EvidenceJson
         };
     }
 
-    private static JsonObject ConvertEffect(Campaign campaign, CampaignInputs inputs, AssumptionEffect effect)
+    private static JsonObject ConvertCheck(Campaign campaign, AssumptionCheck check)
     {
-        var input = inputs.Find(effect.Owner, effect.Parameter);
-        var limit = effect.Criterion - campaign.Objectives.Count;
+        JsonObject ConvertRange(AssumedRange input, string name, Func<ParameterInfo, JsonNode?> figure)
+        {
+            var parameter = ConditionText.FindParameter(campaign, input);
+            return new JsonObject
+            {
+                ["inputs"] = ToArray(input.Owners.Select(owner => $"{owner}.{input.Parameter}")),
+                ["value"] = ConvertParameter(parameter, input.Value),
+                ["low"] = ConvertParameter(parameter, input.Low),
+                ["high"] = ConvertParameter(parameter, input.High),
+                [name] = figure(parameter),
+            };
+        }
+
+        var drivers = check.Drivers.Where(driver => driver.IsSignificant)
+            .Select(driver => ConvertRange(driver.Input, "rankCorrelation", _ => driver.Correlation));
+        var condition = check.Condition is var (leader, breakEven)
+            ? ConvertRange(leader, "breakEven", parameter => ConvertBreakEven(parameter, breakEven))
+            : null;
         return new JsonObject
         {
-            ["input"] = $"{effect.Owner}.{effect.Parameter}",
-            ["alsoChanged"] = ToArray(effect.OtherOwners.Select(owner => $"{owner}.{effect.Parameter}")),
-            ["value"] = ConvertParameter(input?.Parameter, effect.Value),
-            ["triedValue"] = ConvertParameter(input?.Parameter, effect.TriedValue),
-            ["cell"] = effect.Cell,
-            ["stressCase"] = effect.StressCase,
-            ["objective"] = limit < 0 ? effect.Criterion : null,
-            ["limit"] = limit < 0 ? null : limit,
-            ["before"] = ConvertEstimate(effect.Before),
-            ["after"] = ConvertEstimate(effect.After),
-            ["verdictBefore"] = ToCode(effect.VerdictBefore),
-            ["verdictAfter"] = effect.VerdictAfter is { } verdict ? ToCode(verdict) : null,
-            ["overturnsVerdict"] = effect.OverturnsVerdict,
+            ["cell"] = check.Cell,
+            ["holds"] = check.Holds,
+            ["inputsVaried"] = check.Inputs,
+            ["draws"] = check.Draws,
+            ["limit"] = check.Limit,
+            ["stressCase"] = check.StressCase,
+            ["isAtListedEnds"] = check.ListedValues.Count > 0,
+            ["value"] = ToNumber(check.Value),
+            ["breachShare"] = check.BreachShare,
+            ["drivers"] = ToArray(drivers),
+            ["condition"] = condition,
+            ["error"] = check.Error,
         };
     }
+
+    private static JsonNode? ConvertBreakEven(ParameterInfo parameter, double? value) =>
+        value is { } known ? ConvertParameter(parameter, known) : null;
 }

@@ -84,10 +84,9 @@ internal sealed class JsonReport : ReportFormat
         })),
         ["recommendation"] = RecommendationJson.Convert(data),
         ["attacks"] = EvidenceJson.ConvertAttacks(data),
-        ["assumptions"] = EvidenceJson.ConvertAssumptions(data, inputs),
+        ["assumptions"] = EvidenceJson.ConvertAssumptions(data),
         ["inputs"] = EvidenceJson.ConvertInputs(inputs),
         ["feedback"] = ToArray(data.Outcome.Feedback.Select(ConvertFeedback)),
-        ["passiveBorrowers"] = ToArray(data.Outcome.Passive.Select(comparison => ConvertPassive(data, comparison))),
         ["pegFailures"] = ToArray(PeggedCollateral.Find(data.Campaign).Select(ConvertPeg)),
     };
 
@@ -97,40 +96,6 @@ internal sealed class JsonReport : ReportFormat
         node["lender"] = peg.Lender;
         node["testedDiscount"] = peg.TestedDiscount;
         return node;
-    }
-
-    /// <summary>Converts the result of a cell with passive borrowers, next to that with the campaign's.</summary>
-    private static JsonObject ConvertPassive(ReportData data, PassiveComparison comparison)
-    {
-        var cell = comparison.Assumed;
-        var lenders = PassiveBorrowers.FindUncalibrated(data.Campaign, cell.Settings);
-        var node = new JsonObject
-        {
-            ["cell"] = cell.Index,
-            ["lenders"] = ToArray(lenders),
-            ["assumed"] = ConvertCriteria(
-                data, cell, limit => data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value),
-        };
-        node["passive"] = comparison.Passive is { } passive
-            ? ConvertCriteria(data, passive, limit => comparison.GetEstimate(data.Campaign, limit))
-            : new JsonObject { ["error"] = comparison.Result.Error };
-        return node;
-    }
-
-    private static JsonObject ConvertCriteria(ReportData data, EvaluatedCell cell, Func<LimitSpec, Estimate> estimate)
-    {
-        var limits = data.Campaign.Limits.Zip(cell.Limits, (limit, outcome) =>
-        {
-            var node = ConvertEstimate(estimate(limit));
-            node["verdict"] = ToCode(outcome.Verdict);
-            return node;
-        });
-        return new JsonObject
-        {
-            ["objectives"] = ToArray(cell.Objectives.Select(ConvertEstimate)),
-            ["limits"] = ToArray(limits),
-            ["passes"] = cell.Passes,
-        };
     }
 
     /// <summary>Converts a feedback attribution, which compares a cell with and without price impact.</summary>

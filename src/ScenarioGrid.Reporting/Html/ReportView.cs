@@ -19,7 +19,7 @@ public sealed class ReportView : IDocumentView
         SectionView[] sections =
         [
             new FiguresView("findings", "Findings", "Other findings") { Sentences = Memo.Memo.OtherFindings },
-            new LimitsView(data), CreatePassiveSection(data),
+            new LimitsView(data),
             new StressCasesView(data), new FeedbackView(data),
             new FrontierView(data, Charts), new CostsView(data), new TradeOffsView(data),
             .. ChartSectionView.CreateAll(data, Charts),
@@ -64,12 +64,4 @@ public sealed class ReportView : IDocumentView
             Tables = tables,
         };
     }
-
-    private static FiguresView CreatePassiveSection(ReportData data) =>
-        new("passive", "Passive borrowers", "Result with passive borrowers")
-        {
-            Note = "Borrower behaviour is not calibrated, so each configuration was run again on the same paths with "
-                + "borrowers who do nothing. The verdict of the run uses the campaign's borrowers.",
-            Tables = [.. PassiveBorrowerText.GetTables(data)],
-        };
 }

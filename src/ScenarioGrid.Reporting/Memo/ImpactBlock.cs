@@ -224,6 +224,11 @@ internal sealed class ImpactBlock(MemoContext context)
     private MemoValue GetVerdict(EvaluatedCell cell, Row row)
     {
         var limit = row.Criterion;
+        if (cell.IsConditional && cell.Assumptions!.Limit == limit.Position)
+        {
+            return MemoContext.FormatVerdict(cell);
+        }
+
         if (row.IsUnderAttack)
         {
             return FindAttack(cell, limit) switch

@@ -26,15 +26,14 @@ public static class MemoAppendix
         .. ShowsDominatedCell(data) ? [Dominance] : Array.Empty<string>(),
     ];
 
-    /// <summary>Returns the Pareto frontier, the results with passive borrowers and the feedback loops.</summary>
+    /// <summary>Returns the Pareto frontier and the feedback loops.</summary>
     public static IEnumerable<MemoTable> GetTables(ReportData data)
     {
         var feedback = new MemoTable(
             $"Liquidation feedback loops (means over {DiagnosticReruns.GetPathCount(data.Campaign)} paths)",
             FeedbackText.Headings,
             [.. FeedbackText.GetRows(data).Select(row => row.Texts)], textColumns: 2);
-        MemoTable[] tables =
-            [CreateFrontier(new MemoContext(data, null)), .. PassiveBorrowerText.GetTables(data), feedback];
+        MemoTable[] tables = [CreateFrontier(new MemoContext(data, null)), feedback];
         return tables.Where(table => table.Rows.Count > 0);
     }
 

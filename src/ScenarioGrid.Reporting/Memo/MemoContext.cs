@@ -160,19 +160,23 @@ internal sealed class MemoContext
         return ShellCommand.Format(["run", file.Replace(Path.DirectorySeparatorChar, '/'), .. arguments]);
     }
 
-    /// <summary>Returns the verdict. A pass is qualified if tactics were searched only against other cells.</summary>
+    /// <summary>Returns the verdict. A pass is qualified if the checks after the sweep left the cell out.</summary>
     public MemoValue FormatQualifiedVerdict(EvaluatedCell cell)
     {
         var verdict = FormatVerdict(cell);
-        return verdict.Verdict == Verdict.Pass && IsLeftOutOfSearch(cell)
-            ? new MemoValue("pass, no tactic search", Verdict.Undecided)
-            : verdict;
+        return verdict.Verdict switch
+        {
+            Verdict.Pass when IsLeftOutOfSearch(cell) => new MemoValue("pass, no tactic search", Verdict.Undecided),
+            Verdict.Pass when cell.Assumptions is null => new MemoValue("pass at stated values", Verdict.Undecided),
+            _ => verdict,
+        };
     }
 
     /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>
     public static MemoValue FormatVerdict(EvaluatedCell cell) => cell switch
     {
         { Limits.Length: 0 } => new MemoValue(""),
+        { IsConditional: true } => new MemoValue("conditional", Verdict.Undecided),
         _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
         { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
         { FailsRequiredCases: true } => new MemoValue("fail (stress)", Verdict.Fail),

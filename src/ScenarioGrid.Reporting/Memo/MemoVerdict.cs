@@ -25,6 +25,7 @@ internal sealed class MemoVerdict(MemoContext context)
     {
         RunStatus.Disputed => "Do not act on this run",
         RunStatus.Incomplete => "No recommendation yet",
+        RunStatus.Conditional => new ConditionalVerdict(context).GetTitle(),
         RunStatus.Undecided when TimeStepText.FindReason(context.Data.Assessment) is not null =>
             "Run again with a shorter time step",
         RunStatus.Fail when ProposalSummary.FindDecisive(context) is not null => "Do not adopt the proposal",
@@ -58,6 +59,11 @@ internal sealed class MemoVerdict(MemoContext context)
         if (context.IsUnreliable || context.Cells.Count == 0)
         {
             return [.. DescribeUnreliableRun()];
+        }
+
+        if (context.Status == RunStatus.Conditional)
+        {
+            return new ConditionalVerdict(context).GetSentences();
         }
 
         var first = context.Cells[0];
@@ -157,6 +163,8 @@ internal sealed class MemoVerdict(MemoContext context)
         var failures = CountCases(failedCases, cell);
         return cell switch
         {
+            { IsConditional: true } =>
+                $"{subject} holds {ConditionText.Describe(context.Campaign, cell.Assumptions!)}.",
             _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} in the base case.",
             _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits in the base case.",
             { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} in the base case.",

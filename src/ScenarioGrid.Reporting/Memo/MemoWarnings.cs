@@ -18,7 +18,7 @@ internal static class MemoWarnings
     /// <summary>The findings that have a place of their own in the memo.</summary>
     private static readonly FindingCode[] CoveredCodes =
     [
-        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.UncalibratedBehaviour, FindingCode.Draft,
+        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.HoldsOnlyWhile, FindingCode.Draft,
         FindingCode.ProposalNotSupported,
     ];
 
@@ -30,7 +30,6 @@ internal static class MemoWarnings
         .. TimeStepText.GetWarnings(
             context.Campaign, context.Data.Assessment, context.Proposed is { } cell ? context.Name(cell) : null),
         .. DescribeWorstCircumstance(context),
-        .. AssumptionsBlock.GetWarnings(context),
         .. DescribeSingleStressCase(context),
         .. DescribeAddedDowntime(context),
         .. DescribeUndecidedOption(context),

@@ -58,7 +58,7 @@ internal static class ParametersBlock
 
     private static bool IsKept(MemoContext context) =>
         context.Current is not null
-        && (context.Status is RunStatus.Pass or RunStatus.NoLimits
+        && (context.Status is RunStatus.Pass or RunStatus.Conditional or RunStatus.NoLimits
             || ProposalSummary.FindDecisive(context) is not null)
         && context.Data.Recommendation?.Action == RecommendedAction.Keep;
 
@@ -77,7 +77,8 @@ internal static class ParametersBlock
         return change switch
         {
             { Reverted: null } => "not tested",
-            { Reverted.Passes: false } => MemoContext.FormatVerdict(change.Reverted).Text,
+            { Reverted.Passes: false } or { Reason: ChangeReason.Assumptions } =>
+                MemoContext.FormatVerdict(change.Reverted).Text,
             { StressCase: { } name } => $"fails \"{StressCaseText.GetPhrase(context.Campaign, name)}\"",
             { Reason: ChangeReason.Undecided } => "undecided",
             _ when context.Primary is { } primary =>

@@ -13,7 +13,7 @@ public static class CampaignKeywords
         new("paths", "Number of Monte Carlo paths per configuration.", "paths: 512"),
         new("extraPaths", "Budget of paths for results that the sweep leaves undecided, over all configurations. The "
             + "default follows from the size of the sweep, and 0 adds none.", "extraPaths: 20k"),
-        new("draft", "The file still has placeholder values, so its reports start with a warning.", "draft: true"),
+        new("draft", "The file still has placeholder values, so the run is at best conditional.", "draft: true"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
         new("include", "YAML files with further instances, parameters, correlations and assumptions, such as the "
@@ -38,8 +38,8 @@ public static class CampaignKeywords
             "careful: {twap.window: 2h}"),
         new("uncertainties", "Parameters that you cannot control. Their values define the stress cases.",
             "eth.volatility: [60 %/yr, 120 %/yr]"),
-        new("assumptions", "Other plausible values of inputs that are guesses. The run reports whether one of them "
-            + "would change the verdict, but does not require the limits to hold for it.", "pool.refillTime: [5m]"),
+        new("assumptions", "Other plausible values of inputs that are guesses. If a limit breaks within their "
+            + "ranges, the status is conditional instead of a pass.", "pool.refillTime: [5m]"),
         new("current", "The configuration that is deployed now, used as the baseline.", "current: {twap.window: 30m}"),
         new("change", "The largest change of a setting in one proposal. A larger change is split into a next step and "
             + "a target.", "vaults.liquidationThreshold: {step: 3 points}"),

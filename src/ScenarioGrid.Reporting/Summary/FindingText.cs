@@ -20,9 +20,6 @@ internal static class FindingText
 
     private static object GetSentenceKey(Finding finding) => finding.Code switch
     {
-        FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
-        FindingCode.UncalibratedBehaviour => finding.Code,
-        FindingCode.AssumptionNotTested => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
         FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
@@ -36,16 +33,11 @@ internal static class FindingText
         var finding = findings[0];
         return finding.Code switch
         {
-            FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour =>
-                PassiveBorrowerText.DescribeReliance(data, findings),
             FindingCode.ExtraPathsInsufficient => FormattableString.Invariant(
                 $"The budget of {finding.Figures["budget"]:N0} extra paths cannot decide every result. ")
                 + "Set a larger extraPaths.",
             FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "
                 + $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}.",
-            FindingCode.AssumptionNotTested => DescribeUntested(data.Campaign, findings),
-            FindingCode.PassiveBorrowersError => PassiveBorrowerText.DescribeError(data, finding),
-            FindingCode.UncalibratedBehaviour => PassiveBorrowerText.DescribeLenders(findings),
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.AttackBadDebt =>
@@ -73,16 +65,6 @@ internal static class FindingText
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
         };
-    }
-
-    private static string DescribeUntested(Campaign campaign, IReadOnlyList<Finding> findings)
-    {
-        var first = findings[0];
-        var parameter = new CampaignInputs(campaign).All.First(input => input.Key == first.Subject).Parameter;
-        var value = Figures.FormatInput(parameter, first.GetFigure("tried") ?? Quantity.None);
-        var others = findings.Count > 1 ? $" and {Prose.Count(findings.Count - 1, "other listed value")}" : "";
-        return $"Not tested: the assumption {first.Subject} at {value}{others}. "
-            + "The value violates a constraint or cannot be simulated. Run it with --set to see why.";
     }
 
     private static string DescribeExclusion(IReadOnlyList<Finding> findings)

@@ -51,7 +51,7 @@ public sealed record RunListItem(
             var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(
                 manifest.IsFinished, manifest.DisputedCells);
             var verdict = Describe(status, manifest.IsFinished, manifest.DisputedCells);
-            if (status is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
+            if (status is RunStatus.Pass or RunStatus.Conditional or RunStatus.Fail or RunStatus.NoLimits)
             {
                 verdict += DescribeRecommendation(path, manifest);
             }

@@ -22,6 +22,7 @@ public static class VerdictText
     {
         RunStatus.Pass => "\u2713 Pass",
         RunStatus.Fail => "\u2717 Fail",
+        RunStatus.Conditional => "? Conditional",
         RunStatus.Undecided => "? Undecided",
         RunStatus.NotTested => "? Not tested",
         RunStatus.Disputed => "? Disputed",
@@ -79,6 +80,7 @@ public static class VerdictText
         {
             (RunStatus.Disputed, _) => DescribeDispute(counts.Disputed),
             (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
+            (RunStatus.Conditional, _) => $"{tally} at the stated values, but the pass rests on assumed inputs",
             (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
             (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
             _ when IsDecidedByProposal(assessment) => $"the proposal is not shown to meet {limits}; {tally}",

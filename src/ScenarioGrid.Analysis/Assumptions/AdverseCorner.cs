@@ -1,0 +1,72 @@
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Analysis.Assumptions;
+
+/// <summary>The search for the worst combination of the ends of the ranges under <c>assumptions</c>.</summary>
+/// <remarks>Random draws miss such a corner. Its direction is measured, because it can differ between limits.</remarks>
+internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
+{
+    private const int MaxCorners = 32;
+
+    /// <summary>The number of corners that get all paths if the first paths do not separate them.</summary>
+    private const int MaxTies = 4;
+
+    private readonly Assumption[] _listed = Array.FindAll(varied.Assumptions, assumption => assumption.IsListed);
+
+    /// <summary>Simulates the worst corners for some limits. A listed value that is unusable gives an error.</summary>
+    public List<(double[] Values, CellResult Result)> Run(IEnumerable<int> limits)
+    {
+        var isComplete = _listed.Aggregate(1.0, (count, input) => count * input.Ends.Length) <= MaxCorners;
+        var corners = (isComplete ? ListCorners() : SampleCorners()).Where(c => varied.Set(c).Any()).ToList();
+        if (corners.Count <= 1)
+        {
+            return Simulate(corners, varied.Stated.Paths);
+        }
+
+        var pilot = Simulate(corners, varied.PilotPaths);
+        var valid = pilot.FindAll(corner => corner.Result.Error is null);
+        bool IsTried(int input, double value) =>
+            value == _listed[input].Range.Value || valid.Exists(corner => corner.Values[input] == value);
+        var faults = pilot.Except(valid).Where(corner =>
+            !VariedCase.ViolatesConstraint(corner.Result) || !corner.Values.Index().All(v => IsTried(v.Index, v.Item)));
+        if (faults.Take(1).ToList() is [_] fault)
+        {
+            return fault;
+        }
+
+        var worst = limits.SelectMany(limit => FindWorst(valid, limit, isComplete)).Distinct().ToList();
+        return Simulate(worst, varied.Stated.Paths).FindAll(corner => !VariedCase.ViolatesConstraint(corner.Result));
+    }
+
+    private IEnumerable<double[]> FindWorst(List<(double[] Values, CellResult Result)> pilot, int limit, bool isComplete)
+    {
+        var samples = pilot.ConvertAll(c => (c.Values, Sample: new LimitSample(varied.Campaign, limit, c.Result)));
+        var ties = samples.GroupBy(corner => corner.Sample.Harm, corner => corner.Values).MaxBy(group => group.Key)!;
+
+        // A sample of the corners probably lacks the worst, so the ends that are worse on average are combined too.
+        double FindAdverseEnd(Assumption input, int index) => samples.GroupBy(corner => corner.Values[index])
+            .MaxBy(group => group.Aggregate(0.0, (sum, corner) => sum + corner.Sample.MeanHarm) / group.Count())!.Key;
+        return isComplete ? ties.Take(MaxTies) : [ties.First(), [.. _listed.Select(FindAdverseEnd)]];
+    }
+
+    private IEnumerable<double[]> ListCorners() => _listed.Aggregate(
+        (IEnumerable<double[]>)[[]],
+        (corners, input) => corners.SelectMany(corner => input.Ends.Select(end => (double[])[.. corner, end])));
+
+    /// <summary>Returns the corner that is likely to be the worst, followed by random ones.</summary>
+    private IEnumerable<double[]> SampleCorners()
+    {
+        var key = PhiloxKey.Create(varied.Campaign.Seed, "corners");
+        for (var corner = 0u; corner < MaxCorners; corner++)
+        {
+            uint Choose(int input) => corner == 0 ? 0 : Philox.Generate(new(corner, (uint)input, 0, 0), key).W0;
+            yield return [.. _listed.Select((input, index) => input.Ends[Choose(index) % input.Ends.Length])];
+        }
+    }
+
+    private List<(double[] Values, CellResult Result)> Simulate(List<double[]> corners, int paths) => corners.Count == 0
+        ? []
+        : [.. corners.Zip(runner.Run(corners.ConvertAll(values => varied.CreateRequest(varied.Set(values), paths))))];
+}

@@ -1,0 +1,118 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using Correlation = MathNet.Numerics.Statistics.Correlation;
+
+namespace ScenarioGrid.Analysis.Assumptions;
+
+/// <summary>A growing sample of one case in which all assumed inputs are drawn together.</summary>
+/// <remarks>See docs/method/assumptions.md for the sample sizes and their error rates.</remarks>
+internal sealed class JointDraws(VariedCase varied)
+{
+    private const int MinDraws = 32;
+    private const int MaxDraws = 384;
+    private const int MinPathsPerDraw = 8;
+    private const int MaxDrivers = 5;
+    private const uint FirstSeedOffset = 0x5C00_0000;
+
+    /// <summary>The standard errors that a correlation needs in order to stand out among a hundred inputs.</summary>
+    private const double CriticalValue = 3.2;
+
+    private readonly List<double[]> _values = [];
+    private readonly List<CellResult> _results = [];
+    private int _attempts;
+
+    public VariedCase Case => varied;
+
+    /// <summary>The reason why the draws cannot be judged, or null.</summary>
+    public string? Error { get; private set; }
+
+    private bool UsesSplitting => varied.Campaign.RareEvent is not null && !varied.Stated.SkipsSplitting;
+
+    private int FullDraws =>
+        Math.Clamp(varied.Stated.Paths / (UsesSplitting ? RareEventSpec.GroupSize : 1), MinDraws, MaxDraws);
+
+    /// <summary>The paths of a draw. A far tail needs more, so all draws have at least twice the stated paths.</summary>
+    private int PathsPerDraw => UsesSplitting
+        ? RareEventSpec.GroupSize
+        : MinPathsPerDraw * (int)Math.Ceiling(2.0 * varied.Stated.Paths / (FullDraws * MinPathsPerDraw));
+
+    /// <summary>Returns the expected paths for one case that holds, given its paths at the stated values.</summary>
+    public static int EstimatePaths(int paths) =>
+        Math.Max(paths, Math.Clamp(paths, MinDraws, MaxDraws) * MinPathsPerDraw / 2);
+
+    /// <summary>Adds the next round of draws to several samples, in one batch.</summary>
+    public static void Extend(IReadOnlyList<JointDraws> samples, ICaseRunner runner)
+    {
+        var draws = samples.SelectMany(sample => sample.GetNextRound()
+            .Select(number => (Sample: sample, Number: number, Values: sample.Case.Draw(number)))).ToList();
+        var results = runner.Run([.. draws.Select(draw => draw.Sample.CreateRequest(draw.Number, draw.Values))]);
+        foreach (var (draw, result) in draws.Zip(results))
+        {
+            draw.Sample.Add(draw.Values, result);
+        }
+    }
+
+    public LimitSample GetSample(int limit) => new(varied.Campaign, limit, _results);
+
+    /// <summary>Returns true if more draws are not allowed, or are unlikely to change the answer for a limit.</summary>
+    public bool IsDecided(int limit)
+    {
+        // Only the intervals of percentiles and probabilities allow for a loss that no draw has shown.
+        var isBounded = varied.Campaign.Limits[limit].Statistic[0] == 'p' && !UsesSplitting;
+        var fewestToHold = isBounded ? 2 * MinDraws : FullDraws / 2;
+        var sample = GetSample(limit);
+        return _results.Count >= FullDraws
+            || ((!sample.Holds || _results.Count >= fewestToHold) && sample.IsClear(PathsPerDraw / 2));
+    }
+
+    /// <summary>Returns the check whose figures are those of a sample of this case.</summary>
+    public AssumptionCheck Describe(long cell, int limit, LimitSample sample) => new(cell, sample.Holds)
+    {
+        Inputs = varied.Assumptions.Sum(assumption => assumption.Range.Owners.Count),
+        Draws = _results.Count,
+        Limit = limit,
+        StressCase = varied.Name,
+        Case = varied.Stated,
+        Value = sample.Value,
+        BreachShare = sample.BreachShare,
+        Drivers = [.. FindDrivers(limit).OrderByDescending(driver => Math.Abs(driver.Correlation)).Take(MaxDrivers)],
+    };
+
+    private IEnumerable<AssumptionDriver> FindDrivers(int limit)
+    {
+        var harm = _results.ConvertAll(result => new LimitSample(varied.Campaign, limit, result).MeanHarm);
+        foreach (var (index, assumption) in varied.Assumptions.Index())
+        {
+            var correlation = Correlation.Spearman(_values.Select(values => values[index]), harm);
+            if (double.IsFinite(correlation))
+            {
+                var isSignificant = Math.Abs(correlation) * Math.Sqrt(harm.Count) > CriticalValue;
+                yield return new AssumptionDriver(assumption.Range, correlation, isSignificant);
+            }
+        }
+    }
+
+    /// <summary>Returns the numbers of the next draws, which bring the total to 32, 64, 128, 192 and so on.</summary>
+    private IEnumerable<int> GetNextRound() => Enumerable.Range(
+        _attempts, Math.Min(Math.Clamp(_results.Count, MinDraws, 2 * MinDraws), FullDraws - _results.Count));
+
+    private CaseRequest CreateRequest(int number, double[] values) =>
+        varied.CreateRequest(varied.Set(values), PathsPerDraw) with { SeedOffset = FirstSeedOffset + (uint)number };
+
+    private void Add(double[] values, CellResult result)
+    {
+        _attempts++;
+        if (result.Error is null)
+        {
+            _values.Add(values);
+            _results.Add(result);
+        }
+        else if (!VariedCase.ViolatesConstraint(result) || _attempts >= MinDraws + 4 * _results.Count)
+        {
+            // A violated constraint only calls for another draw, unless hardly any draw satisfies it.
+            Error ??= result.Error;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Assumptions;
+
+/// <summary>The pooled paths of some cases, compared with one limit by their point estimate.</summary>
+internal sealed class LimitSample
+{
+    private readonly LimitSpec _limit;
+    private readonly Statistic _statistic;
+    private readonly Sample _sample;
+
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="limit">The index of the limit.</param>
+    /// <param name="results">At least one result, each with its path values.</param>
+    public LimitSample(Campaign campaign, int limit, params IReadOnlyList<CellResult> results)
+    {
+        _limit = campaign.Limits[limit];
+        _statistic = StatisticCatalog.Find(_limit.Statistic)!;
+        var values = results.SelectMany(result => result.PathValues[limit]).ToArray();
+        var weighted = results[0].PathValues.Count > campaign.Limits.Count
+            ? new WeightedSample(values, results.SelectMany(r => r.PathValues[^1]).ToArray(), RareEventSpec.GroupSize)
+            : null;
+        _sample = new Sample(values) { Weighted = weighted };
+        Value = _statistic.Evaluate(_sample).Value;
+    }
+
+    /// <summary>The estimate of the limit's statistic, or NaN if the measured event never occurred.</summary>
+    public double Value { get; }
+
+    public bool Holds => Meets(Value);
+
+    /// <summary>The mean of the measure, with the sign that makes higher values worse.</summary>
+    public double MeanHarm =>
+        _sample.Paths == 0 ? 0 : new Mean().Evaluate(_sample).Value * (_limit.Sign[0] == '<' ? 1 : -1);
+
+    /// <summary>A key that is larger for a worse sample. The mean separates percentiles that are all 0.</summary>
+    public (double Excess, double Mean) Harm => (-Judge(Estimate.Exact(Value, _sample.Paths)).Margin, MeanHarm);
+
+    /// <summary>The share of paths beyond a limit on a percentile, or null for any other limit.</summary>
+    public double? BreachShare =>
+        _limit.Statistic is ['p', >= '0' and <= '9', ..] && _sample is { Weighted: null, Paths: > 0 }
+            ? _sample.Sorted.ToArray().Count(value => !Meets(value)) / (double)_sample.Paths
+            : null;
+
+    /// <summary>Returns true if a confidence interval confirms the estimate, so that no more paths are needed.</summary>
+    /// <param name="designEffect">The number of correlated paths that count as one independent path.</param>
+    public bool IsClear(int designEffect)
+    {
+        // Averaging neighbours in the sorted sample keeps its distribution and reduces its size. The interval of
+        // importance splitting already counts groups rather than paths.
+        var independent = _sample is { Weighted: null, Paths: > 0 }
+            ? new Sample([.. _sample.Sorted.ToArray().Chunk(designEffect).Select(Average)])
+            : _sample;
+        return Judge(_statistic.Evaluate(independent)).Verdict == (Holds ? Verdict.Pass : Verdict.Fail);
+    }
+
+    private static double Average(double[] values) => values.Aggregate((sum, value) => sum + value) / values.Length;
+
+    private bool Meets(double value) => double.IsNaN(value) || Judge(Estimate.Exact(value, 1)).Verdict == Verdict.Pass;
+
+    private LimitVerdict Judge(Estimate estimate) =>
+        LimitVerdict.Evaluate(_limit.Text, estimate, StressCaseVerdict.ParseComparison(_limit.Sign), _limit.Limit);
+}
