@@ -1,5 +1,5 @@
 # Modelled on the ezETH depeg of April 2024 on Morpho, in which about 16M USD were liquidated. The default distribution
-# of borrowers drives the result, so the screening of assumptions must name it.
+# of borrowers drives the result, so the check of the assumptions must name it.
 version: 1
 campaign: ezeth
 description: A restaking token falls a fifth below ether within half an hour and is back within hours. Ether is lent on it at 86 or 77 %.

@@ -20,9 +20,9 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
     {
         var isComplete = _listed.Aggregate(1.0, (count, input) => count * input.Ends.Length) <= MaxCorners;
         var corners = (isComplete ? ListCorners() : SampleCorners()).Where(c => varied.Set(c).Any()).ToList();
-        if (corners.Count <= 1)
+        if (corners.Count == 0)
         {
-            return Simulate(corners, varied.Stated.Paths);
+            return [];
         }
 
         var pilot = Simulate(corners, varied.PilotPaths);
@@ -34,6 +34,14 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
         if (faults.Take(1).ToList() is [_] fault)
         {
             return fault;
+        }
+
+        // A breach is only accepted early if it is so common that the choice among the corners cannot explain it.
+        bool IsObvious(CellResult result) => limits.Any(limit =>
+            new LimitSample(varied.Campaign, limit, result) is { IsClearBreach: true } sample && sample.IsClear(4));
+        if (valid.FindAll(corner => IsObvious(corner.Result)) is [var obvious, ..])
+        {
+            return [obvious];
         }
 
         var worst = limits.SelectMany(limit => FindWorst(valid, limit, isComplete)).Distinct().ToList();
@@ -66,7 +74,6 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
         }
     }
 
-    private List<(double[] Values, CellResult Result)> Simulate(List<double[]> corners, int paths) => corners.Count == 0
-        ? []
-        : [.. corners.Zip(runner.Run(corners.ConvertAll(values => varied.CreateRequest(varied.Set(values), paths))))];
+    private List<(double[] Values, CellResult Result)> Simulate(List<double[]> corners, int paths) =>
+        [.. corners.Zip(runner.Run(corners.ConvertAll(values => varied.CreateRequest(varied.Set(values), paths))))];
 }

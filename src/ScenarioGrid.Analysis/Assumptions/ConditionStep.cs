@@ -36,53 +36,71 @@ internal sealed class ConditionStep : IDecisionStep
         var results = runner.Run(ends.ConvertAll(e => varied.CreateRequest(e.Input.Set(e.End), varied.PilotPaths)));
         var pilot = ends.Zip(results).Where(trial => trial.Second.Error is null)
             .Select(trial => (trial.First, new LimitSample(varied.Campaign, check.Limit, trial.Second).Harm));
-        var (leader, end) = pilot.OrderByDescending(trial => trial.Harm).Select(t => t.First).FirstOrDefault(ends[0]);
-
-        LimitSample? Simulate(double value, int paths) =>
-            runner.Run([varied.CreateRequest(leader.Set(value), paths)])[0] is { Error: null } result
-                ? new LimitSample(varied.Campaign, check.Limit, result)
-                : null;
-        bool Breaches(double value) =>
-            (Simulate(value, varied.PilotPaths) is { Holds: false } first && first.IsClear(designEffect: 1))
-            || Simulate(value, varied.Stated.Paths) is { Holds: false };
-        if (!Breaches(end))
+        var leaders = pilot.OrderByDescending(trial => trial.Harm).Select(trial => trial.First)
+            .DefaultIfEmpty(ends[0]).DistinctBy(move => move.Input).Take(2).ToArray();
+        for (var count = 1; count <= leaders.Length; count++)
         {
-            return new PassCondition(leader.Range, BreakEven: null);
+            if (FindBreakEven(varied, check.Limit, leaders[..count], runner) is { } condition)
+            {
+                return condition;
+            }
         }
 
-        if (!leader.IsContinuous)
+        return new PassCondition(leaders[0].Input.Range, BreakEven: null);
+    }
+
+    /// <summary>Bisects the way to the ends of some ranges. Returns null if the limit holds even there.</summary>
+    private static PassCondition? FindBreakEven(VariedCase varied, int limit, Move[] moves, ICaseRunner runner)
+    {
+        LimitSample? Simulate(double share, int paths)
         {
-            return new PassCondition(leader.Range, end);
+            var request = varied.CreateRequest(moves.SelectMany(move => move.Input.Set(move.At(share))), paths);
+            return runner.Run([request]) is [{ Error: null } result] ? new(varied.Campaign, limit, result) : null;
+        }
+
+        bool Breaches(double share) =>
+            Simulate(share, varied.PilotPaths) is { IsClearBreach: true }
+            || Simulate(share, varied.Stated.Paths) is { Holds: false };
+        if (!Breaches(1))
+        {
+            return null;
         }
 
         var safe = 0.0;
         var breached = 1.0;
-        for (var halving = 0; halving < Halvings; halving++)
+        for (var halving = 0; halving < Halvings && moves.Any(move => move.Input.IsContinuous); halving++)
         {
             var middle = (safe + breached) / 2;
-            (safe, breached) = Breaches(leader.Interpolate(end, middle)) ? (safe, middle) : (middle, breached);
+            (safe, breached) = Breaches(middle) ? (safe, middle) : (middle, breached);
         }
 
         // An integer can round to a value that holds.
-        var breakEven = leader.Interpolate(end, (safe + breached) / 2);
-        var isSafe = breakEven == leader.Interpolate(end, safe);
-        return new PassCondition(leader.Range, isSafe ? leader.Interpolate(end, breached) : breakEven);
+        var share = (safe + breached) / 2;
+        var conditions = Array.ConvertAll(moves, move =>
+            new PassCondition(move.Input.Range, move.At(move.At(share) == move.At(safe) ? breached : share)));
+        return conditions[0] with { Partner = conditions.ElementAtOrDefault(1) };
     }
 
     /// <summary>Returns the ends of the ranges that may cause the breach, the most likely first.</summary>
-    private static IEnumerable<(Assumption Input, double End)> ListSuspects(VariedCase varied, AssumptionCheck check)
+    private static IEnumerable<Move> ListSuspects(VariedCase varied, AssumptionCheck check)
     {
         Assumption Find(string key) => varied.Assumptions.First(assumption => assumption.Range.Key == key);
         if (check.ListedValues.Count > 0)
         {
-            return check.ListedValues.Select(listed => (Find(listed.Key), listed.Value));
+            return check.ListedValues.Select(listed => new Move(Find(listed.Key), listed.Value));
         }
 
         var correlated = check.Drivers
-            .Select(driver => (Find(driver.Input.Key), driver.Correlation > 0 ? driver.Input.High : driver.Input.Low));
+            .Select(d => new Move(Find(d.Input.Key), d.Correlation > 0 ? d.Input.High : d.Input.Low));
         var leading = check.Drivers.Count > 0 ? Find(check.Drivers[0].Input.Key) : varied.Assumptions[0];
         var others = varied.Assumptions.Where(assumption => assumption.IsListed).Prepend(leading)
-            .SelectMany(assumption => assumption.Ends.Select(end => (Input: assumption, End: end)));
-        return correlated.Union<(Assumption Input, double End)>(others).Where(e => e.End != e.Input.Range.Value);
+            .SelectMany(assumption => assumption.Ends.Select(end => new Move(assumption, end)));
+        return correlated.Union(others).Where(move => move.End != move.Input.Range.Value);
+    }
+
+    /// <summary>The way from the stated value of an input to one end of its range.</summary>
+    private sealed record Move(Assumption Input, double End)
+    {
+        public double At(double share) => Input.IsContinuous ? Input.Interpolate(End, share) : End;
     }
 }

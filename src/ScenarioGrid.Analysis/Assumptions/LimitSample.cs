@@ -30,6 +30,9 @@ internal sealed class LimitSample
 
     public bool Holds => Meets(Value);
 
+    /// <summary>True if independent, unweighted paths breach the limit at 95 % confidence.</summary>
+    public bool IsClearBreach => !Holds && _sample.Weighted is null && IsClear(designEffect: 1);
+
     /// <summary>The mean of the measure, with the sign that makes higher values worse.</summary>
     public double MeanHarm =>
         _sample.Paths == 0 ? 0 : new Mean().Evaluate(_sample).Value * (_limit.Sign[0] == '<' ? 1 : -1);

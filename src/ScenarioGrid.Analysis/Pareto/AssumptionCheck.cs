@@ -63,7 +63,11 @@ public sealed record AssumptionDriver(AssumedRange Input, double Correlation, bo
 /// <summary>The assumed input that brings a conditional configuration closest to its limit.</summary>
 /// <param name="Input">The input.</param>
 /// <param name="BreakEven">
-/// The approximate value at which the limit breaks while all other inputs have their stated values. It is null if no
-/// plausible value of this input breaks the limit alone.
+/// The approximate value at which the limit breaks while the other inputs have their stated values. It is null if a
+/// breach takes more inputs than this one and its partner.
 /// </param>
-public sealed record PassCondition(AssumedRange Input, double? BreakEven);
+public sealed record PassCondition(AssumedRange Input, double? BreakEven)
+{
+    /// <summary>A second input that must reach its own break-even value too, or null.</summary>
+    public PassCondition? Partner { get; init; }
+}

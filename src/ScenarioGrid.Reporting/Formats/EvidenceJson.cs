@@ -75,9 +75,8 @@ internal static class EvidenceJson
 
         var drivers = check.Drivers.Where(driver => driver.IsSignificant)
             .Select(driver => ConvertRange(driver.Input, "rankCorrelation", _ => driver.Correlation));
-        var condition = check.Condition is var (leader, breakEven)
-            ? ConvertRange(leader, "breakEven", parameter => ConvertBreakEven(parameter, breakEven))
-            : null;
+        var conditions = new[] { check.Condition, check.Condition?.Partner }.OfType<PassCondition>()
+            .Select(c => ConvertRange(c.Input, "breakEven", parameter => ConvertBreakEven(parameter, c.BreakEven)));
         return new JsonObject
         {
             ["cell"] = check.Cell,
@@ -90,7 +89,7 @@ internal static class EvidenceJson
             ["value"] = ToNumber(check.Value),
             ["breachShare"] = check.BreachShare,
             ["drivers"] = ToArray(drivers),
-            ["condition"] = condition,
+            ["conditions"] = ToArray(conditions),
             ["error"] = check.Error,
         };
     }

@@ -23,8 +23,9 @@ internal static partial class AssumptionsBlock
         var cells = ProposalSummary.AppendToCells(context).Where(cell => cell.Passes && cell.Assumptions is not null);
         var check = cells.Select(cell => cell.Assumptions).OrderByDescending(check => check!.Holds).LastOrDefault();
         var drivers = (check?.Drivers ?? []).Where(driver => driver.IsSignificant).ToList();
-        AssumedRange[] leader = check?.Condition is { } condition ? [condition.Input] : [];
-        var ranges = leader.Concat(drivers.Select(driver => driver.Input)).DistinctBy(range => range.Key).ToList();
+        AssumedRange?[] leaders = [check?.Condition?.Input, check?.Condition?.Partner?.Input];
+        var ranges = leaders.OfType<AssumedRange>().Concat(drivers.Select(driver => driver.Input))
+            .DistinctBy(range => range.Key).ToList();
 
         var table = new TableBuilder<AssumedRange>(ranges);
         table.AddText("Assumption", range => ConditionText.GetLabel(campaign, range));
@@ -46,8 +47,10 @@ internal static partial class AssumptionsBlock
     private static MemoNote Describe(MemoContext context, EvaluatedCell cell)
     {
         var check = cell.Assumptions!;
-        var scope = $"{Prose.Count(check.Inputs, "input")} drawn {check.Draws} times for {context.Name(cell)} in "
-            + $"{context.NameCase(check.StressCase)}.";
+        var inputs = check.ListedValues.Count > 0
+            ? $"{Prose.Count(check.ListedValues.Count, "listed value")} tried"
+            : $"{Prose.Count(check.Inputs, "input")} drawn {check.Draws} times";
+        var scope = $"{inputs} for {context.Name(cell)} in {context.NameCase(check.StressCase)}.";
         var text = check switch
         {
             { Error: not null } => ConditionalVerdict.DescribeResult(context, check),

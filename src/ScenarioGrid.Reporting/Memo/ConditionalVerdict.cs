@@ -52,15 +52,15 @@ internal sealed class ConditionalVerdict(MemoContext context)
         var limit = context.Limits[check.Limit];
         var inputs = check.ListedValues.Count > 0 ? "At the worst listed assumptions" : "When assumptions vary";
         var place = check.StressCase is null ? "" : " under stress";
-        var label = SettingLabels.ToLowerCase(limit.Label);
         if (check.BreachShare is not { } share)
         {
-            return $"{inputs}{place}, {label} is {limit.Format(check.Value)} (limit {limit.LimitText}).";
+            var statistic = MeasureLabels.Get(context.Campaign, limit.Measure, limit.Statistic);
+            return $"{inputs}{place}, {statistic} is {limit.Format(check.Value)} (limit {limit.LimitText}).";
         }
 
         var level = double.Parse(limit.Statistic[1..], CultureInfo.InvariantCulture) / 100;
         var allowed = QuantityFormat.Rounded(limit.IsHigherBetter ? level : 1 - level, 6);
-        var measure = label[..label.LastIndexOf(',')];
+        var measure = MeasureLabels.Get(context.Campaign, limit.Measure);
         var bound = Figures.FormatExact(limit.Limit!.Limit, limit.Unit);
         return $"{inputs}{place}, {measure} is {(limit.IsHigherBetter ? "below" : "above")} {bound} on "
             + $"{Figures.Format(share, Fraction.Info, allowed)} of paths "

@@ -20,24 +20,23 @@ public static class ConditionText
             return "at the stated values only";
         }
 
-        var label = SettingLabels.ToLowerCase(GetLabel(campaign, input));
+        var label = Name(campaign, input);
         if (breakEven is not { } value)
         {
             return $"unless {label} and other assumptions are worse together";
         }
 
-        var parameter = FindParameter(campaign, input);
-        var assumed = $"(assumed: {Format(campaign, input, input.Value)})";
-        if (parameter.Unit is null || !double.IsFinite(input.High))
+        var bound = FormatBreakEven(campaign, check.Condition);
+        if (check.Condition.Partner is { } partner)
         {
-            return $"unless {label} is {Format(campaign, input, value)} {assumed}";
+            return $"until {label} is {bound} and {Name(campaign, partner.Input)} {FormatBreakEven(campaign, partner)}";
         }
 
-        // Rounding must not move the value far towards the stated one, or past it.
-        var rounded = Enumerable.Range(Digits, 3).Select(digits => QuantityFormat.Rounded(value, digits))
-            .FirstOrDefault(near => Math.Abs(near - value) < Math.Abs(input.Value - value) / 4, value);
+        var assumed = $"(assumed: {Format(campaign, input, input.Value)})";
         var side = value > input.Value ? "below" : "above";
-        return $"while {label} is {side} about {Format(campaign, input, rounded)} {assumed}";
+        return IsDiscrete(campaign, input)
+            ? $"unless {label} is {bound} {assumed}"
+            : $"while {label} is {side} {bound} {assumed}";
     }
 
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>
@@ -49,4 +48,25 @@ public static class ConditionText
 
     internal static ParameterInfo FindParameter(Campaign campaign, AssumedRange input) =>
         new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
+
+    private static string Name(Campaign campaign, AssumedRange input) =>
+        SettingLabels.ToLowerCase(GetLabel(campaign, input));
+
+    private static bool IsDiscrete(Campaign campaign, AssumedRange input) =>
+        FindParameter(campaign, input).Unit is null || !double.IsFinite(input.High);
+
+    private static string FormatBreakEven(Campaign campaign, PassCondition condition)
+    {
+        var input = condition.Input;
+        var value = condition.BreakEven!.Value;
+        if (IsDiscrete(campaign, input))
+        {
+            return Format(campaign, input, value);
+        }
+
+        // Rounding must not move the value far towards the stated one, or past it.
+        var rounded = Enumerable.Range(Digits, 3).Select(digits => QuantityFormat.Rounded(value, digits))
+            .FirstOrDefault(near => Math.Abs(near - value) < Math.Abs(input.Value - value) / 4, value);
+        return $"about {Format(campaign, input, rounded)}";
+    }
 }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Assumptions;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -31,72 +32,109 @@ public class AssumptionStepTests
 
     private static double Depth { get; } = CampaignRuns.RunMeans(CreateCampaign("", paths: 8))("pool.depth");
 
-    private static string DepthAbove(double multiple) =>
-        FormattableString.Invariant($"pool.depth.mean > {multiple * Depth:F0} USD");
+    private static string DepthAbove(double multiple, string pool = "pool") =>
+        FormattableString.Invariant($"{pool}.depth.p5 > {multiple * Depth:F0} USD");
 
-    private static DecisionState Screen(Campaign campaign, ICaseRunner? runner = null)
-    {
-        var state = new DecisionState(campaign, CellRunner.Run(new ScenarioPlan(campaign)), DecisionEvidence.None);
-        runner ??= new LocalCaseRunner(campaign, new ParallelOptions());
-        state = state.With(new AssumptionStep().Advance(state, runner)!);
-        Assert.Null(new AssumptionStep().Advance(state, runner));
-        return state;
-    }
+    private static string Flight => "  stress: [{name: flight, shock: liquidity-flight, venue: pool, fraction: 10 %, "
+        + "halfLife: 0s}]\n";
 
-    private static Finding[] GetFindings(DecisionState state) =>
-    [
-        .. new AssumptionRule().Apply(
-            new AssessmentContext(state)),
-    ];
+    private static DecisionState Check(Campaign campaign, ICaseRunner? runner = null) => DecisionProcess.Apply(
+        [new AssumptionStep(), new ConditionStep()],
+        new DecisionState(campaign, CellRunner.Run(new ScenarioPlan(campaign)), DecisionEvidence.None),
+        runner ?? new LocalCaseRunner(campaign, new ParallelOptions()),
+        CancellationToken.None);
+
+    private static RunStatus GetStatus(DecisionState state) => RunAssessor.Assess(state, true, 0).Status;
 
     [Fact]
-    public void A_pass_that_half_the_default_liquidity_overturns_gets_a_warning()
+    public void A_pass_that_rests_on_a_default_is_conditional_and_names_the_break_even_value()
     {
-        var state = Screen(CreateCampaign(DepthAbove(0.75)));
-        var effect = state.Evidence.Assumptions!.Effects[0];
-        Assert.Equal(["other", "pool"], effect.OtherOwners.Prepend(effect.Owner));
-        Assert.Equal(("liquidity", 50e6, Verdict.Fail), (effect.Parameter, effect.TriedValue, effect.VerdictAfter));
-        Assert.Equal(0.5, effect.After.Value / effect.Before.Value, 0.01);
-        var finding = Assert.Single(GetFindings(state));
-        Assert.Equal((FindingCode.AssumptionOverturnsPass, FindingSeverity.Warning), (finding.Code, finding.Severity));
+        var state = Check(CreateCampaign(DepthAbove(0.8)));
+
+        var condition = Assert.Single(state.Evidence.AssumptionChecks).Condition!;
+        Assert.Equal(RunStatus.Conditional, GetStatus(state));
+        Assert.Equal(["other", "pool"], condition.Input.Owners);
+        Assert.Equal(80e6, condition.BreakEven!.Value, 4e6);
     }
 
     [Theory]
-    [InlineData(8)]
-    [InlineData(128)]
-    public void A_value_in_the_file_is_screened_only_if_it_is_listed_as_an_assumption(int paths)
-    {
-        const string Pool = "    guess: {kind: constant-product-venue, market: eth, liquidity: 100M USD}";
-        var limit = DepthAbove(0.75).Replace("pool.", "guess.", StringComparison.Ordinal);
-        Assert.Empty(GetFindings(Screen(CreateCampaign(limit, paths, Pool))));
+    [InlineData(0.25, "", RunStatus.Pass)]
+    [InlineData(0.25, "draft: true", RunStatus.Conditional)]
+    [InlineData(1.5, "draft: true", RunStatus.Fail)]
+    [InlineData(0.8, "assumptions: {pool.liquidity: [90M USD]}", RunStatus.Pass)]
+    [InlineData(0.8, "assumptions: {pool.liquidity: [79M USD, 1B USD]}", RunStatus.Conditional)]
+    [InlineData(0.8, "uncertainties: {pool.liquidity: [99M USD]}", RunStatus.Conditional)]
+    public void The_status_follows_from_the_ranges_in_the_file(double limit, string more, RunStatus expected) =>
+        Assert.Equal(expected, GetStatus(Check(CreateCampaign(DepthAbove(limit), more: more))));
 
-        var state = Screen(CreateCampaign(limit, paths, Pool + "\nassumptions: {guess.liquidity: [90M USD, 60M USD]}"));
-        var effect = state.Evidence.Assumptions!.Effects[0];
-        Assert.Equal(("guess", 60e6, paths), (effect.Owner, effect.TriedValue, effect.Paths));
-        Assert.Equal(0.6, effect.After.Value / effect.Before.Value, 0.01);
-        Assert.Equal(FindingCode.AssumptionOverturnsPass, Assert.Single(GetFindings(state)).Code);
+    [Fact]
+    public void A_value_in_the_file_is_taken_as_known()
+    {
+        const string Pool = "    known: {kind: constant-product-venue, market: eth, liquidity: 100M USD}";
+        Assert.Equal(RunStatus.Pass, GetStatus(Check(CreateCampaign(DepthAbove(0.8, "known"), more: Pool))));
     }
 
     [Fact]
-    public void Listed_values_replace_the_usual_ones_of_a_default()
+    public void Listed_values_that_hold_alone_are_combined()
     {
-        var state = Screen(CreateCampaign(DepthAbove(0.75), more: "assumptions: {pool.liquidity: [90M USD]}"));
-        var effect = Assert.Single(state.Evidence.Assumptions!.Effects, e => e.Parameter == "liquidity");
-        Assert.Equal(("pool", 90e6, Verdict.Pass), (effect.Owner, effect.TriedValue, effect.VerdictAfter));
+        const string Listed = "assumptions: {pool.liquidity: [70M USD, 1B USD], flight.fraction: [5 %, 40 %]}";
+
+        var check = Check(CreateCampaign(DepthAbove(0.46), more: Flight + Listed)).Evidence.AssumptionChecks[0];
+
+        Assert.Equal([70e6, 0.4], check.ListedValues.Select(listed => listed.Value));
+        Assert.NotNull(check.Condition!.Partner!.BreakEven);
     }
 
     [Fact]
-    public void A_listed_value_that_cannot_be_simulated_counts_as_not_tested()
+    public void A_limit_is_checked_in_its_tightest_case()
     {
-        var campaign = CreateCampaign(DepthAbove(0.75), paths: 8, "assumptions: {pool.fee: [1 %], feed.latency: [1m]}");
-        var state = Screen(campaign, new FailingRunner(campaign, "pool.fee"));
-        Assert.Equal(1, state.Evidence.Assumptions!.InputsScreened);
-        var finding = Assert.Single(GetFindings(state), f => f.Code == FindingCode.AssumptionNotTested);
-        Assert.Equal(("pool.fee", FindingSeverity.Warning), (finding.Subject, finding.Severity));
+        var campaign = CreateCampaign(DepthAbove(0.5), more: Flight + "uncertainties: {flight.fraction: [40 %]}");
+
+        var check = Check(campaign).Evidence.AssumptionChecks[0];
+
+        Assert.Equal((false, campaign.StressCases.All[0].Name), (check.Holds, check.StressCase));
+    }
+
+    [Theory]
+    [InlineData(0.25)]
+    [InlineData(0.95)]
+    public void Drawing_stops_when_the_answer_is_clear(double limit) => Assert.InRange(
+        Check(CreateCampaign(DepthAbove(limit), paths: 384)).Evidence.AssumptionChecks[0].Draws, 32, 64);
+
+    [Theory]
+    [InlineData(50, RunStatus.Fail, 400e6)]
+    [InlineData(100, RunStatus.Conditional, 100e6)]
+    public void A_passing_configuration_is_preferred_but_never_forces_a_change(
+        int current, RunStatus status, double recommended)
+    {
+        var text = CreateCampaign(DepthAbove(0.8), more: Flight + $$"""
+            assumptions: {flight.fraction: [60 %]}
+            sweep: {pool.liquidity: [50M USD, 100M USD, 150M USD, 400M USD, 800M USD]}
+            current: {pool.liquidity: {{current}}M USD}
+            """).Text;
+
+        var state = Check(TestCampaigns.Parse(text.Replace("maximise", "minimise", StringComparison.Ordinal)));
+
+        var recommendation = state.Frontier.Recommendation!;
+        Assert.Equal((status, recommended), (GetStatus(state), recommendation.Cell.Settings[0]));
+        var offered = recommendation.Options.Select(option => option.Cell).Append(recommendation.Cell);
+        Assert.Equal(400e6, offered.Single(cell => cell.HoldsAcrossRanges).Settings[0]);
+    }
+
+    [Theory]
+    [InlineData("feed.nodeDelay", "numeric-fault")]
+    [InlineData("pool.fee", "rule: too high")]
+    public void A_plausible_value_that_cannot_be_simulated_withholds_the_pass(string key, string error)
+    {
+        var campaign = CreateCampaign(DepthAbove(0.25), more: "assumptions: {pool.fee: [1 %]}");
+
+        var state = Check(campaign, new FailingRunner(campaign, key, error));
+
+        Assert.Equal((RunStatus.Conditional, error), (GetStatus(state), state.Evidence.AssumptionChecks[0].Error));
     }
 
     [Fact]
-    public void Assumptions_without_an_objective_or_a_limit_get_a_warning()
+    public void Assumptions_without_a_limit_get_a_warning()
     {
         var campaign = TestCampaigns.Parse("""
             version: 1
@@ -120,87 +158,63 @@ public class AssumptionStepTests
     }
 
     [Fact]
-    public void A_pass_with_enough_headroom_stands_and_every_input_with_a_range_is_screened()
-    {
-        var state = Screen(CreateCampaign(DepthAbove(0.25)));
-        var screening = state.Evidence.Assumptions!;
-        Assert.Empty(GetFindings(state));
-        Assert.Equal("liquidity", screening.Effects[0].Parameter);
-        Assert.Equal(screening.InputsEligible - screening.InputsWithoutRange, screening.InputsScreened);
-        Assert.InRange(screening.Paths, 1, 8 * 128);
-    }
-
-    [Fact]
-    public void A_failure_that_twice_the_default_liquidity_overturns_is_reported() => Assert.Equal(
-        FindingCode.AssumptionOverturnsFailure,
-        Assert.Single(GetFindings(Screen(CreateCampaign(DepthAbove(1.5))))).Code);
-
-    [Fact]
-    public void A_pass_is_screened_in_the_user_defined_stress_case_with_the_least_headroom()
-    {
-        var campaign = CreateCampaign(DepthAbove(0.4), more: """
-              stress: [{name: flight, shock: liquidity-flight, venue: pool, fraction: 10 %, halfLife: 0s}]
-            uncertainties: {flight.fraction: [40 %]}
-            """);
-        var effect = Screen(campaign).Evidence.Assumptions!.Effects[0];
-        Assert.True(effect.OverturnsVerdict);
-        Assert.Equal(campaign.StressCases.All[0].Name, effect.StressCase);
-    }
-
-    [Fact]
-    public void An_input_that_the_user_has_stressed_is_not_varied_again()
-    {
-        var state = Screen(CreateCampaign(DepthAbove(0.75), more: "uncertainties: {pool.liquidity: [90M USD]}"));
-        Assert.Empty(GetFindings(state));
-    }
-
-    [Fact]
-    public void A_quick_trial_is_not_screened_and_claims_no_coverage()
-    {
-        var screening = Screen(CreateCampaign(DepthAbove(0.75), paths: 16)).Evidence.Assumptions!;
-        Assert.Equal((0, 0L), (screening.InputsScreened, screening.Paths));
-        Assert.True(screening.InputsEligible > 0);
-    }
-
-    [Fact]
-    public void An_input_that_makes_the_simulation_fail_is_not_counted_as_screened()
-    {
-        var campaign = CreateCampaign(DepthAbove(0.75));
-        var state = Screen(campaign, new FailingRunner(campaign, "feed.nodeDelay"));
-        var screening = state.Evidence.Assumptions!;
-        Assert.Equal(screening.InputsEligible - screening.InputsWithoutRange - 1, screening.InputsScreened);
-        Assert.Single(GetFindings(state));
-    }
-
-    [Fact]
-    public void Every_trial_satisfies_the_constraints_between_parameters()
+    public void Every_draw_satisfies_the_constraints_between_parameters()
     {
         var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("depeg-with-default-borrowers"));
         var plan = new ScenarioPlan(campaign);
-        var settings = plan.Cells.Settings(0);
-        foreach (var trial in Assumption.FindAll(campaign).SelectMany(a => a.GetTrials(plan, settings)))
+        var varied = new VariedCase(plan, null, new CaseRequest(plan.Cells.Settings(0), 8) { KeepsTimeGrid = true });
+        for (var draw = 0; draw < 64; draw++)
         {
-            var request = new CaseRequest(settings, 8) { Overrides = [.. trial.Overrides] };
-            var changed = CaseSimulator.CreateCampaign(campaign, request);
+            var changed = CaseSimulator.CreateCampaign(campaign, varied.CreateRequest(varied.Set(varied.Draw(draw)), 8));
             Assert.Empty(changed.Instances.SelectMany(instance => instance.Kind.Check(instance.Values)));
         }
     }
 
     [Fact]
-    [Trait("Length", "Long")]
-    public void The_default_distribution_of_borrowers_is_named_in_a_depeg()
+    public void Draws_are_triangular_on_a_logarithmic_scale()
     {
-        var screening = Screen(TestCampaigns.Parse(TestCampaigns.ReadCase("depeg-with-default-borrowers")))
-            .Evidence.Assumptions!;
-        Assert.Contains(screening.Effects, effect => effect.Parameter is "ratioDecay" or "ratioHigh");
+        var plan = new ScenarioPlan(CreateCampaign(DepthAbove(1), more: "assumptions: {pool.liquidity: [25M USD]}"));
+        var varied = new VariedCase(plan, null, new CaseRequest([], 8));
+
+        var values = Enumerable.Range(0, 1000).Select(draw => varied.Draw(draw)[0]).ToList();
+
+        Assert.InRange(values.Count(value => value < 100e6), 450, 550);
+        Assert.InRange(values.Count(value => value < 50e6), 95, 155);
     }
 
-    private sealed class FailingRunner(Campaign campaign, string key) : ICaseRunner
+    [Theory]
+    [InlineData("fixed-price-oracle", true)]
+    [InlineData("push-feed", false)]
+    public void A_depeg_is_drawn_down_to_30_percent_only_if_the_oracle_is_fixed(string oracle, bool isDrawn)
+    {
+        var campaign = CreateCampaign(DepthAbove(1), more: $$"""
+                coin: {kind: peg-market}
+                price: {kind: {{oracle}}, market: coin}
+              stress: [{name: depeg, shock: price-jump, market: coin, size: -7 %}]
+            """);
+
+        var ranges = Assumption.FindAll(new ScenarioPlan(campaign), []).Select(assumption => assumption.Range);
+
+        Assert.Equal(isDrawn, ranges.Any(range => range is { Key: "depeg.size", Low: -0.3 }));
+    }
+
+    [Fact]
+    public void Path_values_survive_serialisation()
+    {
+        var request = new CaseRequest([], 8) { KeepsPathValues = true };
+        var result = CaseSimulator.Run(CreateCampaign(DepthAbove(1)), request);
+
+        Assert.Equal(8, Assert.Single(result.PathValues).Length);
+        Assert.Equal(result.PathValues, CellResult.Read(result.ToBytes()).PathValues);
+        Assert.Throws<InvalidDataException>(() => CellResult.Read(result.ToBytes().AsSpan(0, 60)));
+    }
+
+    private sealed class FailingRunner(Campaign campaign, string key, string error) : ICaseRunner
     {
         public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) =>
         [
             .. requests.Select(request => request.Overrides.Any(input => input.Key == key)
-                ? new CellResult(0, [], "fault")
+                ? new CellResult(0, [], error)
                 : CaseSimulator.Run(campaign, request)),
         ];
     }

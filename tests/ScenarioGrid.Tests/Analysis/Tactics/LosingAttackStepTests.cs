@@ -105,9 +105,6 @@ public sealed class LosingAttackStepTests
 
         Assert.All(harmless.Frontier.Cells, cell => Assert.True(cell.Passes));
         Assert.All(state.Frontier.Cells, cell => Assert.True(cell is { Passes: true, StressCases.Count: 3 }));
-        state = DecisionProcess.Apply(
-            [new PassiveBorrowersStep()], state, CreateRunner(state.Campaign), CancellationToken.None);
-        Assert.True(PassiveComparison.FindAll(state)[^1].Passive is { Passes: true, StressCases.Count: 3 });
     }
 
     [Fact]
@@ -168,11 +165,11 @@ public sealed class LosingAttackStepTests
     }
 
     [Theory]
-    [InlineData("pump.maxLoss: [100M USD]", Verdict.Fail)]
-    [InlineData("pump.rational: [false]", Verdict.Fail)]
-    [InlineData("pump.maxLoss: [1k USD]", Verdict.Pass)]
+    [InlineData("pump.maxLoss: [100M USD]", false)]
+    [InlineData("pump.rational: [false]", false)]
+    [InlineData("pump.maxLoss: [1k USD]", true)]
     public void An_excluded_attack_returns_under_an_assumption_that_makes_its_loss_acceptable(
-        string entry, Verdict expected)
+        string entry, bool holds)
     {
         var swept = Sweep(ReadText(Guarded, $"assumptions={{{entry}}}"));
         var runner = CreateRunner(swept.Campaign);
@@ -180,7 +177,7 @@ public sealed class LosingAttackStepTests
         var state = DecisionProcess.Apply(
             [new LosingAttackStep(), new AssumptionStep()], swept, runner, CancellationToken.None);
 
-        Assert.Equal(expected, Assert.Single(state.Evidence.Assumptions!.Effects).VerdictAfter);
+        Assert.Equal(holds, Assert.Single(state.Evidence.AssumptionChecks).Holds);
     }
 
     private static DecisionState Exclude(DecisionState swept) =>

@@ -105,11 +105,11 @@ public class JsonReportTests
             Capital = 2e7,
             VictimLoss = 9e6,
         };
-        var effect = new AssumptionEffect("vaults", "keeperCapital", 25e6, 5e6, 0, 4, one, one, Verdict.Fail, true);
+        var condition = new PassCondition(new AssumedRange(["vaults"], "keeperCapital", 25e6, 5e6, 50e6), 9e6);
         var evidence = new DecisionEvidence
         {
             TacticSearches = [new TacticSearchResult(0, "vaults", null, 12) { CheapestGriefing = best }],
-            Assumptions = new AssumptionScreening(3, [effect]),
+            AssumptionChecks = [new AssumptionCheck(0, Holds: false) { Condition = condition }],
         };
 
         var root = Json(SampleOutcome.TwoAxes() with { Evidence = evidence });
@@ -120,7 +120,7 @@ public class JsonReportTests
         Assert.Equal("english", (string)griefing["tactic"]!["vaults.sale"]!);
         Assert.Equal([2e7, 9e6], [(double)griefing["capital"]!, (double)griefing["victimLoss"]!]);
         Assert.Equal(-5e5, (double)griefing["profit"]!["value"]!);
-        Assert.Equal(1, (int)root["assumptions"]!["effects"]![0]!["limit"]!);
+        Assert.Equal(9e6, (double)root["assumptions"]![0]!["conditions"]![0]!["breakEven"]!);
         var origins = root["inputs"]!.AsArray().ToDictionary(n => (string)n!["name"]!, n => (string)n!["origin"]!);
         Assert.Equal("file", origins["vaults.window"]);
         Assert.Equal("assumed-default", origins["vaults.keeperCapital"]);

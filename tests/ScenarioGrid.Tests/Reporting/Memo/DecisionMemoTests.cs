@@ -78,29 +78,16 @@ public class DecisionMemoTests
     }
 
     [Fact]
-    public void An_assumption_that_overturns_the_pass_is_the_first_warning()
+    public void The_headline_of_a_conditional_run_gives_the_break_even_value()
     {
-        var effect = new AssumptionEffect(
-            "vaults", "liquidationBonus", 0.05, 0.1, Cell: 2, Criterion: 1, Known(3e6), Known(9e6), Verdict.Fail, true);
-        var evidence = new DecisionEvidence { Assumptions = new AssumptionScreening(20, [effect]) };
+        var condition = new PassCondition(new AssumedRange(["pool"], "refillTime", 60, 20, 150), BreakEven: 103);
+        var check = new AssumptionCheck(2, Holds: false) { Inputs = 20, Draws = 32, Value = 9e6, Condition = condition };
 
-        var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: new DecisionEvidence { AssumptionChecks = [check] }));
 
-        Assert.Matches("overturns.*vaults liquidation bonus at 10 %", memo.Warnings[0]);
-        Assert.EndsWith("|3M \u2192 9M USD|fail", GetRow(memo.Assumptions), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void An_assumption_has_a_label_a_key_and_no_verdict_that_its_paths_cannot_support()
-    {
-        var effect = new AssumptionEffect(
-            "pool", "refillTime", 0, 300, Cell: 2, Criterion: 1, Known(3e6), Known(4e6), null, false);
-        var evidence = new DecisionEvidence { Assumptions = new AssumptionScreening(20, [effect]) };
-
-        var block = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence)).Assumptions;
-
-        Assert.Matches(@"^Pool refill time\|assumed\|one block\|5 min\|.*4M USD$", GetRow(block));
-        Assert.StartsWith("pool.refillTime: Time", block.Notes[^1].Text, StringComparison.Ordinal);
+        Assert.Equal(RunStatus.Conditional, memo.Status);
+        Assert.Matches("pool refill time is below about 100 s.*60 s", memo.Title);
+        Assert.StartsWith("Pool refill time|pool.refillTime|60 s", GetRow(memo.Assumptions), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,0 +1,20 @@
+# Expected: no pass. The file calls 5 minutes plausible. VaR 95 is 1.4M USD at 3 minutes and 3.0M USD at 5.
+version: 1
+campaign: listed-assumption-fails
+seed: 1
+paths: 128
+scenario:
+  horizon: 4h
+  tick: 1m
+  stressTick: 1m
+  instances:
+    eth: {kind: gbm-market, spot: 3000 USD, volatility: 80 %/yr}
+    pool: {kind: constant-product-venue, market: eth, liquidity: 80M USD, refillTime: 1m}
+    feed: {kind: push-feed, market: eth}
+    lending: {kind: cdp-lending, oracle: feed, router: pool, debt: 60M USD, liquidationThreshold: 83 %, policy: passive,
+      cohorts: 8}
+  stress:
+  - {name: crash, at: 30m, shock: price-jump, market: eth, size: -35 %, fall: 2h, recovery: 0s}
+limits: [lending.badDebt.p95 < 600k USD]
+assumptions:
+  pool.refillTime: [5m]
