@@ -19,14 +19,11 @@ internal static class FindingRules
         new TacticRule(),
         new RefinementRule(),
         new UncalibratedBehaviourRule(),
-        new AdjacentFailureRule(),
         new RareEventRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
         new HorizonTooShortRule(),
         new PeakBadDebtRule(),
-        new MissingStressRule(),
-        new BoundaryOptimumRule(),
     ];
 
     public static IEnumerable<Finding> Apply(AssessmentContext context) => All.SelectMany(rule => rule.Apply(context));

@@ -22,7 +22,6 @@ internal sealed class TacticRule : IFindingRule
             .. context.AssessedCells.SelectMany(cell => DescribeExclusions(cell, evidence)),
             .. exhausted.Select(_ => new Finding(FindingCode.TacticRoundsExhausted, FindingSeverity.Warning)
                 .With("cells", searches.Count)),
-            .. attacks.Where(attack => attack.PinnedTactics.Count > 0).Select(DescribePins),
             .. attacks.Where(attack => AttackCoverage.IsCoveredOnlyBySuccess(campaign, attack)).Select(attack =>
                 new Finding(FindingCode.OnlySuccessLimited, FindingSeverity.Warning) { Subject = attack.Name }),
         ];
@@ -88,9 +87,4 @@ internal sealed class TacticRule : IFindingRule
                 .With("profit", result.Profit.Value)
                 .With("victimLoss", result.VictimLoss);
     }
-
-    private static Finding DescribePins(InstanceSpec attack) =>
-        new Finding(FindingCode.TacticsPinned, FindingSeverity.Info) { Subject = attack.Name }
-            .With("pinned", attack.PinnedTactics.Count)
-            .With("tactics", attack.Kind.Tactics.Count);
 }

@@ -80,14 +80,5 @@ internal static class TimeStepAssessment
                 };
             }
         }
-
-        foreach (var mean in result.Means.Where(mean => mean.IsMaterial))
-        {
-            var finding = new Finding(FindingCode.TimeStepChangesMean, FindingSeverity.Warning);
-            yield return (finding with { Subject = mean.Measure })
-                .With("mean", mean.Coarse)
-                .With("fineMean", mean.Fine)
-                .With("standardError", mean.StandardError);
-        }
     }
 }

@@ -101,6 +101,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Misappropriated { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Liabilities minus assets, whether or not the shortfall has been detected.</summary>
+    [BorneBy("customers", "lost")]
     [DisplayName("customers' money missing")]
     [Bounds(0)] public Lane<Usd> ReserveShortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -113,6 +114,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public FlagLane IsDetected { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
+    [BorneBy("customers", "reserveShortfall", "isDetected")]
     [Loss] [DisplayName("customers' money lost")]
     [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

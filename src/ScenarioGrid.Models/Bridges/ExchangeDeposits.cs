@@ -188,6 +188,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value taken by double spends.</summary>
+    [BorneBy("the exchange", "expectedLoss", "isExploited", "linked.victimLoss")]
     [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -199,6 +200,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     public FlagLane IsExploited { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Value of deposits that were double spent during an accidental fork.</summary>
+    [BorneBy("the exchange", "expectedLoss")]
     [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
     public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -113,6 +113,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Claims paid.</summary>
+    [BorneBy("the fund's capital providers", "funds", "isRuined", "linked.badDebt", "linked.stolen")]
     [DisplayName("claims paid")] [Outflow("usd")] [Bounds(0)]
     public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 

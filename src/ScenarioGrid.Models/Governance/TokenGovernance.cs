@@ -209,6 +209,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(Math.Max(p.Treasury - p.ExitLimit * p.Timelock, 0));
 
     /// <summary>Value stolen through malicious proposals.</summary>
+    [BorneBy("token holders", "isCaptured", "linked.victimLoss")]
     [DisplayName("value lost to a captured vote")] [Loss] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -218,6 +218,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// Share of the pool's initial equity that is lost if all positions close at the market price. It is at most 1, and
     /// a negative value is a gain.
     /// </summary>
+    [BorneBy("liquidity providers", "pool", ShareOf = ["pool"])]
     [DisplayName("liquidity providers' loss")]
     public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -232,16 +233,19 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value that the pool paid to traders who manipulated the price.</summary>
+    [BorneBy("liquidity providers", "providerLoss", "pool", "linked.victimLoss")]
     [Loss] [DisplayName("value taken by manipulation")]
     [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did.
     /// </summary>
+    [BorneBy("liquidity providers", "providerLoss", "pool")]
     [Loss] [DisplayName("loss to latency arbitrage")]
     [Bounds(0)] public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>
+    [BorneBy("profitable traders", "providerLoss", "pool")]
     [Loss] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Unpaid profits divided by the sum of the initial pool and the unpaid profits.</summary>

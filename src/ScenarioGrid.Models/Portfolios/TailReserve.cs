@@ -93,6 +93,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     [Bounds(0)] public Lane<Count> Breaches { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Losses in excess of the reserve.</summary>
+    [BorneBy("the reserve's owner")]
     [Loss] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>

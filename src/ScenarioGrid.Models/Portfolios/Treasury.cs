@@ -91,6 +91,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
 
     /// <summary>Expenses that are due but unpaid.</summary>
+    [BorneBy("the treasury's payees", "isInsolvent")]
     [Loss] [DisplayName("expenses not paid")]
     [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -140,6 +140,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     public Lane<Usd> NetLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value that attacks have taken after a fault.</summary>
+    [BorneBy("the services' users", "expectedLoss", "netLoss")]
     [Loss] [DisplayName("value taken in cascades")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -279,14 +279,17 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> ExpectedFaults { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Honest stake lost to faults.</summary>
+    [BorneBy("honest stakers", "expectedFaults")]
     [Loss] [DisplayName("honest stake slashed")]
     [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of the stake that the inactivity leak burned.</summary>
+    [BorneBy("offline stakers")]
     [Loss] [DisplayName("stake lost to the inactivity leak")]
     [Bounds(0)] public Lane<Usd> Leaked { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value stolen by corrupting the chain.</summary>
+    [BorneBy("the chain's users", "expectedLoss", "isCorrupted", "linked.victimLoss")]
     [Loss] [DisplayName("value taken by corrupt validators")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -163,6 +163,7 @@ public sealed class HybridVenue : Venue
     public Lane<Fraction> AmmShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Loss of the pool to arbitrage and uncrossing, before fees, at the market price.</summary>
+    [BorneBy("liquidity providers", "ammProfit")]
     [DisplayName("loss of the pool to arbitrage")]
     public Lane<Usd> AmmLvr { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
@@ -7,6 +8,7 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using static ScenarioGrid.Reporting.Formats.JsonValues;
 
@@ -82,6 +84,8 @@ internal sealed class JsonReport : ReportFormat
             ["expression"] = t.Text, ["limit"] = ToNumber(t.Limit),
             ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
+        ["memo"] = ConvertMemo(DecisionMemo.Create(data)),
+        ["uncoveredLosses"] = ToArray(data.UncoveredLosses.Select(ConvertLoss)),
         ["recommendation"] = RecommendationJson.Convert(data),
         ["attacks"] = EvidenceJson.ConvertAttacks(data),
         ["assumptions"] = EvidenceJson.ConvertAssumptions(data, inputs),
@@ -89,6 +93,22 @@ internal sealed class JsonReport : ReportFormat
         ["feedback"] = ToArray(data.Outcome.Feedback.Select(ConvertFeedback)),
         ["passiveBorrowers"] = ToArray(data.Outcome.Passive.Select(comparison => ConvertPassive(data, comparison))),
         ["pegFailures"] = ToArray(PeggedCollateral.Find(data.Campaign).Select(ConvertPeg)),
+    };
+
+    private static JsonObject ConvertMemo(DecisionMemo memo) => new()
+    {
+        ["title"] = memo.Title,
+        ["explanation"] = string.Join(' ', memo.Verdict),
+        ["caveats"] = ToArray(memo.Caveats),
+        ["appendix"] = ToArray(memo.Appendix),
+    };
+
+    private static JsonObject ConvertLoss(UncoveredLoss loss) => new()
+    {
+        ["measure"] = loss.Measure.Name,
+        ["bearer"] = loss.Bearer,
+        ["mean"] = loss.Mean,
+        ["es99"] = loss.ExpectedShortfall,
     };
 
     private static JsonObject ConvertPeg(PeggedCollateral peg)

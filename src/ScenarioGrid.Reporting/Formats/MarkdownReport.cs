@@ -16,14 +16,15 @@ internal sealed class MarkdownReport : ReportFormat
     {
         var memo = DecisionMemo.Create(data);
         string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
+        string[] loss = memo.UncoveredLoss is { } uncovered ? [Format(uncovered)] : [];
         List<string> paragraphs =
         [
             $"## {Escape(data.Campaign.Name)}",
             $"**{Escape($"{VerdictText.Label(memo.Status)}: {memo.Title}")}**",
             Escape(string.Join(' ', memo.Verdict)),
             .. morePaths,
-            .. memo.Warnings.Select(warning => $"> **Warning:** {Escape(warning)}"),
-            .. memo.Pegs.Select(Format),
+            .. memo.Caveats.Select(caveat => $"> **Caveat:** {Escape(caveat)}"),
+            .. loss,
             $"*Scenario:* {Escape($"{data.Campaign.Description.Trim()} ({memo.Scope})".TrimStart())}",
         ];
         paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));

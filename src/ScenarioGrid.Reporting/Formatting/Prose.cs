@@ -27,7 +27,10 @@ public static class Prose
 
     /// <summary>Shortens a text to its first words, followed by an ellipsis.</summary>
     public static string Shorten(string text, int maxWords) =>
-        text.Split(' ') is var words && words.Length > maxWords ? string.Join(' ', words[..maxWords]) + "\u2026" : text;
+        GetWords(text) is var words && words.Length > maxWords ? string.Join(' ', words[..maxWords]) + "\u2026" : text;
+
+    /// <summary>Splits a text at any white space.</summary>
+    public static string[] GetWords(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns a number followed by a regular noun, such as "1 cell" or "3 cells".</summary>
     public static string Count(long number, string noun) =>

@@ -18,7 +18,7 @@ public sealed class ReportView : IDocumentView
         Memo = new MemoView(data);
         SectionView[] sections =
         [
-            new FiguresView("findings", "Findings", "Other findings") { Sentences = Memo.Memo.OtherFindings },
+            new FiguresView("findings", "Notes", "Other caveats and notes") { Sentences = Memo.Memo.Appendix },
             new LimitsView(data), CreatePassiveSection(data),
             new StressCasesView(data), new FeedbackView(data),
             new FrontierView(data, Charts), new CostsView(data), new TradeOffsView(data),

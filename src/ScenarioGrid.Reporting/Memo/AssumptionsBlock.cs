@@ -108,7 +108,8 @@ internal static partial class AssumptionsBlock
         {
             var owners = MemoContext.Shorten(Prose.List(names));
             yield return new MemoNote("Long run", $"The positions in {owners} are assumed to have adapted to each "
-                + "threshold or margin. The figures do not describe the time just after a change.");
+                + "threshold or margin. The figures do not describe the time just after a change.")
+            { Rank = CaveatRank.Scope };
         }
     }
 

@@ -80,8 +80,8 @@ internal sealed class AttackSummary
         };
     });
 
-    /// <summary>Warns if a pass lacks a tactic search, or holds only against attackers who seek profit.</summary>
-    public IEnumerable<string> GetWarnings()
+    /// <summary>Returns a caveat if a pass holds only against attackers who seek profit.</summary>
+    public IEnumerable<string> DescribeBreachAtLoss()
     {
         var passing = Reported.Where(response => response.Cell.Passes);
         var griefing = passing.Select(response => response.CheapestGriefing).OfType<AttackCaseResult>();
@@ -90,8 +90,12 @@ internal sealed class AttackSummary
             yield return $"An attacker who accepts a loss of {Figures.FormatDollars(-tactic.Profit.Value)} can break "
                 + $"{_context.Name(_context.Cells[^1])} in {_context.NameCase(tactic.StressCase)}.";
         }
+    }
 
-        var scripted = passing.Where(response => response.TacticsTried == 0).ToList();
+    /// <summary>Returns a caveat if a pass lacks a search of tactics.</summary>
+    public IEnumerable<string> DescribeMissingSearch()
+    {
+        var scripted = Reported.Where(response => response.Cell.Passes && response.TacticsTried == 0).ToList();
         if (scripted.Count > 0 && _context.Limits.Count > 0)
         {
             var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Name)));

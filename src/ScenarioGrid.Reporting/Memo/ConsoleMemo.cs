@@ -21,8 +21,6 @@ public sealed class ConsoleMemo
     private readonly string? _runFolder;
     private readonly int _width;
     private readonly TextLayout _layout;
-    private readonly Section _warnings;
-    private readonly Section _pegs;
     private readonly List<Section> _sections;
 
     /// <summary>Prepares the layout.</summary>
@@ -37,9 +35,6 @@ public sealed class ConsoleMemo
         _runFolder = runFolder;
         _width = Math.Clamp(width, MinWidth, MaxWidth);
         _layout = new TextLayout(_width);
-        var warnings = new MemoBlock("warnings", "", [], [.. memo.Warnings.Select(w => new MemoNote("Warning", w))]);
-        _warnings = new Section(warnings, null);
-        _pegs = new Section(new MemoBlock("pegs", "", [], memo.Pegs), null);
         var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart);
         _sections = [.. blocks.SelectMany(block => block.Tables.Append(null).Select(t => new Section(block, t)))];
     }
@@ -47,8 +42,7 @@ public sealed class ConsoleMemo
     /// <summary>Returns the lines of the whole memo. Only commands can exceed the width.</summary>
     public IReadOnlyList<StyledText> LayOutDetails()
     {
-        List<StyledText> lines = [.. LayOutVerdict(), .. LayOut(_warnings, _warnings.Count, isSummary: false)];
-        lines.AddRange(LayOut(_pegs, _pegs.Count, isSummary: false));
+        var lines = LayOutVerdict();
         foreach (var block in _sections.Where(section => section.Count > 0).GroupBy(section => section.Block))
         {
             lines.AddRange("", StyledText.Bold(block.Key.Title));
@@ -62,7 +56,7 @@ public sealed class ConsoleMemo
     /// <summary>Returns at most <see cref="MaxLines"/> lines, with as many rows and notes as fit.</summary>
     public IReadOnlyList<StyledText> LayOutSummary()
     {
-        var counts = _sections.Append(_warnings).Append(_pegs).ToDictionary(section => section, _ => 0);
+        var counts = _sections.ToDictionary(section => section, _ => 0);
         foreach (var (section, target) in GetPriorities())
         {
             while (counts[section] < Math.Min(target, section.Count))
@@ -88,11 +82,9 @@ public sealed class ConsoleMemo
         IEnumerable<(Section, int)> Rows(MemoBlock block, int count) => Allow(block, isTable: true, count);
         IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => Allow(block, isTable: false, count);
 
-        List<(Section, int)> order = [(_warnings, 2), (_pegs, 1)];
-        order.AddRange([.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)]);
-        order.AddRange([(_warnings, MaxLines), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
+        List<(Section, int)> order = [.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)];
+        order.AddRange([.. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
         order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 1), .. Notes(_memo.Assumptions, 1)]);
-        order.Add((_pegs, 3));
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
         order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 3), .. Notes(_memo.Impact, 1)]);
@@ -102,8 +94,7 @@ public sealed class ConsoleMemo
 
     private List<StyledText> LayOutSummary(Dictionary<Section, int> counts)
     {
-        List<StyledText> lines = [.. LayOutVerdict(), .. LayOut(_warnings, counts[_warnings], isSummary: true)];
-        lines.AddRange(LayOut(_pegs, counts[_pegs], isSummary: true));
+        var lines = LayOutVerdict();
 
         // The notes of the later blocks are collected below their tables, which saves empty lines.
         var shown = _sections.Where(section => counts[section] > 0).OrderBy(section => IsLateNotes(section) ? 1 : 0);
@@ -137,13 +128,16 @@ public sealed class ConsoleMemo
             _ => Verdict.Undecided,
         };
         var status = StyledText.From(new MemoValue($"{VerdictText.Label(_memo.Status)}: ", verdict));
-        var morePaths = _memo.MorePaths is { } note ? LayOut(note, isWarning: false, isSummary: false) : [];
+        var morePaths = _memo.MorePaths is { } note ? LayOut(note, isSummary: false) : [];
+        var loss = _memo.UncoveredLoss is { } uncovered ? LayOut(uncovered, isSummary: false) : [];
+        var label = StyledText.Yellow("Caveat: ");
+        var notes = morePaths.Concat(_memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text))));
         return
         [
             .. _layout.LayOutParagraph("", StyledText.Faint(JoinLines($"{_run}: {_memo.Scope}"))),
             .. _layout.LayOutParagraph(status, StyledText.Bold(JoinLines(_memo.Title))),
             .. _layout.LayOutParagraph("", JoinLines(string.Join(' ', _memo.Verdict))),
-            .. morePaths,
+            .. notes, .. loss,
         ];
     }
 
@@ -152,29 +146,24 @@ public sealed class ConsoleMemo
     {
         List<StyledText> lines = section.Table is { } table
             ? [.. _layout.LayOutTable(Shorten(table, count))]
-            : [.. section.Block.Notes.Take(count).SelectMany(note => LayOut(note, section == _warnings, isSummary))];
-        var isDecisive = section == _warnings || section == _pegs
-            || (section.Table is not null && _memo.BlocksBeforeChart.Contains(section.Block));
-        if (isDecisive && count < section.Count)
+            : [.. section.Block.Notes.Take(count).SelectMany(note => LayOut(note, isSummary))];
+        if (section.Table is not null && _memo.BlocksBeforeChart.Contains(section.Block) && count < section.Count)
         {
-            var item = section == _pegs ? "more peg" : "more row";
-            var omitted = Prose.Count(section.Count - count, section == _warnings ? "more warning" : item);
-            lines.Add(StyledText.Faint($"({omitted} in the full memo)"));
+            lines.Add(StyledText.Faint($"({Prose.Count(section.Count - count, "more row")} in the full memo)"));
         }
 
         return lines;
     }
 
-    private IEnumerable<StyledText> LayOut(MemoNote note, bool isWarning, bool isSummary)
+    private IEnumerable<StyledText> LayOut(MemoNote note, bool isSummary)
     {
-        var label = isWarning ? StyledText.Yellow($"{note.Label}: ") : CreateLabel(note.Label);
         var fits = note.Command?.Length <= _width - LabelWidth;
         if (isSummary && note == _memo.Reproduction.Notes[0])
         {
             return fits ? [CreateLabel("Reproduce") + note.Command!] : [];
         }
 
-        var lines = _layout.LayOutParagraph(label, JoinLines(note.Text));
+        var lines = _layout.LayOutParagraph(CreateLabel(note.Label), JoinLines(note.Text));
         return note.Command is null || (isSummary && !fits)
             ? lines
             : lines.Append(new string(' ', LabelWidth) + note.Command);
@@ -183,8 +172,7 @@ public sealed class ConsoleMemo
     private static StyledText CreateLabel(string text) => StyledText.Faint($"{text} ".PadRight(LabelWidth));
 
     /// <summary>Replaces white space with single spaces, so that text from a campaign cannot start a line.</summary>
-    private static string JoinLines(string text) =>
-        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    private static string JoinLines(string text) => string.Join(' ', Prose.GetWords(text));
 
     /// <summary>Returns the first rows of a table, without the columns that are empty in these rows.</summary>
     private static MemoTable Shorten(MemoTable table, int rowCount)

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -10,15 +11,28 @@ internal static class DataNotes
     private const string BorrowerCount = "borrowers";
     private const string RowCount = "rows";
 
-    /// <summary>Returns the assumptions of which loading the campaign warned, and the totals of its books.</summary>
-    public static IEnumerable<MemoNote> Create(Campaign campaign)
-    {
-        // The text after a semicolon is advice for the author of the file.
-        var caveats = campaign.Warnings.Where(warning => warning.Code == "ASSUMPTION")
-            .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.").Distinct();
-        var books = campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).Select(DescribeBook);
-        return caveats.Select(text => new MemoNote("Caveat", text)).Concat(books);
-    }
+    private static readonly string[] FixedOracles = ["fixed-price-oracle", "exchange-rate-oracle", "discount-oracle"];
+
+    /// <summary>Returns the totals of a campaign's books.</summary>
+    public static IEnumerable<MemoNote> Create(Campaign campaign) =>
+        campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).SelectMany(DescribeBook);
+
+    /// <summary>Returns the assumptions of which loading warned, without the advice to the file's author.</summary>
+    public static IEnumerable<string> GetWarnings(Campaign campaign) => campaign.Warnings
+        .Where(warning => warning.Code == "ASSUMPTION")
+        .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.");
+
+    /// <summary>Returns a caveat if a lender's oracle does not follow the market of its token.</summary>
+    public static IEnumerable<string> DescribeFixedOracles(Campaign campaign) =>
+        from names in ListUsedByLenders(campaign, spec => FixedOracles.Contains(spec.Kind.Name))
+        select $"The oracle price of {names} ignores the token's market. A discount triggers no liquidation, "
+            + "so the loss depends on the discount that is assumed.";
+
+    /// <summary>Returns a caveat if a real book is liquidated on a venue whose depth has no data.</summary>
+    public static IEnumerable<string> DescribeStatedDepth(Campaign campaign) =>
+        from names in ListUsedByLenders(campaign, s => s.Kind.IndexOf("depthAt2Percent") >= 0 && s.Inputs.Count == 0)
+        where Create(campaign).Any()
+        select $"The depth of {names} is assumed, not fitted to quotes. It determines what liquidations recover.";
 
     /// <summary>Returns a sentence on depegs if a book has assets that follow the dollar.</summary>
     public static IEnumerable<string> GetUntested(Campaign campaign)
@@ -34,7 +48,16 @@ internal static class DataNotes
 
     private static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
 
-    private static MemoNote DescribeBook(InputTable book)
+    /// <summary>Returns one list of the selected instances in lenders' slots, or nothing if there are none.</summary>
+    private static string[] ListUsedByLenders(Campaign campaign, Func<InstanceSpec, bool> isSelected)
+    {
+        var used = campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending)
+            .SelectMany(lender => lender.Slots.Values).SelectMany(slot => slot);
+        var names = campaign.Instances.Where(isSelected).Select(spec => spec.Name).Intersect(used).ToList();
+        return names.Count == 0 ? [] : [MemoContext.Shorten(Prose.List(names.Select(Prose.Quote)))];
+    }
+
+    private static IEnumerable<MemoNote> DescribeBook(InputTable book)
     {
         string Dollars(string name) => Figures.FormatDollars(GetFigure(book, name));
         var borrowers = Prose.Count((int)GetFigure(book, BorrowerCount), "borrower");
@@ -45,13 +68,12 @@ internal static class DataNotes
             text += " The figures for bad debt include this existing shortfall.";
         }
 
+        yield return new MemoNote("Book", text);
         if (IsMerged(book))
         {
             var rows = Prose.Count((int)GetFigure(book, RowCount), "row");
-            text += $" Merging the accounts into {rows} can hide small amounts.";
+            yield return new("Book", $"Merging into {rows} can hide small amounts.") { Rank = CaveatRank.Background };
         }
-
-        return new MemoNote("Book", text);
     }
 
     private static double GetFigure(InputTable input, string name) =>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -11,6 +12,12 @@ public sealed record DecisionMemo
 {
     /// <summary>The name, without extension, of the chart's image files in the run folder.</summary>
     public const string ChartFileName = "chart";
+
+    /// <summary>The largest number of caveats outside the appendix.</summary>
+    public const int MaxCaveats = 3;
+
+    /// <summary>The largest number of words in the status, the title and the verdict together.</summary>
+    public const int MaxHeadlineWords = 50;
 
     /// <summary>The status of the run, which is that of the current configuration if there is one.</summary>
     public required RunStatus Status { get; init; }
@@ -27,11 +34,11 @@ public sealed record DecisionMemo
     /// <summary>The paths that would settle the status or the recommendation, or null if none are needed.</summary>
     public MemoNote? MorePaths { get; init; }
 
-    /// <summary>The warnings that qualify the verdict, most important first. They belong directly below it.</summary>
-    public IReadOnlyList<string> Warnings { get; init; } = [];
+    /// <summary>The caveats with the largest effect on the answer. They belong directly below the verdict.</summary>
+    public IReadOnlyList<string> Caveats { get; init; } = [];
 
-    /// <summary>A note for each pegged collateral, most fragile first. They follow the warnings.</summary>
-    public IReadOnlyList<MemoNote> Pegs { get; init; } = [];
+    /// <summary>The largest losses that no limit covers, or null if there are none.</summary>
+    public MemoNote? UncoveredLoss { get; init; }
 
     /// <summary>The current and the recommended value of each parameter, and the cost of changing.</summary>
     public MemoBlock Parameters { get; init; } = MemoBlock.Empty;
@@ -43,20 +50,20 @@ public sealed record DecisionMemo
     /// <summary>Other configurations, each with its verdict, gain and cost of change.</summary>
     public MemoBlock Options { get; init; } = MemoBlock.Empty;
 
-    /// <summary>The stress cases, settings and attacks that breach a limit, and what was not tested.</summary>
+    /// <summary>The stress cases and attacks that breach a limit.</summary>
     public MemoBlock Failures { get; init; } = MemoBlock.Empty;
 
     /// <summary>The origins of the inputs and the assumed inputs with the largest effect.</summary>
     public MemoBlock Assumptions { get; init; } = MemoBlock.Empty;
 
-    /// <summary>The method, in five notes.</summary>
+    /// <summary>The method, in four notes.</summary>
     public MemoBlock Method { get; init; } = MemoBlock.Empty;
 
     /// <summary>The commands that reproduce the run.</summary>
     public MemoBlock Reproduction { get; init; } = MemoBlock.Empty;
 
-    /// <summary>The findings that no block covers. They belong in the appendix.</summary>
-    public IReadOnlyList<string> OtherFindings { get; init; } = [];
+    /// <summary>The sentences of the verdict and the caveats for which the memo has no room.</summary>
+    public IReadOnlyList<string> Appendix { get; init; } = [];
 
     /// <summary>The blocks between the verdict and the chart, without empty ones.</summary>
     public IEnumerable<MemoBlock> BlocksBeforeChart => new[] { Parameters, Impact }.Where(block => !block.IsEmpty);
@@ -82,23 +89,59 @@ public sealed record DecisionMemo
             reproduction = reproduction with { Notes = [.. reproduction.Notes, note] };
         }
 
-        return new DecisionMemo
+        List<MemoNote> notes = [];
+        MemoBlock TakeCaveats(MemoBlock block)
+        {
+            notes.AddRange(block.Notes);
+            return block with { Notes = [.. block.Notes.Where(n => n.Rank is null)] };
+        }
+
+        var memo = new DecisionMemo
         {
             Status = context.Status,
             Title = verdict.GetTitle(),
             Scope = MethodBlock.GetScope(context),
             Verdict = verdict.GetSentences(),
             MorePaths = morePaths,
-            Warnings = MemoWarnings.GetWarnings(context),
-            Pegs = [.. PegText.Describe(data.Campaign).Select(text => new MemoNote("Peg failure", text))],
-            Parameters = ParametersBlock.Create(context),
-            Impact = new ImpactBlock(context).Create(),
-            Options = OptionsBlock.Create(context),
-            Failures = new FailuresBlock(context).Create(),
-            Assumptions = AssumptionsBlock.Create(context),
-            Method = MethodBlock.Create(context),
+            UncoveredLoss = DescribeUncoveredLosses(context),
+            Parameters = TakeCaveats(ParametersBlock.Create(context)),
+            Impact = TakeCaveats(new ImpactBlock(context).Create()),
+            Options = TakeCaveats(OptionsBlock.Create(context)),
+            Failures = TakeCaveats(new FailuresBlock(context).Create()),
+            Assumptions = TakeCaveats(AssumptionsBlock.Create(context)),
+            Method = TakeCaveats(MethodBlock.Create(context)),
             Reproduction = reproduction,
-            OtherFindings = MemoWarnings.GetOtherFindings(context),
         };
+        var caveats = MemoCaveats.Rank(context, notes);
+        var shown = Math.Min(MaxCaveats, caveats.Count(caveat => caveat.Rank != CaveatRank.Background));
+        var texts = caveats.ConvertAll(caveat => caveat.Text);
+        return (memo with { Caveats = texts[..shown], Appendix = texts[shown..] }).FitHeadline();
+    }
+
+    /// <summary>Moves the text that exceeds <see cref="MaxHeadlineWords"/> to the appendix.</summary>
+    /// <remarks>The title and the first sentence are shortened if necessary. Other sentences move as a whole.</remarks>
+    internal DecisionMemo FitHeadline()
+    {
+        var title = Prose.Shorten(Title, MaxHeadlineWords / 2);
+        var room = MaxHeadlineWords - Prose.GetWords($"{VerdictText.Label(Status)} {title}").Length;
+        List<string> kept = [];
+        foreach (var sentence in Verdict.Where(text => kept.Count == 0 || Prose.GetWords(text).Length <= room))
+        {
+            kept.Add(Prose.Shorten(sentence, room));
+            room -= Prose.GetWords(sentence).Length;
+        }
+
+        var moved = Verdict.Prepend(Title).Except([title, .. kept]);
+        return this with { Title = title, Verdict = kept, Appendix = [.. moved, .. Appendix] };
+    }
+
+    /// <summary>Describes the largest uncovered loss of each of the two parties that lose most.</summary>
+    private static MemoNote? DescribeUncoveredLosses(MemoContext context)
+    {
+        var losses = context.Data.UncoveredLosses.DistinctBy(loss => loss.Bearer).Take(2).Select(loss =>
+            $"{Figures.FormatDollars(loss.ExpectedShortfall)} for {loss.Bearer} ({loss.Measure.Name})").ToList();
+        var owner = context.Cells is [_, var reported] ? $" of {context.Name(reported)}" : "";
+        var text = $"{Prose.List(losses)}. Basis: ES 99 in the base case{owner}.";
+        return losses.Count == 0 ? null : new MemoNote("No limit covers", text);
     }
 }

@@ -1,12 +1,12 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>The attacks, stress cases and nearby settings that breach a limit, and what was not tested.</summary>
+/// <summary>The attacks and stress cases that breach a limit, and what was not tested.</summary>
 internal sealed class FailuresBlock(MemoContext context)
 {
     private const int MaxStressCases = 10;
@@ -17,7 +17,7 @@ internal sealed class FailuresBlock(MemoContext context)
         var cases = SortCases();
         MemoNote?[] notes =
         [
-            DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(), DescribeNearestFailure(),
+            DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(),
             .. context.Data.Outcome.ReverseStressNotes.Select(note => new MemoNote("Reverse stress", note)),
             DescribeStressCases(cases.Count), .. attacks.GetTactics(), .. DescribeCombinedCases(),
         ];
@@ -100,23 +100,12 @@ internal sealed class FailuresBlock(MemoContext context)
         };
     }
 
-    private MemoNote? DescribeNearestFailure()
-    {
-        if (context.GetFindings(FindingCode.AdjacentFailure) is not [{ Cell: { } number }, ..]
-            || number == context.Current?.Index
-            || context.Data.FindCell(number) is not { } neighbour)
-        {
-            return null;
-        }
-
-        var setting = context.DescribeDifferences(neighbour, context.Cells[^1]);
-        return new MemoNote("Nearest failure", $"{setting}. {context.DescribeTightestLimit(neighbour.Limits)}.");
-    }
-
     private MemoNote? DescribeUntested(AttackSummary attacks)
     {
-        var shocks = context.GetFindings(FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight);
-        List<string> items = [.. FindingText.GetSentences(context.Data, shocks)];
+        var campaign = context.Campaign;
+        var lacksHalt = campaign.Instances.Any(spec => spec.Kind.Family is Family.Chains or Family.Rollups)
+            && campaign.Shocks.All(shock => shock.Kind.Name != WellKnownNames.Kinds.ChainHalt);
+        List<string> items = lacksHalt ? ["A chain halt."] : [];
         var unstressed = context.Cells.Where(cell => cell.StressCases.Count == 0).ToList();
         if (unstressed.Count > 0)
         {
@@ -125,8 +114,8 @@ internal sealed class FailuresBlock(MemoContext context)
         }
 
         items.AddRange(attacks.GetUntested());
-        items.AddRange(DataNotes.GetUntested(context.Campaign));
-        return items.Count == 0 ? null : new MemoNote("Not tested", string.Join(' ', items));
+        items.AddRange(DataNotes.GetUntested(campaign));
+        return items.Count == 0 ? null : new("Not tested", string.Join(' ', items)) { Rank = CaveatRank.Scope };
     }
 
     /// <summary>Lists the levels of the combined worst case, which can differ between configurations.</summary>
@@ -171,6 +160,7 @@ internal sealed class FailuresBlock(MemoContext context)
             sentences.Add("Sampling error can make a stress case look better than the base case.");
         }
 
-        return sentences.Count == 0 ? null : new MemoNote("Stress", string.Join(' ', sentences));
+        var text = string.Join(' ', sentences);
+        return sentences.Count == 0 ? null : new MemoNote("Stress", text) { Rank = CaveatRank.Background };
     }
 }

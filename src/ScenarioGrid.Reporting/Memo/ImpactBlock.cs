@@ -102,7 +102,8 @@ internal sealed class ImpactBlock(MemoContext context)
                 select $"{context.GetRole(cell)}: {limit.Format(peak!.Value)}.";
             if (string.Join(' ', peaks) is { Length: > 0 } text)
             {
-                yield return new MemoNote("Peak before prices recover", $"{limit.Label}. {text}");
+                yield return new MemoNote("Peak before prices recover", $"{limit.Label}. {text}")
+                { Rank = CaveatRank.Background };
             }
         }
     }
@@ -124,7 +125,8 @@ internal sealed class ImpactBlock(MemoContext context)
             if (basis.Length > 0)
             {
                 var meaning = basis.Contains("effective", StringComparison.Ordinal) ? EffectiveSample : "";
-                yield return new MemoNote("Sample", $"{criterion.Label}: {basis[2..]}.{meaning}");
+                yield return new MemoNote("Sample", $"{criterion.Label}: {basis[2..]}.{meaning}")
+                { Rank = CaveatRank.Background };
             }
         }
     }

@@ -17,7 +17,7 @@ public static class MemoAppendix
     /// <summary>Returns the remaining findings and the notes on feedback loops, service and the time step.</summary>
     public static IEnumerable<string> GetSentences(ReportData data, DecisionMemo memo) =>
     [
-        .. memo.OtherFindings,
+        .. memo.Appendix,
         .. FeedbackText.GetSentences(data),
         .. data.Outcome.Service is { } service ? [ServiceText.Describe(service)] : Array.Empty<string>(),
         .. TimeStepText.DescribeGrid(data.Campaign),

@@ -23,4 +23,7 @@ public sealed record MemoNote(string Label, string Text)
 {
     /// <summary>A shell command that follows the text, or null.</summary>
     public string? Command { get; init; }
+
+    /// <summary>The rank of a note that is a caveat, and therefore leaves its block. Null for other notes.</summary>
+    internal CaveatRank? Rank { get; init; }
 }

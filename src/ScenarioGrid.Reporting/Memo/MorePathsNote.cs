@@ -44,7 +44,7 @@ public static class MorePathsNote
     internal static MemoNote? FindDecisive(MemoContext context) =>
         Find(context, context.Cells.Where(cell => cell.Verdict == Verdict.Undecided), context.Name)
         ?? Find(context, [ProposalSummary.FindUndecided(context)], _ => "the proposal")
-        ?? Find(context, [MemoWarnings.FindBetterUndecidedOption(context)?.Cell], _ => "the better option");
+        ?? Find(context, [MemoCaveats.FindBetterUndecidedOption(context)?.Cell], _ => "the better option");
 
     /// <summary>Returns the note for stress cases or an option that are undecided although the verdict is not.
     /// </summary>

@@ -22,7 +22,6 @@ internal static class ProposalConditions
     {
         var moves = campaign.Shocks.Where(shock => shock is { Kind.Name: "price-jump", Time.Severity: > 0 })
             .Select(shock => DescribeMove(campaign, shock)).ToList();
-        const string Scope = "The verdict does not cover larger or faster moves than those of the stress cases.";
         var lenders = campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending).ToList();
         var rules = lenders.SelectMany(spec => DescribeInputs(campaign, spec).Prepend(DescribeRules(campaign, spec)));
         var inputs = campaign.Instances.Where(spec => spec.Kind.Family is Family.Markets or Family.Venues)
@@ -31,9 +30,9 @@ internal static class ProposalConditions
             .Select(spec => $"Borrowers of {Prose.Quote(spec.Name)} never repay or add collateral.");
         MemoNote[] notes =
         [
-            new("Base case", moves.Count == 0 ? "" : $"{Join(moves)} {Scope}"),
+            new("Base case", Join(moves)),
             new("Main inputs", Join([.. borrowers, .. inputs])),
-            new("Lending rules", Join([.. rules])),
+            new("Lending rules", Join([.. rules])) { Rank = CaveatRank.Background },
         ];
         return notes.Where(note => campaign.Proposal is not null && note.Text.Length > 0);
     }

@@ -10,7 +10,6 @@ namespace ScenarioGrid.Reporting.Summary;
 internal static class FindingText
 {
     private const int MaxTermsNamed = 4;
-    private const int MaxInstancesNamed = 3;
 
     /// <summary>Returns the sentences for some findings of a run. Related findings share a sentence.</summary>
     public static IEnumerable<string> GetSentences(ReportData data, IEnumerable<Finding> findings) => findings
@@ -26,8 +25,6 @@ internal static class FindingText
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
         FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
-        FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
-        FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
         _ => finding,
     };
 
@@ -48,8 +45,6 @@ internal static class FindingText
             FindingCode.UncalibratedBehaviour => PassiveBorrowerText.DescribeLenders(findings),
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
-            FindingCode.AttackBadDebt =>
-                $"Attackers leave {finding.Subject} with bad debt of {FormatMean(finding, Usd.Info)} on average.",
             FindingCode.TacticError =>
                 $"Some tactics of {finding.Subject} could not be simulated, so its result is undecided.",
             FindingCode.TacticRoundsExhausted => "Attackers broke one choice after another until the search reached "
@@ -69,8 +64,6 @@ internal static class FindingText
             FindingCode.ProposalNotSupported => "The proposal is not shown to meet the limits in every case.",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
-            FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),
-            FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
         };
     }
@@ -157,38 +150,5 @@ internal static class FindingText
         string Format(string figure) => Figures.Format(finding.Figures[figure], unit, limit.Limit);
         return $"In {data.NameCell(finding.Cell!.Value)}, the limit {limit.Text} holds only because prices recover. "
             + $"The value is {Format("peak")} at the peak of bad debt, and {Format("value")} at the end.";
-    }
-
-    private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
-    {
-        var shocks = findings.GroupBy(finding => finding.Code, finding => finding.Subject!).Select(group =>
-        {
-            var shock = group.Key == FindingCode.NoChainHalt ? "A halt of" : "A withdrawal of liquidity from";
-            return $"{shock} {FormatNames([.. group])}.";
-        });
-        return string.Join(' ', shocks);
-    }
-
-    private static string FormatNames(List<string> names)
-    {
-        if (names.Count <= MaxInstancesNamed)
-        {
-            return Prose.List(names.Select(Prose.Quote));
-        }
-
-        var shown = names[..(MaxInstancesNamed - 1)];
-        return Prose.List(shown.Select(Prose.Quote).Append($"{names.Count - shown.Count} more"));
-    }
-
-    private static string DescribeBoundaries(ReportData data, IReadOnlyList<Finding> findings)
-    {
-        var boundaries = findings.Select(finding =>
-        {
-            var axis = data.Axes.First(axis => axis.Name == finding.Subject);
-            var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
-            var value = ConfigurationText.FormatValue(axis, finding.Figures["value"]);
-            return $"Try {ConfigurationText.DescribeAxis(axis)} {side} {value}.";
-        });
-        return $"A better configuration may lie outside the swept range. {string.Join(' ', boundaries)}";
     }
 }

@@ -48,7 +48,8 @@ internal static class PegText
             _ => "no discount breaches the limit, and ",
         };
         var loss = Dollars(peg.Failure.LossIfWorthless);
-        return $"{name}: {tested}Without liquidations, {breach}a worthless token costs {loss} on existing loans.";
+        return $"Peg failure of {name}. {tested}Without liquidations, {breach}"
+            + $"a worthless token costs {loss} on existing loans.";
     }
 
     private static string Percent(double share) => $"{QuantityFormat.Number(Round(100 * share))} %";

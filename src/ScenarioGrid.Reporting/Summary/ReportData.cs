@@ -51,6 +51,9 @@ public sealed class ReportData : ResultLookup
     public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
         Frontier.FindAssessed(Campaign).Where(cell => !cell.Passes || cell.Index == Reported!.Index);
 
+    /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
+    public IReadOnlyList<UncoveredLoss> UncoveredLosses => Reported is null ? [] : UncoveredLoss.Find(this, Reported);
+
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment => Outcome.Assessment;
 

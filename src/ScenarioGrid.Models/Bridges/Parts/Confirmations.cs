@@ -46,6 +46,7 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", fallback: 0);
 
     /// <summary>Cumulative value paid out for credited deposits that a reorg later removed.</summary>
+    [BorneBy("the bridge's depositors", "expectedLoss")]
     [Loss] [DisplayName("value lost to reorgs")] [Bounds(0)]
     public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

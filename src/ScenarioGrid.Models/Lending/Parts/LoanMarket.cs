@@ -30,6 +30,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
     /// at the end of the run.
     /// </summary>
+    [BorneBy("depositors", "badDebt", "peakBadDebt", "shortfallShare", "haircut", "linked.unpaid")]
     [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
@@ -84,6 +85,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>
+    [BorneBy("borrowers", "liquidated")]
     [DisplayName("liquidation penalties")]
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 

@@ -110,6 +110,8 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Cumulative losses covered by minting governance tokens.</summary>
+    [BorneBy("holders of the governance token", "badDebt", "peakBadDebt", "shortfallShare", "badDebtRealised",
+        "backstop")]
     [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Share of deposits lost after reserve and insurance.</summary>

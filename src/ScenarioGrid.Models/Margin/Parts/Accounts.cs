@@ -91,10 +91,12 @@ public sealed class Accounts(int longRows, int shortRows) : Part
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
+    [BorneBy("deleveraged traders", "badDebt", "adlNotional")]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
+    [BorneBy("profitable traders", "badDebt")]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -102,6 +104,7 @@ public sealed class Accounts(int longRows, int shortRows) : Part
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
     /// liquidated positions.
     /// </summary>
+    [BorneBy("the counterparties of liquidations", "badDebt")]
     [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>

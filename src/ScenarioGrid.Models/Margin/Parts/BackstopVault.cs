@@ -109,6 +109,7 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
     /// Initial equity of the backstop vault less its current equity, or 0 after a gain. The vault's depositors bear
     /// this loss. The part that results from market moves is not bad debt.
     /// </summary>
+    [BorneBy("the backstop vault's depositors", "backstopEquity", "backstopProfit")]
     [Loss(CountsAsLoss = false)]
     [Bounds(0)] public Lane<Usd> Loss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

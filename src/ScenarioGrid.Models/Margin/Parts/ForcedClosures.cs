@@ -17,6 +17,7 @@ public sealed class ForcedClosures : Part
     public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Equity that traders lost to liquidations, at the market price and including fees.</summary>
+    [BorneBy("liquidated traders", "liquidated")]
     [DisplayName("equity lost to liquidations")]
     [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 

@@ -13,9 +13,13 @@ public sealed class Waterfall : Part
     /// Cumulative losses in excess of the debtors' margin or collateral, regardless of who bears them. At the end of
     /// the run it includes open positions, valued at the venue price.
     /// </summary>
+    [BorneBy("the protocol's reserves and then its depositors", "peakBadDebt", "shortfallShare", "badDebtRealised",
+        "haircut", "adlLoss", "socialisedLoss", "unpaidLoss", "linked.unpaid")]
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt paid by the reserve and the insurance funds.</summary>
+    [BorneBy("the insurance fund", "badDebt", "peakBadDebt", "shortfallShare", "badDebtRealised", "insurance",
+        "insuranceFund")]
     [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

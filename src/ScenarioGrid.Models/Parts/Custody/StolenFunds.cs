@@ -4,6 +4,8 @@ namespace ScenarioGrid.Models.Parts.Custody;
 public sealed class StolenFunds : Part
 {
     /// <summary>Value stolen so far.</summary>
+    [BorneBy("the owners of the funds", "expectedLoss", "isExploited", "isCompromised", "lossRate", "linked.unpaid",
+        "linked.victimLoss")]
     [Loss] [DisplayName("value stolen")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

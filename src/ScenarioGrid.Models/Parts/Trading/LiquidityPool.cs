@@ -161,6 +161,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>
     /// Loss of the pool to arbitrageurs, valued at the market price and excluding the fees that they pay.
     /// </summary>
+    [BorneBy("liquidity providers", "lpReturn", "impermanentLoss")]
     public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Loss relative to holding the initial reserves, excluding fees.</summary>

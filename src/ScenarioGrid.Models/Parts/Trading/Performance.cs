@@ -11,6 +11,7 @@ public sealed class Performance(double initialValue) : Part
     public Lane<Usd> Peak { get; } = Lane.State<Usd>(1);
 
     /// <summary>Loss as a share of the initial value. A negative value is a gain.</summary>
+    [BorneBy("the portfolio's owners", "drawdown", "netAssetValue", ShareOf = ["value", "capital"])]
     [DisplayName("loss of the portfolio")]
     public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -19,6 +20,7 @@ public sealed class Performance(double initialValue) : Part
     [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Amount by which the portfolio's liabilities exceed its assets.</summary>
+    [BorneBy("the portfolio's creditors", "lost", "drawdown", "netAssetValue", "isRuined", "isLiquidated")]
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Sets the value and the peak to the initial value.</summary>

@@ -116,6 +116,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Bounds(0)] public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value stolen so far.</summary>
+    [BorneBy("the rollup's users", "expectedLoss", "fraudAccepted", "linked.stolen", "linked.victimLoss")]
     [Bounds(0)] [Loss] [DisplayName("value stolen")]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -148,6 +148,7 @@ public sealed class OrderBook : Part
     [Bounds(0, 0)] public Lane<Count> TradeThroughs { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Loss of the market makers to arbitrageurs who take their stale quotes.</summary>
+    [BorneBy("market makers")]
     [DisplayName("loss of market makers")]
     [Bounds(0)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 

@@ -26,6 +26,5 @@ public class LossAttributionTests
         Assert.Matches(@"Price \(large\): 3000 USD.* Price \(small\): 100 USD", Assert.Single(GetSentences(data)));
     }
 
-    private static List<string> GetSentences(ReportData data) => data.GetSentences(
-        FindingCode.LossContribution, FindingCode.AttackBadDebt);
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(FindingCode.LossContribution);
 }

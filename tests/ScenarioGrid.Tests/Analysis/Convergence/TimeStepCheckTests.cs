@@ -23,9 +23,9 @@ public class TimeStepCheckTests
         var assessment = await AssessAsync($"limits: [{limits}]");
 
         Assert.Equal(status, assessment.Status);
-        var finding = Assert.Single(assessment.Findings, finding => finding.Code == FindingCode.TimeStepChangesMean);
-        Assert.Equal("eth.drawdown", finding.Subject);
-        Assert.True(finding.Figures["fineMean"] > finding.Figures["mean"]);
+        var mean = Assert.Single(assessment.TimeStep!.Cases.SelectMany(result => result.Means), m => m.IsMaterial);
+        Assert.Equal("eth.drawdown", mean.Measure);
+        Assert.True(mean.Fine > mean.Coarse);
     }
 
     [Fact]

@@ -71,9 +71,10 @@ public sealed class PegFailureTests : IDisposable
 
         var memo = DecisionMemo.Create(new ReportData(outcome));
 
-        Assert.Equal(count, memo.Pegs.Count);
-        Assert.All(memo.Pegs, note => Assert.Matches(figures, note.Text));
-        Assert.Contains(MemoLimits.GetSummary(memo), line => line.Contains("USD0:", StringComparison.Ordinal));
+        var pegs = memo.Caveats.Concat(memo.Appendix).Where(text => text.StartsWith("Peg", StringComparison.Ordinal));
+        Assert.Equal(count, pegs.Count());
+        Assert.All(pegs, text => Assert.Matches(figures, text));
+        Assert.Contains(MemoLimits.GetSummary(memo), line => line.Contains("of USD0.", StringComparison.Ordinal));
         MemoLimits.AssertMet(outcome);
     }
 

@@ -330,7 +330,6 @@ public sealed class TacticStepTests
         Assert.Equal(["at", "targetMultiple"], search.Pinned);
         Assert.DoesNotContain(state.Evidence.AttackCases[0].Tactic, input => search.Pinned.Contains(input.Name));
         Assert.True(state.Frontier.Cells[0].Passes);
-        Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticsPinned);
     }
 
     [Fact]

@@ -60,7 +60,7 @@ public class DecisionMemoTests
             GetRow(memo.Impact));
         Assert.Contains("15M USD", memo.Verdict[1], StringComparison.Ordinal);
         Assert.Contains("30M USD (25 %)", memo.Parameters.Notes[0].Text, StringComparison.Ordinal);
-        Assert.Contains(memo.Warnings, warning => warning.StartsWith("Provisional", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, warning => warning.StartsWith("Provisional", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public class DecisionMemoTests
 
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
 
-        Assert.Matches("overturns.*vaults liquidation bonus at 10 %", memo.Warnings[0]);
+        Assert.Matches("overturns.*vaults liquidation bonus at 10 %", memo.Caveats[0]);
         Assert.EndsWith("|3M \u2192 9M USD|fail", GetRow(memo.Assumptions), StringComparison.Ordinal);
     }
 
@@ -156,12 +156,12 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
 
         Assert.Equal(RunStatus.Fail, memo.Status);
-        Assert.DoesNotContain(memo.Warnings, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
+        Assert.DoesNotContain(memo.Caveats, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
         Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
         Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
         var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
         Assert.Matches("no profitable tactic.*70 trials in the base case", notes["Attack"].Text);
-        Assert.Contains(memo.Warnings, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
         Assert.EndsWith("|pass, no tactic search", GetRow(memo.Options), StringComparison.Ordinal);
@@ -187,7 +187,7 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], stressFactor: 2));
 
         Assert.Equal("Vaults debt 200M USD|100M USD|Bad debt, mean|6M USD, pass|< 8M USD", GetRow(memo.Failures));
-        Assert.Contains(memo.Warnings, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -227,7 +227,7 @@ public class DecisionMemoTests
         Assert.Contains(
             "An option with a gain of +6.99M USD is undecided, and would be recommended if it passed. "
             + "More paths may decide it.",
-            CreateMemo(outcome).Warnings);
+            CreateMemo(outcome).Caveats);
     }
 
     [Theory]
@@ -237,7 +237,7 @@ public class DecisionMemoTests
     {
         var outcome = Create([1e6, 9e6, 10e6], firstCellDowntime: seconds);
 
-        var warnings = CreateMemo(outcome).Warnings;
+        var warnings = CreateMemo(outcome).Caveats;
 
         const string Expected = "The change raises the mean of chain.downtime from 0 s to 1 h in the base case.";
         Assert.Equal(isWarning, warnings.Any(warning => warning.Contains("downtime", StringComparison.Ordinal)));
@@ -268,24 +268,49 @@ public class DecisionMemoTests
     }
 
     [Fact]
-    public void The_summary_counts_the_warnings_and_parameters_that_do_not_fit()
+    public void The_summary_counts_the_parameters_that_do_not_fit()
     {
         var memo = CreateMemo(Create([1e6, 2e6, 3e6]));
         var table = memo.Parameters.Tables[0];
         var longTable = table with { Rows = [.. Enumerable.Repeat(table.Rows[0], 50)] };
-        var crowded = memo with
-        {
-            Warnings = [.. Enumerable.Repeat("A caveat.", 50)],
-            Parameters = memo.Parameters with { Tables = [longTable] },
-        };
+        var crowded = memo with { Parameters = memo.Parameters with { Tables = [longTable] } };
 
         var lines = MemoLimits.GetSummary(crowded);
 
         int Count(string start) => lines.Count(line => line.StartsWith(start, StringComparison.Ordinal));
         Assert.Equal(ConsoleMemo.MaxLines, lines.Length);
-        Assert.Equal(1, Count($"({50 - Count("Warning")} more warnings"));
         Assert.Equal(1, Count($"({50 - Count("Liquidation threshold")} more rows"));
-        Assert.True(new ConsoleMemo(crowded, "run").LayOutDetails().Count > 100);
+        Assert.True(new ConsoleMemo(crowded, "run").LayOutDetails().Count > 50);
+    }
+
+    [Theory]
+    [InlineData(5, 10, 3)]
+    [InlineData(10, 15, 2)]
+    [InlineData(80, 80, 1)]
+    public void A_headline_has_at_most_50_words_and_the_appendix_has_the_rest(int title, int sentence, int kept)
+    {
+        static string Repeat(string word, int count) => string.Join('\n', Enumerable.Repeat(word, count));
+        string[] verdict = [Repeat("b", sentence), Repeat("c", sentence), Repeat("d", sentence)];
+        var whole = CreateMemo(Create([1e6, 2e6, 3e6])) with { Title = Repeat("a", title), Verdict = verdict };
+
+        foreach (var status in Enum.GetValues<RunStatus>())
+        {
+            var memo = (whole with { Status = status }).FitHeadline();
+
+            Assert.InRange(MemoLimits.CountHeadlineWords(memo), 1, 50);
+            Assert.Equal(kept, memo.Verdict.Count);
+            Assert.Empty(verdict.Append(whole.Title).Except([memo.Title, .. memo.Verdict, .. memo.Appendix]));
+        }
+    }
+
+    [Fact]
+    public void Caveats_on_the_verdict_precede_those_on_the_choice_and_the_rest_are_in_the_appendix()
+    {
+        var memo = CreateMemo(Create([1e6, 9e6, 10e6], firstCellDowntime: 3600));
+
+        Assert.Equal(3, memo.Caveats.Count);
+        Assert.Matches("Another tactic.*downtime", string.Concat(memo.Caveats));
+        Assert.Matches("Provisional.*Not tested.*Validation", string.Concat(memo.Appendix));
     }
 
     private static DecisionMemo CreateMemo(RunOutcome outcome)

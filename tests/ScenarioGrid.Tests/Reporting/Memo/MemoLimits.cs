@@ -16,15 +16,21 @@ internal static partial class MemoLimits
         Assert.InRange(lines.Length, 4, 35);
         Assert.All(lines, line => Assert.True(line.Length <= 100, line));
         Assert.InRange(memo.Verdict.Count, 1, 3);
-        Assert.Equal(5, memo.Method.Notes.Count);
+        Assert.InRange(CountHeadlineWords(memo), 1, 50);
+        Assert.InRange(memo.Caveats.Count, 0, 3);
+        Assert.Equal(memo.Caveats.Count, lines.Count(line => line.StartsWith("Caveat", StringComparison.Ordinal)));
 
         var notes = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).SelectMany(block => block.Notes)
-            .Concat(memo.Pegs);
-        string[] texts = [memo.Title, .. memo.Verdict, .. memo.Warnings, .. notes.Select(note => note.Text)];
+            .Append(memo.UncoveredLoss).OfType<MemoNote>().ToList();
+        Assert.All(notes, note => Assert.Null(note.Rank));
+        string[] texts = [memo.Title, .. memo.Verdict, .. memo.Caveats, .. notes.Select(note => note.Text)];
         Assert.All(texts.Concat(lines), text => Assert.DoesNotMatch(@"(?<!-)[Cc]ell \d|NaN|Infinity", text));
         var sentences = texts.Concat(MemoAppendix.GetSentences(data, memo)).SelectMany(text => text.Split(". "));
         Assert.All(sentences, sentence => Assert.True(Word().Count(sentence) <= 25, sentence));
     }
+
+    public static int CountHeadlineWords(DecisionMemo memo) =>
+        $"{VerdictText.Label(memo.Status)}: {memo.Title} {string.Join(' ', memo.Verdict)}".Split().Count(w => w != "");
 
     public static string[] GetSummary(DecisionMemo memo, string run = "run-01") =>
         [.. new ConsoleMemo(memo, run).LayOutSummary().Select(line => line.ToString())];

@@ -9,47 +9,64 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>Divides the findings of a run into the warnings below the verdict and those in the appendix.</summary>
-internal static class MemoWarnings
+/// <summary>The ranking of all caveats of a run by their effect on the answer.</summary>
+internal static class MemoCaveats
 {
-    /// <summary>The share of the horizon by which downtime must rise to deserve a warning (assumed).</summary>
+    /// <summary>The share of the horizon by which downtime must rise to deserve a caveat (assumed).</summary>
     private const double MaterialDowntimeShare = 0.01;
 
-    /// <summary>The findings that have a place of their own in the memo.</summary>
-    private static readonly FindingCode[] CoveredCodes =
-    [
-        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.UncalibratedBehaviour, FindingCode.Draft,
-        FindingCode.ProposalNotSupported,
-    ];
+    /// <summary>Returns all caveats, with the largest effect first.</summary>
+    /// <param name="context">The memo's context.</param>
+    /// <param name="notes">The notes of the blocks, of which those with a rank are caveats.</param>
+    public static List<(CaveatRank Rank, string Text)> Rank(MemoContext context, IEnumerable<MemoNote> notes)
+    {
+        var campaign = context.Campaign;
+        var assessment = context.Data.Assessment;
+        var hasPass = ProposalSummary.AppendToCells(context).Any(cell => cell.Passes);
+        List<(CaveatRank Rank, string Text)> caveats = [];
+        void Add(CaveatRank rank, params IEnumerable<string> texts) => caveats.AddRange(
+            texts.Select(text => (rank == CaveatRank.Unchecked && !hasPass ? CaveatRank.Scope : rank, text)));
 
-    /// <summary>Returns the warnings that qualify the verdict, most important first.</summary>
-    public static IReadOnlyList<string> GetWarnings(MemoContext context) =>
-    [
-        .. FindingText.GetSentences(
-            context.Data, context.GetFindings(FindingCode.Draft, FindingCode.ProposalNotSupported)),
-        .. TimeStepText.GetWarnings(
-            context.Campaign, context.Data.Assessment, context.Proposed is { } cell ? context.Name(cell) : null),
-        .. DescribeWorstCircumstance(context),
-        .. AssumptionsBlock.GetWarnings(context),
-        .. DescribeSingleStressCase(context),
-        .. DescribeAddedDowntime(context),
-        .. DescribeUndecidedOption(context),
-        .. new AttackSummary(context).GetWarnings(),
-        .. GetSentences(context, IsWarning),
-        .. TimeStepText.GetUnresolved(context.Campaign, context.Data.Assessment),
-        .. DescribeRangeEnds(context),
-    ];
+        foreach (var findings in assessment.Findings.GroupBy(finding => GetRank(context, finding)))
+        {
+            Add(findings.Key, FindingText.GetSentences(context.Data, findings));
+        }
 
-    /// <summary>Returns the findings that only help to interpret the result.</summary>
-    public static IReadOnlyList<string> GetOtherFindings(MemoContext context) =>
-        [.. GetSentences(context, finding => !IsWarning(finding))];
+        var proposed = context.Proposed is { } other ? context.Name(other) : null;
+        var timeStepRank = TimeStepText.FindReason(assessment) is null ? CaveatRank.Contradiction : CaveatRank.Status;
+        var attacks = new AttackSummary(context);
+        var pegs = PegText.Describe(campaign);
+        Add(CaveatRank.Contradiction, AssumptionsBlock.GetWarnings(context));
+        Add(CaveatRank.Contradiction, DescribeSingleStressCase(context));
+        Add(CaveatRank.Contradiction, [.. DescribeWorstCircumstance(context), .. attacks.DescribeBreachAtLoss()]);
+        Add(timeStepRank, TimeStepText.GetWarnings(campaign, assessment, proposed));
+        Add(CaveatRank.Unchecked, attacks.DescribeMissingSearch());
+        Add(CaveatRank.Unchecked, TimeStepText.GetUnresolved(campaign, assessment));
+        Add(CaveatRank.Input, [.. DataNotes.DescribeFixedOracles(campaign), .. pegs.Take(1)]);
+        Add(CaveatRank.Input, [.. DataNotes.DescribeStatedDepth(campaign), .. DataNotes.GetWarnings(campaign)]);
+        Add(CaveatRank.Choice, [.. DescribeAddedDowntime(context), .. DescribeUndecidedOption(context)]);
+        Add(CaveatRank.Choice, DescribeRangeEnds(context));
+        Add(CaveatRank.Scope, pegs.Skip(1));
+        foreach (var note in notes.Where(note => note.Rank is not null))
+        {
+            Add(note.Rank!.Value, $"{note.Label}: {note.Text}");
+        }
 
-    private static bool IsWarning(Finding finding) => finding.Severity != FindingSeverity.Info;
+        return [.. caveats.OrderBy(caveat => caveat.Rank).DistinctBy(caveat => caveat.Text)];
+    }
 
-    private static IEnumerable<string> GetSentences(MemoContext context, Func<Finding, bool> isSelected) =>
-        FindingText.GetSentences(
-            context.Data,
-            context.Data.Assessment.Findings.Where(isSelected).Where(finding => !CoveredCodes.Contains(finding.Code)));
+    private static CaveatRank GetRank(MemoContext context, Finding finding) => finding switch
+    {
+        { Severity: FindingSeverity.Error } or { Code: FindingCode.Draft } => CaveatRank.Status,
+        _ when context.GetFindings(FindingCode.AttackNotTested).Any(attack => attack.Subject == finding.Subject) =>
+            CaveatRank.Status,
+        { Severity: FindingSeverity.Info } => CaveatRank.Background,
+        { Code: FindingCode.ProposalNotSupported or FindingCode.ProposalOmitted or FindingCode.TacticRoundsExhausted }
+            => CaveatRank.Status,
+        { Code: FindingCode.PeakExceedsLimit or FindingCode.TimeStepChangesTactic } => CaveatRank.Contradiction,
+        { Code: FindingCode.ConfigurationNotEvaluated } => CaveatRank.Choice,
+        _ => CaveatRank.Unchecked,
+    };
 
     /// <summary>
     /// Describes the worst single stress case that breaks a proposed configuration. For the first configuration of the

@@ -1,0 +1,57 @@
+using System.Reflection;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>A loss in the base case that no limit covers. See <see cref="BorneByAttribute"/>.</summary>
+/// <param name="Measure">The measure.</param>
+/// <param name="Bearer">The party that bears the loss.</param>
+/// <param name="Mean">The mean in dollars.</param>
+/// <param name="ExpectedShortfall">The mean of the worst 1 % of the paths in dollars.</param>
+public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Mean, double ExpectedShortfall)
+{
+    /// <summary>A loss below one dollar is treated as rounding error.</summary>
+    private const double MinLoss = 1;
+
+    /// <summary>Returns the uncovered losses of a configuration, with the largest expected shortfall first.</summary>
+    public static IReadOnlyList<UncoveredLoss> Find(ResultLookup results, EvaluatedCell cell)
+    {
+        var measures = results.Campaign.Measures.Where(measure => measure is { IsSum: false, Slot: null });
+        var losses = measures.Select(measure => Evaluate(results, cell, measure)).OfType<UncoveredLoss>();
+        return [.. losses.OrderByDescending(loss => loss.ExpectedShortfall)];
+    }
+
+    private static UncoveredLoss? Evaluate(ResultLookup results, EvaluatedCell cell, MeasureSpec measure)
+    {
+        var campaign = results.Campaign;
+        var owner = campaign.Instances[measure.Instance];
+        var loss = measure.Port.Property.GetCustomAttribute<BorneByAttribute>()
+            ?? (measure.Port.IsLoss ? new BorneByAttribute($"the users of {owner.Name}") : null);
+        if (loss is null || GetLimitedPorts(campaign, owner).Intersect([measure.Port.Name, .. loss.CoveredBy]).Any())
+        {
+            return null;
+        }
+
+        double GetSetting(string name) => campaign.Sweep.Axes.Zip(cell.Settings)
+            .Where(axis => axis.First.Name == $"{owner.Name}.{name}").Select(axis => axis.Second)
+            .FirstOrDefault(owner.Values[owner.Kind.IndexOf(name)]);
+        var scale = loss.ShareOf.Where(name => owner.Kind.IndexOf(name) >= 0).Select(GetSetting).FirstOrDefault(1);
+        var mean = scale * results.GetValue(cell.Index, measure.Name, "mean") ?? 0;
+        var tail = scale * results.GetValue(cell.Index, measure.Name, "es99") ?? mean;
+        return tail >= MinLoss ? new UncoveredLoss(measure, loss.Bearer, mean, tail) : null;
+    }
+
+    private static IEnumerable<string> GetLimitedPorts(Campaign campaign, InstanceSpec owner)
+    {
+        static bool Uses(InstanceSpec user, InstanceSpec used) => user.Slots.Values.Any(s => s.Contains(used.Name));
+        var terms = campaign.Limits.SelectMany(l => campaign.Measures[l.Measure].GetMeasuredTerms(l.Measure));
+        return
+            from term in terms
+            let measure = campaign.Measures[term]
+            let other = campaign.Instances[measure.Instance]
+            where other == owner || Uses(other, owner) || Uses(owner, other)
+            select (other == owner ? "" : "linked.") + measure.Port.Name;
+    }
+}

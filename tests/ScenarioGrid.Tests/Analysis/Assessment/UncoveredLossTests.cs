@@ -1,0 +1,107 @@
+using System.Reflection;
+using System.Text;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Reporting;
+
+namespace ScenarioGrid.Tests.Analysis.Assessment;
+
+public class UncoveredLossTests
+{
+    private static readonly Dictionary<string, double> Amounts = new()
+    {
+        ["perps.liquidated"] = 90e6,
+        ["perps.badDebt"] = 9e6,
+        ["perps.insuranceDraw"] = 6e6,
+        ["perps.backstopLoss"] = 5e6,
+        ["perps.adlLoss"] = 3e6,
+        ["vaults.peakBadDebt"] = 20e6,
+        ["vaults.badDebt"] = 2e6,
+        ["gmx.providerLoss"] = 0.1,
+    };
+
+    [Theory]
+    [InlineData("vaults.badDebt.p50 < 1B USD", "perps.badDebt", 9e6)]
+    [InlineData("perps.adlLoss.p50 < 1B USD", "perps.insuranceDraw", 6e6)]
+    [InlineData("perps.badDebt.p50 < 1B USD", "perps.backstopLoss", 5e6)]
+    [InlineData("both.p50 < 1B USD", "vaults.badDebt", 2e6)]
+    [InlineData("both.p50 < 1B USD, vaults.shortfallShare.p50 < 1 %", "gmx.providerLoss", 1e6)]
+    public void The_largest_loss_is_no_variant_or_term_of_a_limited_one(string limits, string measure, double amount)
+    {
+        var loss = new ReportData(Create(limits)).UncoveredLosses[0];
+
+        Assert.Equal((measure, amount), (loss.Measure.Name, loss.ExpectedShortfall));
+    }
+
+    [Theory]
+    [InlineData("md")]
+    [InlineData("html")]
+    [InlineData("json")]
+    public void Every_format_names_the_bearer(string format)
+    {
+        var bytes = Samples.Bytes(ReportFormats.Find(format), Create("perps.badDebt.p50 < 1B USD"));
+
+        Assert.Matches("(5M USD for |bearer...\")the backstop vault", Encoding.UTF8.GetString(bytes));
+    }
+
+    [Fact]
+    public void A_fixed_oracle_is_a_caveat()
+    {
+        var memo = DecisionMemo.Create(new ReportData(Create("both.p50 < 1B USD")));
+
+        Assert.Contains("\"feed\" ignores", memo.Caveats[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_loss_has_a_bearer_an_amount_in_dollars_and_covering_measures_that_exist()
+    {
+        var kinds = BuiltInComponents.Catalog.Components.Values;
+        var ports = kinds.SelectMany(kind => kind.Ports.Select(port => (Kind: kind, Port: port))).ToList();
+        var linked = ports.ConvertAll(entry => $"linked.{entry.Port.Name}");
+
+        Assert.All(ports.GroupBy(entry => entry.Port.Property), uses =>
+        {
+            var port = uses.First().Port;
+            if (uses.Key.GetCustomAttribute<BorneByAttribute>() is not { } loss)
+            {
+                Assert.False(port.IsLoss, port.Name);
+                return;
+            }
+
+            var measures = uses.SelectMany(use => use.Kind.Ports).Where(p => p.Aggregation != Aggregation.None);
+            Assert.Empty(loss.CoveredBy.Except(linked).Except(measures.Select(p => p.Name)));
+            Assert.True(port.Unit == Usd.Info || uses.All(use => loss.ShareOf.Any(n => use.Kind.IndexOf(n) >= 0)));
+        });
+    }
+
+    private static RunOutcome Create(string limits)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            version: 1
+            campaign: losses
+            paths: 64
+            scenario:
+              horizon: 1h
+              tick: 12s
+              instances:
+                eth: {kind: gbm-market}
+                pool: {kind: constant-product-venue, market: eth}
+                feed: {kind: fixed-price-oracle, market: eth}
+                vaults: {kind: cdp-lending, oracle: feed, router: pool}
+                perps: {kind: perpetual-margin, oracle: feed, router: pool}
+                gmx: {kind: pool-perpetuals, oracle: feed, market: eth, pool: 10M USD}
+            uncertainties: {}
+            measures: {both: perps.badDebt + perps.backstopLoss}
+            limits: [{{limits}}]
+            """);
+        var estimates = campaign.Measures.SelectMany(
+            measure => campaign.Statistics.Select(_ => Estimate.Exact(Amounts.GetValueOrDefault(measure.Name), 64)));
+        return SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]);
+    }
+}
