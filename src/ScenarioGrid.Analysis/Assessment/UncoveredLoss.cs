@@ -18,10 +18,18 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
     /// <summary>Returns the uncovered losses of a configuration, with the largest expected shortfall first.</summary>
     public static IReadOnlyList<UncoveredLoss> Find(ResultLookup results, EvaluatedCell cell)
     {
-        var measures = results.Campaign.Measures.Where(measure => measure is { IsSum: false, Slot: null });
+        var measures = results.Campaign.Measures.Where(measure => measure is { IsSum: false, Slot: null }
+            && !IsOutsideVenue(results.Campaign, measure.Instance));
         var losses = measures.Select(measure => Evaluate(results, cell, measure)).OfType<UncoveredLoss>();
         return [.. losses.OrderByDescending(loss => loss.ExpectedShortfall)];
     }
+
+    /// <summary>Returns true for a venue that the campaign neither sweeps nor judges.</summary>
+    /// <remarks>Its losses to arbitrage are a running cost before fees, and would hide the protocol's losses.</remarks>
+    private static bool IsOutsideVenue(Campaign campaign, int instance) =>
+        campaign.Instances[instance] is { Kind.Family: Family.Venues } venue
+        && campaign.Sweep.Axes.All(axis => axis.Owner != venue.Name)
+        && campaign.CriterionStatistics().All(criterion => campaign.Measures[criterion.Measure].Instance != instance);
 
     private static UncoveredLoss? Evaluate(ResultLookup results, EvaluatedCell cell, MeasureSpec measure)
     {

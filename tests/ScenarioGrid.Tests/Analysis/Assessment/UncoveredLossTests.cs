@@ -17,6 +17,7 @@ public class UncoveredLossTests
     private static readonly Dictionary<string, double> Amounts = new()
     {
         ["perps.liquidated"] = 90e6,
+        ["pool.lossVersusRebalancing"] = 50e6,
         ["perps.badDebt"] = 9e6,
         ["perps.insuranceDraw"] = 6e6,
         ["perps.backstopLoss"] = 5e6,
@@ -32,6 +33,7 @@ public class UncoveredLossTests
     [InlineData("perps.badDebt.p50 < 1B USD", "perps.backstopLoss", 5e6)]
     [InlineData("both.p50 < 1B USD", "vaults.badDebt", 2e6)]
     [InlineData("both.p50 < 1B USD, vaults.shortfallShare.p50 < 1 %", "gmx.providerLoss", 1e6)]
+    [InlineData("pool.slippage.p50 < 1 %", "pool.lossVersusRebalancing", 50e6)]
     public void The_largest_loss_is_no_variant_or_term_of_a_limited_one(string limits, string measure, double amount)
     {
         var loss = new ReportData(Create(limits)).UncoveredLosses[0];

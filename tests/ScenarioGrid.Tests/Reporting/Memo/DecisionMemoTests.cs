@@ -279,7 +279,7 @@ public class DecisionMemoTests
 
         int Count(string start) => lines.Count(line => line.StartsWith(start, StringComparison.Ordinal));
         Assert.Equal(ConsoleMemo.MaxLines, lines.Length);
-        Assert.Equal(1, Count($"({50 - Count("Liquidation threshold")} more rows"));
+        Assert.Equal(1, Count($"({50 - Count("Liquidation threshold  ")} more rows"));
         Assert.True(new ConsoleMemo(crowded, "run").LayOutDetails().Count > 50);
     }
 
