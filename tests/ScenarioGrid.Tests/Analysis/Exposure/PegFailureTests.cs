@@ -75,6 +75,7 @@ public sealed class PegFailureTests : IDisposable
         Assert.Equal(count, pegs.Count());
         Assert.All(pegs, text => Assert.Matches(figures, text));
         Assert.Contains(MemoLimits.GetSummary(memo), line => line.Contains("of USD0.", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, text => text.Contains("not fitted to quotes", StringComparison.Ordinal));
         MemoLimits.AssertMet(outcome);
     }
 
