@@ -6,15 +6,12 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>The effect of assumed inputs on a run's status. They can withhold a pass, but cause no failure.</summary>
 internal static class ConditionAssessment
 {
-    /// <summary>Returns an assessment that is conditional if its pass rests on assumptions or placeholders.</summary>
+    /// <summary>Returns an assessment that is conditional if its pass rests on something that is not known.</summary>
     public static RunAssessment Apply(RunAssessment assessment, AssessmentContext context)
     {
         var wouldPass = assessment.Status == RunStatus.Pass;
         var severity = wouldPass ? FindingSeverity.Error : FindingSeverity.Warning;
-        var findings = context.AssessedCells.Where(cell => cell.IsConditional)
-            .Select(cell => Describe(context, cell.Assumptions!, severity))
-            .Concat(context.Campaign.IsDraft ? [new Finding(FindingCode.Draft, severity)] : [])
-            .ToList();
+        var findings = FindConditions(context).Select(finding => finding with { Severity = severity }).ToList();
         return assessment with
         {
             Status = wouldPass && findings.Count > 0 ? RunStatus.Conditional : assessment.Status,
@@ -22,9 +19,26 @@ internal static class ConditionAssessment
         };
     }
 
-    private static Finding Describe(AssessmentContext context, AssumptionCheck check, FindingSeverity severity)
+    /// <summary>Returns the conditions, with the one that matters most to the reader first.</summary>
+    private static IEnumerable<Finding> FindConditions(AssessmentContext context)
     {
-        var finding = new Finding(FindingCode.HoldsOnlyWhile, severity)
+        var conditional = context.AssessedCells.Reverse().Where(cell => cell.IsConditional);
+        List<Finding> findings = [.. conditional.Select(cell => Describe(context, cell.Assumptions!))];
+        findings.AddRange(PeakBadDebtRule.Apply(context));
+
+        // A team cannot choose among circumstances, such as the sizes of a shock, so the mildest cannot supply a pass.
+        if (context is { Current: null, Frontier.Recommendation: null, Reported.Passes: true }
+            && context.Frontier.Cells.Any(cell => cell.Verdict == Verdict.Fail))
+        {
+            findings.Insert(0, new Finding(FindingCode.HoldsOnlyWhile, FindingSeverity.Warning));
+        }
+
+        return context.Campaign.IsDraft ? [.. findings, new(FindingCode.Draft, FindingSeverity.Warning)] : findings;
+    }
+
+    private static Finding Describe(AssessmentContext context, AssumptionCheck check)
+    {
+        var finding = new Finding(FindingCode.HoldsOnlyWhile, FindingSeverity.Warning)
         {
             Subject = check.Condition?.Input.Key,
             Parent = check.Error is null ? context.Campaign.Limits[check.Limit].Text : null,

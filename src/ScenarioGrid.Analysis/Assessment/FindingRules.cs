@@ -16,14 +16,10 @@ internal static class FindingRules
         new StressCaseRule(),
         new TacticRule(),
         new RefinementRule(),
-        new AdjacentFailureRule(),
         new RareEventRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
         new HorizonTooShortRule(),
-        new PeakBadDebtRule(),
-        new MissingStressRule(),
-        new BoundaryOptimumRule(),
     ];
 
     public static IEnumerable<Finding> Apply(AssessmentContext context) => All.SelectMany(rule => rule.Apply(context));

@@ -5,9 +5,9 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>Finds limits that a lender's final bad debt meets in the base case, but its peak exceeds.</summary>
 /// <remarks>Open accounts are valued at the end of a run. After a recovery, a lender whose keepers failed to act can
 /// therefore show less bad debt than one whose keepers acted.</remarks>
-internal sealed class PeakBadDebtRule : IFindingRule
+internal static class PeakBadDebtRule
 {
-    public IEnumerable<Finding> Apply(AssessmentContext context)
+    public static IEnumerable<Finding> Apply(AssessmentContext context)
     {
         foreach (var cell in context.AssessedCells)
         {

@@ -22,6 +22,9 @@ internal static class TimeStepAssessment
         Finding[] findings = [.. check.Cases.SelectMany(c => GetFindings(campaign, c, severity)
             .Select(finding => finding.With("fineTick", check.Tick) with { Cell = c.Cell, Parent = c.StressCase }))];
 
+        var tacticSeverity = assessment.Status == RunStatus.Pass ? FindingSeverity.Error : FindingSeverity.Warning;
+        findings = [.. findings, .. GetTacticFindings(check.Tactic, tacticSeverity)];
+
         // A fault on the finer grid is no evidence against a failure.
         var isUndecided = findings.Any(finding => finding.Severity == FindingSeverity.Error
             && (assessment.Status != RunStatus.Fail || finding.Code == FindingCode.TimeStepChangesVerdict));
@@ -31,7 +34,7 @@ internal static class TimeStepAssessment
         {
             Status = isUndecided ? RunStatus.Undecided : assessment.Status,
             Current = currentChanges ? Verdict.Undecided : assessment.Current,
-            Findings = [.. findings, .. GetTacticFindings(check.Tactic), .. assessment.Findings],
+            Findings = [.. findings, .. assessment.Findings],
             TimeStep = check,
         };
     }
@@ -39,12 +42,12 @@ internal static class TimeStepAssessment
     private static bool FailsOnBothGrids(CheckedCase result) =>
         result.Limits.Any(limit => limit is { Verdict: Verdict.Fail, FineVerdict: Verdict.Fail });
 
-    /// <summary>Returns a warning if a tactic meets a limit on its own grid, but not on the finer one.</summary>
-    private static IEnumerable<Finding> GetTacticFindings(CheckedTactic? tactic)
+    /// <summary>Returns a finding if a tactic meets a limit on its own grid, but not on the finer one.</summary>
+    private static IEnumerable<Finding> GetTacticFindings(CheckedTactic? tactic, FindingSeverity severity)
     {
         foreach (var limit in tactic?.Case.Limits.Where(limit => limit.FineVerdict != Verdict.Pass) ?? [])
         {
-            var finding = new Finding(FindingCode.TimeStepChangesTactic, FindingSeverity.Warning)
+            var finding = new Finding(FindingCode.TimeStepChangesTactic, severity)
             {
                 Subject = tactic!.Attack,
                 Parent = tactic.Case.StressCase,
@@ -79,15 +82,6 @@ internal static class TimeStepAssessment
                     Subject = limit.Text,
                 };
             }
-        }
-
-        foreach (var mean in result.Means.Where(mean => mean.IsMaterial))
-        {
-            var finding = new Finding(FindingCode.TimeStepChangesMean, FindingSeverity.Warning);
-            yield return (finding with { Subject = mean.Measure })
-                .With("mean", mean.Coarse)
-                .With("fineMean", mean.Fine)
-                .With("standardError", mean.StandardError);
         }
     }
 }

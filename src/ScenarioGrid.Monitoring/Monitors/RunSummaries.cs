@@ -33,7 +33,8 @@ internal static class RunSummaries
             RunStatus.Pass => "the current configuration meets every limit",
             RunStatus.Conditional when cell.IsConditional =>
                 $"the limits hold {ConditionText.Describe(campaign, cell.Assumptions!)}",
-            RunStatus.Conditional => "the limits hold, but the campaign is a draft with placeholder values",
+            RunStatus.Conditional when campaign.IsDraft => "the limits hold, but the campaign is a draft",
+            RunStatus.Conditional => "the limits hold only because prices recover from the peak of bad debt",
             RunStatus.NotTested =>
                 $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
             _ when problems.Length > 0 => problems,

@@ -1,7 +1,9 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -13,33 +15,43 @@ internal sealed class ConditionalVerdict(MemoContext context)
 {
     private const int MaxErrorWords = 22;
 
-    /// <summary>The conditional configuration, preferably the proposal. It is null for a draft that holds.</summary>
-    private readonly EvaluatedCell? _cell = ProposalSummary.AppendToCells(context).LastOrDefault(c => c.IsConditional);
+    private readonly Finding _reason = FindReason(context)!;
 
     private string Subject => context.Limits.Count == 1 ? "The limit holds" : "The limits hold";
 
+    private EvaluatedCell? Cell => _reason.Cell is { } index ? context.Data.FindCell(index) : null;
+
+    /// <summary>Returns the finding that the headline states, or null if the run is not conditional.</summary>
+    public static Finding? FindReason(MemoContext context) => context.Status == RunStatus.Conditional
+        ? context.GetFindings(FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.Draft)[0]
+        : null;
+
     public string GetTitle()
     {
-        if (_cell is null)
+        var counts = context.Data.Assessment.Counts;
+        if (Cell is not { } cell)
         {
-            return $"{Subject} for this draft's placeholder values";
+            return _reason.Code == FindingCode.Draft
+                ? $"{Subject} for this draft's placeholder values"
+                : $"{Subject} in only {counts.Passing} of {counts.Total} circumstances";
         }
 
-        var isObvious = context.Campaign.Proposal is null && context.GetRole(_cell) is "Current" or "Scenario";
-        var subject = isObvious ? Subject : $"{Prose.Capitalise(context.Name(_cell))} holds";
-        return $"{subject} {ConditionText.Describe(context.Campaign, _cell.Assumptions!)}";
+        var isObvious = context.Campaign.Proposal is null && context.GetRole(cell) is "Current" or "Scenario";
+        var subject = isObvious ? Subject : $"{Prose.Capitalise(context.Name(cell))} holds";
+        return cell.IsConditional
+            ? $"{subject} {ConditionText.Describe(context.Campaign, cell.Assumptions!)}"
+            : $"{subject} only because prices recover";
     }
 
-    public IReadOnlyList<string> GetSentences()
+    public IReadOnlyList<string> GetSentences() => (_reason.Code, Cell?.Assumptions) switch
     {
-        if (_cell?.Assumptions is not { } check)
-        {
-            return ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."];
-        }
-
-        var result = DescribeResult(context, check);
-        return check.Error is null ? [result, DescribeRemedy()] : [result];
-    }
+        (FindingCode.Draft, _) =>
+            ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."],
+        (FindingCode.PeakExceedsLimit, _) => [.. FindingText.GetSentences(context.Data, [_reason])],
+        (_, null) => ["The sweep varies circumstances rather than decisions, and a limit fails in some of them."],
+        (_, { Error: not null } check) => [DescribeResult(context, check)],
+        (_, var check) => [DescribeResult(context, check), DescribeRemedy()],
+    };
 
     /// <summary>States the result for the tightest limit when the assumed inputs vary.</summary>
     public static string DescribeResult(MemoContext context, AssumptionCheck check)

@@ -78,6 +78,12 @@ internal sealed class MemoVerdict(MemoContext context)
             return [status, DescribeDecisiveFigure(proposal), baseline];
         }
 
+        if (context is { Status: RunStatus.Fail, Proposed: { IsConditional: true } proposed })
+        {
+            // The condition comes early, so that it fits into the headline.
+            return [$"{Prose.Capitalise(context.Name(first))} fails.", Describe(proposed), DescribeDecisiveFigure(first)];
+        }
+
         string?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
             : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
