@@ -106,7 +106,7 @@ public static class TimeStepText
         bool HasError(FindingCode code) =>
             assessment.Findings.Any(finding => finding.Code == code && finding.Severity == FindingSeverity.Error);
 
-        if (HasError(FindingCode.TimeStepChangesVerdict))
+        if (HasError(FindingCode.TimeStepChangesVerdict) || HasError(FindingCode.TimeStepChangesTactic))
         {
             return "the verdict of a limit changes at a shorter time step";
         }
