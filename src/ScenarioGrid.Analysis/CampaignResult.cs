@@ -21,7 +21,7 @@ public sealed class CampaignResult
         Grid = state.Grid;
         Results = state.Results;
         Evidence = evidence;
-        Frontier = Frontier.Compute(Campaign, Grid, Results, evidence.AttackCases);
+        Frontier = Frontier.Compute(Campaign, Grid, Results, evidence);
         Assessment = assessment;
     }
 

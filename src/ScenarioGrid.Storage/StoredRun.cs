@@ -55,7 +55,7 @@ public static class StoredRun
     private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome, bool withSeries)
     {
         var plan = new ScenarioPlan(outcome.Campaign, folder.Manifest.BlockPaths);
-        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence.AttackCases);
+        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence);
         var feedbackCells = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, frontier);
         var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
         var missingFeedback = storedFeedback is null ? feedbackCells : [];

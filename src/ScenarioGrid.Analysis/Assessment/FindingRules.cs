@@ -23,7 +23,6 @@ internal static class FindingRules
         new RareEventRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
-        new HorizonTooShortRule(),
         new PeakBadDebtRule(),
         new MissingStressRule(),
         new BoundaryOptimumRule(),

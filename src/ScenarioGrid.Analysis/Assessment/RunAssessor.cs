@@ -50,8 +50,8 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var assessor = Create(context.Campaign, context.Grid);
         if (omitted is not null)
         {
-            // Omitted cells faced only the tactic in the file. They cannot supply a pass that the others have lost.
-            var isRefuted = context.Evidence.AttackCases.Count > 0 && !context.Frontier.Cells.Any(cell => cell.Passes);
+            // Omitted cells faced no check after the sweep. They cannot supply a pass that the others have lost.
+            var isRefuted = !context.Frontier.Cells.Any(cell => cell is { Passes: true, NeededHorizon: null });
             assessor.CopyCounts(omitted, passesAreUndecided: isRefuted);
         }
 
@@ -74,7 +74,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             assessment = assessment with { PathsNeeded = paths };
         }
 
-        return assessment with { Findings = [.. assessment.Findings, .. FindingRules.Apply(context)] };
+        var horizons = context.AssessedCells.Where(cell => cell.NeededHorizon is not null).Select(cell =>
+            Error(FindingCode.HorizonTooShort).With("horizon", cell.NeededHorizon) with { Cell = cell.Index });
+        return assessment with { Findings = [.. assessment.Findings, .. horizons, .. FindingRules.Apply(context)] };
     }
 
     /// <summary>Adds the result of one cell.</summary>

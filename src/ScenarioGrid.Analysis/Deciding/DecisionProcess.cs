@@ -27,7 +27,7 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        var state = Apply(CreateSteps(), swept, runner, options.CancellationToken);
+        var state = Apply(CreateSteps(new MorePathsStep()), swept, runner, options.CancellationToken);
         var checker = new TimeStepChecker(state.Campaign, state.Results, state.Frontier)
         {
             ExcludedAttacks = state.Evidence.ExcludedAttacks,
@@ -36,8 +36,8 @@ public static class DecisionProcess
     }
 
     /// <summary>Creates the steps that can change the verdict of a cell, in order of priority.</summary>
-    internal static IDecisionStep[] CreateVerdictSteps() =>
-        [new StoppedCellsStep(), new LosingAttackStep(), new MorePathsStep(), new TacticStep()];
+    internal static IDecisionStep[] CreateVerdictSteps(MorePathsStep? sampling = null) =>
+        [new StoppedCellsStep(), new LosingAttackStep(), sampling ?? new MorePathsStep(), new TacticStep()];
 
     /// <summary>Applies steps until none has anything to add.</summary>
     internal static DecisionState Apply(
@@ -61,10 +61,13 @@ public static class DecisionProcess
     /// Creates the steps in order of priority. A step runs only when no earlier step has anything to add, so steps that
     /// can change the recommendation come before those that describe it.
     /// </summary>
-    private static IDecisionStep[] CreateSteps() =>
+    private static IDecisionStep[] CreateSteps(MorePathsStep sampling) =>
     [
-        .. CreateVerdictSteps(),
+        .. CreateVerdictSteps(sampling),
         new MissingCellsStep(),
+        new HorizonStep(),
+        new ConfirmationStep(),
+        new EqualPathsStep(sampling),
         new NeighbourPathsStep(),
         new ChangeCostStep(),
         new AssumptionStep(),

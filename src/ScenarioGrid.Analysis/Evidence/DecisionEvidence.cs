@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Evidence;
@@ -7,7 +8,7 @@ namespace ScenarioGrid.Analysis.Evidence;
 /// <summary>Everything that is simulated after the sweep in order to reach and check the decision.</summary>
 /// <remarks>It depends only on the campaign and the results of the sweep, so every process obtains the same bits.
 /// </remarks>
-public sealed record DecisionEvidence
+public sealed record DecisionEvidence : ICellEvidence
 {
     /// <summary>The evidence of a run whose sweep is unfinished.</summary>
     public static DecisionEvidence None { get; } = new();
@@ -33,6 +34,12 @@ public sealed record DecisionEvidence
     /// <summary>The searches of attackers' tactics, in the order in which they were made.</summary>
     public IReadOnlyList<TacticSearchResult> TacticSearches { get; init; } = [];
 
+    /// <summary>The checks for losses beyond the horizon, in the order in which they were made.</summary>
+    public IReadOnlyList<CellCheck> HorizonChecks { get; init; } = [];
+
+    /// <summary>The tests of chosen configurations on fresh paths, in the order in which they were made.</summary>
+    public IReadOnlyList<CellCheck> Confirmations { get; init; } = [];
+
     /// <summary>The costs of moving to the recommended configuration, the next step and the options.</summary>
     public IReadOnlyList<ChangeCost> ChangeCosts { get; init; } = [];
 
@@ -44,6 +51,14 @@ public sealed record DecisionEvidence
 
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
+
+    /// <inheritdoc/>
+    public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells) =>
+        AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => !cell.Passes ? cell : cell with
+        {
+            NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
+            LacksConfirmation = cell.Index != campaign.Current && Confirmations.FindRejection(cell.Index) is not null,
+        });
 
     /// <summary>Returns the evidence with further results, which replace earlier ones of the same cells.</summary>
     public DecisionEvidence WithResults(IEnumerable<CellResult> results) => this with

@@ -41,7 +41,7 @@ public sealed class DecisionState
     /// <summary>The evaluated cells and the recommendation, without frontier membership or sensitivities.</summary>
     public Frontier Frontier
     {
-        get => field ??= Frontier.Recommend(Campaign, Grid, Results, Evidence.AttackCases);
+        get => field ??= Frontier.Recommend(Campaign, Grid, Results, Evidence);
         internal init;
     }
 

@@ -56,15 +56,21 @@ public sealed record EvaluatedCell(
     /// user-defined stress cases as the campaign requires, whichever known tactic an attacker uses. It is also true if
     /// there are no limits.
     /// </summary>
-    public bool Passes => !IsStopped && PassesRequiredCases && AttackVerdict == Verdict.Pass
+    public bool Passes => !IsStopped && !LacksConfirmation && PassesRequiredCases && AttackVerdict == Verdict.Pass
         && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
     /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
     public IReadOnlyList<string> InfeasibleAttacks { get; init; } = [];
 
-    /// <summary>True if the scenario lets every attack take effect in this cell.</summary>
-    public bool IsTested => InfeasibleAttacks.Count == 0;
+    /// <summary>A sufficient horizon in seconds if losses after the campaign's breach a limit, or null.</summary>
+    public double? NeededHorizon { get; init; }
+
+    /// <summary>True if the scenario lets every attack take effect in this cell, and lasts long enough.</summary>
+    public bool IsTested => InfeasibleAttacks.Count == 0 && NeededHorizon is null;
+
+    /// <summary>True if fresh paths did not confirm the pass in the sweep. The cell is then undecided.</summary>
+    public bool LacksConfirmation { get; init; }
 
     /// <summary>True if the cell passes the required number of user-defined stress cases.</summary>
     public bool PassesRequiredCases { get; init; } = true;

@@ -21,6 +21,15 @@ internal readonly record struct CaseAddress(long Cell, int? StressCase)
         ? result.StressCases.ElementAtOrDefault(index) ?? []
         : GetBaseCriteria(campaign, result);
 
+    /// <summary>Returns the base case and the stress cases that a result contains.</summary>
+    public static IEnumerable<CaseAddress> FindAll(CellResult result) => result.StressCases
+        .Select((_, index) => new CaseAddress(result.Cell, index))
+        .Prepend(new CaseAddress(result.Cell, StressCase: null));
+
+    /// <summary>Returns the number of paths of this case in a cell that racing has not stopped.</summary>
+    public int CountPaths(Campaign campaign, CellResult result) => Math.Max(
+        campaign.InitialPaths, StressCase is null ? result.Paths : Estimate.CountPaths(GetCriteria(campaign, result)));
+
     /// <summary>Returns the values of the uncertainties in this case. It is empty for the base case.</summary>
     public double[] GetUncertainties(Campaign campaign, CellResult result) => StressCase is { } index
         ? StressCaseSettings.Get(campaign, index, GetBaseCriteria(campaign, result), result.StressCases)

@@ -54,6 +54,26 @@ internal sealed class MorePathsStep : IDecisionStep
         return final == state.Evidence.ExtraPaths ? null : state.Evidence with { ExtraPaths = final };
     }
 
+    /// <summary>Gives each case as many paths as the same case has in any of the other cells.</summary>
+    /// <returns>The revised evidence, or null if the numbers are already equal.</returns>
+    public DecisionEvidence? Equalise(DecisionState state, IEnumerable<CaseAddress> cases, ICaseRunner runner)
+    {
+        var campaign = state.Campaign;
+        var results = state.Results.ToDictionary(result => result.Cell);
+        int CountPaths(CaseAddress address) => Math.Max(
+            address.CountPaths(campaign, results[address.Cell]), _retests.GetValueOrDefault(address)?.Paths ?? 0);
+        int[] GetRepeatedLimits(CaseAddress address) =>
+            (Plan(campaign, address, results[address.Cell]) ?? _retests.GetValueOrDefault(address))?.Limits ?? [];
+        var tests =
+            from sameCase in cases.GroupBy(address => address.StressCase)
+            let paths = sameCase.Max(CountPaths)
+            from address in sameCase
+            where CountPaths(address) < paths
+            select new Retest(address, paths, GetRepeatedLimits(address));
+        var batch = tests.ToList();
+        return batch.Count == 0 ? null : state.Evidence.WithResults(Run(state, results, batch, runner));
+    }
+
     /// <summary>Plans the next test of a case, or returns null if the case is decided.</summary>
     private Retest? Plan(Campaign campaign, CaseAddress address, CellResult result)
     {

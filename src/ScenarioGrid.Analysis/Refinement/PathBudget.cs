@@ -21,10 +21,14 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
     /// <summary>The number of per-path values that one case may hold. They take 256 MiB.</summary>
     private const int MaxValues = 1 << 25;
 
+    /// <summary>Returns the largest number of paths whose values one case may hold.</summary>
+    public static int GetMaxPathsInMemory(Campaign campaign) =>
+        Math.Max(campaign.Paths, MaxValues / (campaign.Measures.Count + 1));
+
     /// <summary>Returns the budget that a campaign sets, or else the default for the size of its sweep.</summary>
     public static PathBudget Create(Campaign campaign, IReadOnlyList<CellResult> results)
     {
-        var fitsInMemory = Math.Max(campaign.Paths, MaxValues / (campaign.Measures.Count + 1));
+        var fitsInMemory = GetMaxPathsInMemory(campaign);
         if (campaign.ExtraPaths is { } total)
         {
             return new PathBudget(total, fitsInMemory);

@@ -46,12 +46,12 @@ public sealed record Frontier(
     /// <param name="campaign">The campaign.</param>
     /// <param name="grid">Its cells.</param>
     /// <param name="results">Results, one per cell, in any order.</param>
-    /// <param name="attacks">The results of the tactics that searches found, or null for none.</param>
+    /// <param name="evidence">The checks after the sweep, or null for none.</param>
     public static Frontier Compute(
         Campaign campaign, CellGrid grid, IEnumerable<CellResult> results,
-        IEnumerable<AttackCaseResult>? attacks = null)
+        ICellEvidence? evidence = null)
     {
-        var frontier = Recommend(campaign, grid, results, attacks);
+        var frontier = Recommend(campaign, grid, results, evidence);
         var cells = frontier.Cells;
         var objectives = frontier.Objectives;
         if (cells.Count == 0 || objectives.Count == 0)
@@ -106,13 +106,13 @@ public sealed record Frontier(
     /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
     public static Frontier Recommend(
         Campaign campaign, CellGrid grid, IEnumerable<CellResult> results,
-        IEnumerable<AttackCaseResult>? attacks = null)
+        ICellEvidence? evidence = null)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(grid);
         var sorted = results.OrderBy(r => r.Cell).ToList();
         var evaluated = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r));
-        var cells = AttackConstraints.Apply(campaign, evaluated, attacks ?? []).ToList();
+        var cells = (evidence?.ApplyTo(campaign, evaluated) ?? evaluated).ToList();
         var frontier = Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
         if (frontier.Recommendation is not { } recommendation)
         {

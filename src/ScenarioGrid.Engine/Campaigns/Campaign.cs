@@ -77,6 +77,12 @@ public sealed record Campaign
     /// <summary>The uniform grid from which <see cref="Grid"/> was scheduled, or null if it was given.</summary>
     internal TimeGrid? ProvisionalGrid { get; init; }
 
+    /// <summary>
+    /// The time in seconds from which prices hardly move at random, or null. It is the original horizon of a case that
+    /// is continued beyond it.
+    /// </summary>
+    internal double? CalmFrom { get; init; }
+
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }
 

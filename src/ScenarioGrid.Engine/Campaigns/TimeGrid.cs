@@ -197,6 +197,20 @@ public sealed class TimeGrid
             : $"{text}, down to {QuantityFormat.Text(ShortestTick, Second.Info)} around shocks and attacks";
     }
 
+    /// <summary>Returns this grid followed by the later ticks of a longer one with the same base tick.</summary>
+    internal TimeGrid Extend(TimeGrid longer)
+    {
+        double GetLongestTick(double start, double end) => longer[longer.IndexAt((start + end) / 2)].Seconds;
+        var extended = new TimeGrid(BaseTick, longer._baseTicks, _splits) { Count = Count };
+        extended._segments.AddRange(_segments);
+        for (var tick = _baseTicks; tick < longer._baseTicks; tick++)
+        {
+            extended.AppendBaseTicks(tick, count: 1, GetLongestTick);
+        }
+
+        return extended;
+    }
+
     private static bool Fits(double length, double limit) => length <= limit * (1 + Tolerance);
 
     /// <summary>Returns the prime factors of the number of parts into which a tick must be split.</summary>

@@ -35,6 +35,9 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// </summary>
     public bool KeepsTimeGrid { get; init; }
 
+    /// <summary>The continuation of the paths beyond the campaign's horizon, or null.</summary>
+    public Continuation? Continuation { get; init; }
+
     /// <summary>True to compute only the measures that objectives and limits use. The others have no data.</summary>
     public bool MeasuresOnlyCriteria { get; init; }
 }

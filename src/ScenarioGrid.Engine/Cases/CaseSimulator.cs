@@ -34,7 +34,8 @@ public static class CaseSimulator
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths);
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
-        return ApplyOverrides(campaign, request) with
+        var changed = ApplyOverrides(campaign, request);
+        return (request.Continuation?.ApplyTo(changed) ?? changed) with
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,

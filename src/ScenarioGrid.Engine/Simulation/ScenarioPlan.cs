@@ -190,13 +190,14 @@ public sealed class ScenarioPlan
     /// <summary>Returns the shocks of a cell.</summary>
     public IReadOnlyList<ShockSchedule.Entry> GetShocks(double[] settings)
     {
-        if (Campaign.Shocks.Count == 0)
+        if (Campaign.Shocks.Count == 0 && Campaign.CalmFrom is null)
         {
             return [];
         }
 
         var times = GetSchedule(settings);
-        return [.. Campaign.Shocks.Select(s => CreateShockEntry(s, times.Of(s.Name), settings))];
+        var shocks = Campaign.Shocks.Select(s => CreateShockEntry(s, times.Of(s.Name), settings));
+        return [.. CalmPeriod.AddTo(shocks, Campaign)];
     }
 
     /// <summary>Returns the stress schedule of a cell.</summary>

@@ -36,6 +36,7 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
 
         // A recording implies that the checks for faults have passed, and they ignore the padding.
         key.Add(Math.Min(block.Paths, block.CellPathCount - block.FirstPath)).Add(block.FiniteCheckInterval);
+        key.AddNumbers(campaign.CalmFrom ?? double.PositiveInfinity);
         foreach (var number in campaign.Grid.GetDefinition())
         {
             key.Add(number);

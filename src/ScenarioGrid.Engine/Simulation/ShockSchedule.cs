@@ -23,6 +23,12 @@ public sealed class ShockSchedule
     public sealed record Entry(
         Shock Shock, string Target, string StressInput, EffectiveStress Timing, IReadOnlyList<RandomDelay> Jitters)
     {
+        /// <summary>The time from which the shock is no longer applied, in seconds.</summary>
+        internal double End { get; init; } = double.PositiveInfinity;
+
+        /// <summary>The time after which a randomly delayed shock no longer starts, in seconds.</summary>
+        internal double LatestOnset { get; init; } = double.PositiveInfinity;
+
         /// <summary>Returns the shock's multiplier or increment at the given time after its onset.</summary>
         public double At(double seconds) => Shock.ValueAt(seconds / Timing.Scale, Timing.Severity);
     }
@@ -84,6 +90,11 @@ public sealed class ShockSchedule
             input.Span.Fill(input.Initial);
             foreach (var entry in entries)
             {
+                if (tick.Start >= entry.End)
+                {
+                    continue;
+                }
+
                 if (entry.Jitters.Count > 0)
                 {
                     ApplyPerPath(entry, tick);
@@ -111,7 +122,7 @@ public sealed class ShockSchedule
                 for (var element = 0; element < Vec.Width; element++)
                 {
                     var elapsed = tick.Start - entry.Timing.Onset - delay[element];
-                    if (elapsed >= 0)
+                    if (elapsed >= 0 && entry.Timing.Onset + delay[element] <= entry.LatestOnset)
                     {
                         ref var path = ref input.Span[i * Vec.Width + element];
                         var value = entry.At(elapsed);

@@ -52,6 +52,16 @@ public readonly record struct Estimate(double Value, double Low, double High, do
         High = Value + InterimWideningFactor * (High - Value),
     };
 
+    /// <summary>Returns the estimate with the Bonferroni interval for the best of several alternatives.</summary>
+    /// <remarks>The interval is scaled as if the estimate were normally distributed.</remarks>
+    public Estimate WidenForSelection(long alternatives)
+    {
+        var factor = -Gaussian.Inverse(Vec.Zero + (1 - OneSidedLevel) / alternatives)[0] / Z;
+        return double.IsFinite(Value)
+            ? this with { Low = Value - factor * (Value - Low), High = Value + factor * (High - Value) }
+            : this;
+    }
+
     /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
     internal Estimate ClampTo(Sample sample) => this with
     {

@@ -47,9 +47,6 @@ public static class WellKnownNames
         /// <summary>Largest amount of money that an attacker has committed at one time.</summary>
         public const string Capital = "capital";
 
-        /// <summary>Time that governance needs for a decision.</summary>
-        public const string DecisionTime = "decisionTime";
-
         /// <summary>Time with degraded service.</summary>
         public const string DegradedTime = "degradedTime";
 
@@ -147,9 +144,6 @@ public static class WellKnownNames
     {
         /// <summary>The chain on which an instance runs.</summary>
         public const string Chain = "chain";
-
-        /// <summary>The governance that decides for an instance.</summary>
-        public const string Governance = "governance";
 
         /// <summary>The market of the token that a component trades or observes.</summary>
         public const string Market = "market";

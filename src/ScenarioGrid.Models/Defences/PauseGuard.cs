@@ -42,6 +42,7 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
         [Bounds(0.001, 1)] public Quantity<Fraction> Fall { get; init; } = new(0.2);
 
         /// <summary>Half-life of past prices in the moving average.</summary>
+        [DelaysLosses(Multiple = 4)]
         [Bounds(1, 31_536_000)] public Quantity<Second> PriceHalfLife { get; init; } = new(3600);
 
         /// <summary>Absolute log deviation of the oracle from the market price that raises the alarm.</summary>

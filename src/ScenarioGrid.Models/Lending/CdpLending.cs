@@ -183,12 +183,14 @@ public sealed class CdpLending : Component, IPositionHolder
         /// Grace period after a chain halt, during which no loans are made and only positions below fullCloseHealth can
         /// be liquidated (Aave v3 sentinel on rollups).
         /// </summary>
+        [DelaysLosses]
         [Bounds(0, 86_400)] public Quantity<Second> SentinelGrace { get; init; } = new(0);
 
         /// <summary>
         /// Grace period after a pause, during which no position can be liquidated. It exists only under aave-3.6, where
         /// the administrator who ends the pause can grant up to 4 hours (assumed to be zero).
         /// </summary>
+        [DelaysLosses]
         [Bounds(0, 14_400)] public Quantity<Second> PauseGrace { get; init; } = new(0);
 
         /// <summary>

@@ -76,6 +76,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
         /// <summary>
         /// Time between updates of the yield. If a tick is longer than this, the yield is updated in every tick.
         /// </summary>
+        [DelaysLosses]
         [Bounds(1, 315_360_000)] public Quantity<Second> UpdateInterval { get; init; } = new(3600);
     }
 

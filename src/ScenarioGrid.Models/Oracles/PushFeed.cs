@@ -156,6 +156,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
         /// <summary>Maximum time between pushes. It is 3600 s for ETH/USD and 86,400 s for USDC/USD.</summary>
         [Sourced("Chainlink")]
+        [DelaysLosses]
         [Bounds(1, 604_800)] public Quantity<Second> Heartbeat { get; init; } = new(3600);
 
         /// <summary>Time from a report to its inclusion on an uncongested chain.</summary>

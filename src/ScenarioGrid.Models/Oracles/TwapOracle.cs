@@ -105,6 +105,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// Time between the samples stored in the ring buffer. It is capped at the window. For a mean, it is also
         /// capped at a tenth of the window or 12 s, whichever is longer.
         /// </summary>
+        [DelaysLosses]
         [Bounds(1, 86_400)] public Quantity<Second> Cadence { get; init; } = new(60);
 
         /// <summary>Age of the observation buffer at the start of the scenario.</summary>

@@ -66,6 +66,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         [Bounds(-0.9, 5)] public Quantity<Fraction> Premium { get; init; } = new(0.1);
 
         /// <summary>Time between two publications.</summary>
+        [DelaysLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(300);
 
         /// <summary>Mean duration that market makers expect for a volatility shock (assumed, not calibrated).</summary>

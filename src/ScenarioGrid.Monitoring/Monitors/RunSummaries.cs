@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -30,6 +31,8 @@ internal static class RunSummaries
         var summary = status switch
         {
             RunStatus.Pass => DescribePass(assessment, cell),
+            RunStatus.NotTested when cell.NeededHorizon is { } horizon =>
+                $"losses follow the end of the scenario; set a horizon of {Continuation.FormatHorizon(horizon)}",
             RunStatus.NotTested =>
                 $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
             _ when problems.Length > 0 => problems,
@@ -49,7 +52,7 @@ internal static class RunSummaries
                 null => "there is no recommendation, because the sweep varies circumstances and not decisions",
                 DecisionReason.NonePasses => "no configuration of the sweep passes every limit",
                 DecisionReason.CurrentUndecided => "no change is recommended, as the current result is undecided",
-                DecisionReason.Untested => "no change is recommended, as an attack cannot take effect in the scenario",
+                DecisionReason.Untested => "no change is recommended, as the scenario is too short or blocks an attack",
                 DecisionReason.CurrentNotEvaluated => "the current configuration has no result",
                 _ => "keep the current configuration",
             };

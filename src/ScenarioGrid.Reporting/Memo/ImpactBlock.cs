@@ -24,7 +24,7 @@ internal sealed class ImpactBlock(MemoContext context)
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
         MemoNote[] notes =
         [
-            .. GetIntervals(), .. GetPeaks(), .. GetNotes(), .. SampleSizes.GetNotes(context, _cells),
+            .. GetIntervals(), .. GetPeaks(), .. GetNotes(),
             .. ProposalConditions.GetNotes(context.Campaign), .. new DepthNotes(context, _cells[0].Index).Create(),
         ];
         return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), notes);

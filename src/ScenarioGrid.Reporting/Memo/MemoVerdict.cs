@@ -28,6 +28,9 @@ internal sealed class MemoVerdict(MemoContext context)
         RunStatus.Undecided when TimeStepText.FindReason(context.Data.Assessment) is not null =>
             "Run again with a shorter time step",
         RunStatus.Fail when ProposalSummary.FindDecisive(context) is not null => "Do not adopt the proposal",
+        _ when (context.Status == RunStatus.NotTested || !context.RecommendsChange)
+            && VerdictText.FindNeededHorizon(context.Data.Assessment) is { } horizon =>
+            $"Run again with a horizon of {horizon}",
         _ when ProposalSummary.FindDecisive(context) is not null => "The proposal needs more evidence",
         _ when context.RecommendsChange && Counts.Total > 1 => DescribeChange(context.Proposed!),
         RunStatus.Undecided => "More evidence is needed",
@@ -163,10 +166,12 @@ internal sealed class MemoVerdict(MemoContext context)
             { FailsRequiredCases: true } when PassesBaseCase(cell) =>
                 $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
             { FailsRequiredCases: true } => $"{subject} fails {failures}.",
+            { LacksConfirmation: true } => $"{subject} passed in the sweep, but is not confirmed on fresh paths.",
             { Passes: false } when failedCases > 0 => $"{subject} is undecided overall, and fails {failures}.",
             { Passes: false } when PassesBaseCase(cell) && cell.StressCases.Any(result => result.IsInconclusive) =>
                 $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
+            { NeededHorizon: not null } => $"{subject} meets {AllLimits}, but the scenario ends before the losses do.",
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 =>
                 $"{subject} meets {AllLimits} in the base case, but fails {failures}{CountOpenCases(cell)}.",
@@ -246,7 +251,7 @@ internal sealed class MemoVerdict(MemoContext context)
                 : Describe(proposed);
         }
 
-        if (context.Cells[0].Verdict == Verdict.Undecided)
+        if (context.Cells[0] is { Verdict: Verdict.Undecided } or { NeededHorizon: not null })
         {
             return FindObstacle(context.Cells[0]);
         }
@@ -269,6 +274,7 @@ internal sealed class MemoVerdict(MemoContext context)
     private static string? FindObstacle(EvaluatedCell cell) => cell switch
     {
         _ when cell.Limits.Any(limit => !limit.HasData) => "The measured event did not occur on any path.",
+        { LacksConfirmation: true } => "One of many alternatives can pass by chance.",
         { LacksTacticSearch: true } => "The search of attackers' tactics reached its limit of rounds.",
         _ when cell.AttackCases.Any(attack => attack.Error is not null) => "An attack could not be simulated.",
         _ => null,

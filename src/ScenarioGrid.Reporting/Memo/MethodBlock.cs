@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -44,7 +45,9 @@ internal static class MethodBlock
     {
         var campaign = context.Campaign;
         var method = campaign.RareEvent is null ? "Monte Carlo" : "Monte Carlo with importance splitting";
-        var mostPaths = SampleSizes.GetLargest(context);
+        var results = ProposalSummary.AppendToCells(context).Select(cell => context.Data.Results[cell.Index]);
+        var cases = results.SelectMany(result => result.StressCases.Prepend(result.Estimates));
+        var mostPaths = cases.Select(Estimate.CountPaths).DefaultIfEmpty().Max();
         var refinement = mostPaths > campaign.Paths ? $" Close results received up to {mostPaths} paths." : "";
         var racing = context.Data.StoppedCount is > 0 and var stopped
             ? $" {Prose.Count(stopped, "configuration")} clearly failed and stopped early, which --exhaustive prevents."

@@ -63,8 +63,6 @@ internal static class FindingText
                 + $"{Prose.Duration(finding.Figures["fineTick"])}.",
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
-            FindingCode.PauseOutlastsHorizon => DescribePause(finding),
-            FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
             FindingCode.ProposalNotSupported => "The proposal is not shown to meet the limits in every case.",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
@@ -139,16 +137,6 @@ internal static class FindingText
         var currentMean = finding.GetFigure("currentMean") is { } value ? Figures.Format(value, unit) : mean;
         return currentMean == mean ? mean : $"{mean} (currently {currentMean})";
     }
-
-    private static string DescribePause(Finding finding) =>
-        $"The pause by {finding.Subject} outlasts the scenario on "
-        + $"{Figures.Format(finding.Figures["share"], Fraction.Info)} of the paths, "
-        + "so losses after it are not counted.";
-
-    private static string DescribeDecision(Finding finding) =>
-        $"A decision by {finding.Subject} takes "
-        + $"{Figures.Format(finding.Figures["decisionTime"], Second.Info)}, which is "
-        + "longer than the scenario, so its effect is not simulated.";
 
     private static string DescribePeak(ReportData data, Finding finding)
     {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -65,6 +66,15 @@ public static class VerdictText
             return new LimitRow(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
         });
 
+    /// <summary>Returns a horizon that suffices for all assessed configurations, or null if the run's does.</summary>
+    internal static string? FindNeededHorizon(RunAssessment assessment)
+    {
+        var findings = assessment.Findings.Where(finding => finding.Code == FindingCode.HorizonTooShort);
+        return findings.Max(finding => finding.GetFigure("horizon")) is { } seconds
+            ? Continuation.FormatHorizon(seconds)
+            : null;
+    }
+
     /// <summary>Returns true if the proposal determines the status.</summary>
     internal static bool IsDecidedByProposal(RunAssessment assessment) => assessment.Findings.Any(
         finding => finding is { Code: FindingCode.ProposalNotSupported, Severity: FindingSeverity.Error });
@@ -82,6 +92,8 @@ public static class VerdictText
             (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
             (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
             _ when IsDecidedByProposal(assessment) => $"the proposal is not shown to meet {limits}; {tally}",
+            (RunStatus.NotTested, _) when FindNeededHorizon(assessment) is { } horizon =>
+                $"losses follow the end of the scenario; run again with a horizon of {horizon}",
             (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
             (_, Verdict.Pass) => $"the current configuration passes; {tally}",
             (_, Verdict.Fail) => $"the current configuration fails; {tally}",

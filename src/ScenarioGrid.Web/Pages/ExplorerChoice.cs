@@ -129,7 +129,7 @@ internal sealed record ExplorerChoice(
             ("is undecided", "It neither passes nor fails at 95 % confidence, so it needs more paths."),
         DecisionReason.CurrentNotEvaluated =>
             ("is the best that was evaluated", "The current configuration has no result, so no action is recommended."),
-        DecisionReason.Untested => ("is not tested", "The scenario does not let an attack take effect in it."),
+        DecisionReason.Untested => ("is not tested", "The scenario ends too early or blocks an attack."),
         _ => ("is nearest to passing", "No configuration passes every limit at 95 % confidence."),
     };
 }

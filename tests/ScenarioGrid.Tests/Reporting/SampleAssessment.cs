@@ -13,7 +13,7 @@ internal static class SampleAssessment
         Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence? evidence = null)
     {
         var state = new DecisionState(campaign, results, evidence ?? DecisionEvidence.None);
-        var frontier = Frontier.Compute(state.Campaign, state.Grid, state.Results, state.Evidence.AttackCases);
+        var frontier = Frontier.Compute(state.Campaign, state.Grid, state.Results, state.Evidence);
         var assessment = RunAssessor.Assess(state, isFinished: true, disputedCells: 0);
         var provenance = new Provenance($"{campaign.Name}-01", "", "", "", "");
         return new RunOutcome(state.Campaign, state.Grid, state.Results, frontier, assessment, provenance)

@@ -6,9 +6,11 @@ public sealed record ResponderParameters : PartParameters
     /// <summary>Working time from an alarm until enough guardians have signed, or until a vote is proposed.</summary>
     [DisplayName("reaction time")]
     [Bounds(0, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
+    [DelaysLosses]
     public Quantity<Second> Reaction { get; init; } = new(900);
 
     /// <summary>Time from the last decision to pause until operations resume.</summary>
+    [DelaysLosses]
     [Bounds(0, 31_536_000)] public Quantity<Second> Hold { get; init; } = new(14_400);
 
     /// <summary>

@@ -26,6 +26,7 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
     [Bounds(0, 1000)] public Quantity<Number> BackstopMaxLeverage { get; init; } = new(5);
 
     /// <summary>Mean time for which the backstop vault holds a position if the venue has liquidity (assumed).</summary>
+    [DelaysLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> BackstopUnwindTime { get; init; } = new(3600);
 
     /// <summary>Largest distance from the market price at which the backstop vault trades (assumed).</summary>

@@ -30,6 +30,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
         /// </summary>
         [Plausible(1, 75)]
         [Bounds(0, 86_400), Uncertain("slower keepers", AdverseDirection.Higher)]
+        [DelaysLosses(Multiple = 4)]
         public Quantity<Second> KeeperLatency { get; init; } = new(12);
 
         /// <summary>Gas used by one liquidation (350k for a loan; assumed for a margin position).</summary>

@@ -16,6 +16,7 @@ public sealed record CircuitBreakerParameters : PartParameters
     [Bounds(1, 604_800)] public Quantity<Second> BreakerWindow { get; init; } = new(300);
 
     /// <summary>Duration of a trading halt.</summary>
+    [DelaysLosses]
     [Bounds(1, 604_800)] public Quantity<Second> HaltTime { get; init; } = new(900);
 }
 

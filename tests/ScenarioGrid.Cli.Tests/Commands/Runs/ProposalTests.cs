@@ -40,8 +40,6 @@ public sealed class ProposalTests : IDisposable
         Assert.NotEmpty(GetSubjects("adopted", "stress-case-failed"));
         Assert.Superset(GetSubjects("adopted", "stress-case-failed"), GetSubjects("proposed", "stress-case-failed"));
         Assert.Single(GetSubjects("proposed", "proposal-not-supported"));
-        var memo = await File.ReadAllTextAsync(_folder["proposed/summary.md"]);
-        Assert.Contains("Unequal samples", memo, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -135,6 +135,24 @@ public sealed class MorePathsStepTests
         Assert.DoesNotContain(rig.Requests, request => request.Settings[0] == 0.03);
     }
 
+    [Fact]
+    public void Compared_configurations_end_with_the_same_paths()
+    {
+        const string Rest = """
+            sweep: {feed.deviation: [1 %, 2 %]}
+            current: {feed.deviation: 2 %}
+            measures: {cost: eth.price + 100k USD * feed.deviation}
+            extraPaths: 10k
+            """;
+        var sampling = new MorePathsStep();
+        var rig = new StepRig(Create("cost.p99 < 2800 USD", Objective + Rest));
+        var cells = rig.Apply(sampling, new EqualPathsStep(sampling)).Frontier.Cells;
+
+        Assert.Equal([Verdict.Pass, Verdict.Fail], cells.Select(cell => cell.Verdict));
+        Assert.Equal(512, cells[0].Objectives[0].Paths);
+        Assert.Equal(cells[0].Objectives, cells[1].Objectives);
+    }
+
     private static Campaign Create(string limit, string rest = "", string paths = "64")
     {
         var campaign = TestCampaigns.Parse($$"""

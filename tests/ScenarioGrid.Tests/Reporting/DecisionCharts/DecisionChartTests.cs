@@ -76,7 +76,8 @@ public class DecisionChartTests
         var outcome = SampleOutcome.OneAxis();
         var cell = outcome.Frontier.Recommendation!.Cell.Index;
         var attack = new AttackCaseResult(cell, "vaults", null, [], [], Estimate.Exact(1, 8), Verdict.Fail);
-        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, [attack]);
+        var evidence = outcome.Evidence with { AttackCases = [attack] };
+        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, evidence);
         Assert.Single(ListTexts(Draw(outcome with { Frontier = frontier })), "fail\u00a7");
     }
 

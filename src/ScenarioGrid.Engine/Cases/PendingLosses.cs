@@ -1,0 +1,41 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Cases;
+
+/// <summary>The selection of the measures whose losses can be pending when a scenario ends.</summary>
+/// <remarks>Fees, downtime and random thefts grow with any horizon, so they are not among them.</remarks>
+public static class PendingLosses
+{
+    /// <summary>The share of paths below which an unfinished pause is attributed to chance (assumed).</summary>
+    private const double MinPausedShare = 0.25;
+
+    /// <summary>The ports without a <see cref="LossAttribute"/> that show a credit loss or its bearer.</summary>
+    private static readonly string[] Consequences =
+    [
+        "badDebt", "peakBadDebt", "unrealisedBadDebt", "badDebtRealised", "attackBadDebt", "shortfallShare", "haircut",
+        "liquidated", "liquidatedShare", "lateLiquidations", "liquidationLoss", "zeroBidShare", "zeroBidCollateral",
+        "redistributed", "minted", "insurance", "insuranceDraw", "insuranceFund", "backstop", "backstopEquity",
+        "unpaidLoss", "adlNotional", "deleveraged", "providerLoss", "pool", "makersLoss", "makersClosed", "longsClosed",
+        "shortsClosed", "funds", "paid", "paidTo", "unpaid", "isRuined",
+    ];
+
+    /// <summary>
+    /// Returns the indices of the losses of lenders, margin systems and their insurers. If the base case of the result
+    /// ends during a pause, the losses of all other components are included.
+    /// </summary>
+    public static int[] Find(Campaign campaign, CellResult result)
+    {
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        var endsInPause = campaign.Measures.Index().Any(m => m.Item.Port.Name == WellKnownNames.Ports.StillPaused
+            && result.At(m.Index, mean, campaign.Statistics.Count).Value >= MinPausedShare);
+        var hasCredit = campaign.Instances.Any(instance => instance.Kind.Family is Family.Lending or Family.Margin);
+        bool IsCreditLoss(MeasureSpec measure) => hasCredit
+            && campaign.Instances[measure.Instance].Kind.Family is Family.Lending or Family.Margin or Family.Defences
+            && (measure.Port.IsLossOrForcedTransfer || Consequences.Contains(measure.Port.Name.Split('.')[0]));
+        bool IsPending(MeasureSpec measure) =>
+            !measure.IsSum && (IsCreditLoss(measure) || (endsInPause && measure.Port.IsLoss));
+        return [.. Enumerable.Range(0, campaign.Measures.Count).Where(index => IsPending(campaign.Measures[index]))];
+    }
+}

@@ -1,0 +1,12 @@
+namespace ScenarioGrid.Kernel.Units;
+
+/// <summary>
+/// Marks a duration by which a component can postpone losses, in addition to its response time. An example is the
+/// length of a pause. The check for losses beyond the horizon waits for it.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class DelaysLossesAttribute : Attribute
+{
+    /// <summary>The delay as a multiple of the parameter. It exceeds 1 for a half-life or a mean duration.</summary>
+    public double Multiple { get; init; } = 1;
+}

@@ -1,0 +1,95 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Analysis.Refinement;
+
+public sealed class HorizonStepTests
+{
+    private const string Loans = "debt: 60M USD, policy: passive, cohorts: 8";
+    private const string Cdp = "cdp-lending, liquidationThreshold: 83 %, " + Loans;
+    private const string Limit = "limits: [book.badDebt.p75 < 600k USD]\n";
+    private const string Crash = "{name: crash, shock: price-jump, market: eth, recovery: 0s, size: -50 %, ";
+    private const string SlowCrash = Crash + "at: 45m, fall: 2h}";
+    private const string EarlyCrash = Crash + "at: 20m, fall: 5m}";
+    private const string Realised = "limits: [book.liquidated.p75 < 2M USD]";
+
+    [Theory]
+    [InlineData(Cdp, SlowCrash, "", Limit)]
+    [InlineData(Cdp, Crash + "at: 59m, fall: 5m}", "", Limit)]
+    [InlineData(Cdp, EarlyCrash, ", osmDelay: 6h", Realised)]
+    [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: chain-halt, chain: l1, for: 9h}", "", Realised)]
+    [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: pause, target: book, for: 9h}", "", Realised)]
+    [InlineData("compound-lending, " + Loans, SlowCrash, "", Limit)]
+    [InlineData("maker-lending, " + Loans, SlowCrash, ", osmDelay: 1h", Limit)]
+    [InlineData("perpetual-margin", Crash + "at: 59m, fall: 2m}", "", Limit)]
+    public void Losses_after_the_horizon_withhold_a_pass_and_the_named_horizon_shows_them(
+        string book, string stress, string feed, string limits)
+    {
+        var assessment = Assess(Apply(Create(book, stress, limits, feed)));
+
+        Assert.Equal(RunStatus.NotTested, assessment.Status);
+        var horizon = Assert.Single(assessment.Findings, f => f.Code == FindingCode.HorizonTooShort).Figures["horizon"];
+        Assert.Equal(RunStatus.Fail, Assess(Apply(Create(book, stress, limits, feed, (int)horizon))).Status);
+    }
+
+    [Theory]
+    [InlineData(Crash + "at: 45m, fall: 2h, severity: 0.1}", Limit)]
+    [InlineData(Crash + "at: 0s, fall: 12h, wait: 1d}", Limit)]
+    [InlineData("{at: 59m, shock: volatility, market: eth, multiple: 20}", Limit)]
+    [InlineData("{at: 59m, shock: whipsaw, market: eth, volatility: 2000 %/yr}", Limit)]
+    [InlineData(
+        "{at: 50m, shock: chain-halt, chain: l1, for: 2h}",
+        "measures: {cost: book.badDebt + 1 USD * l1.downtime}\nlimits: [cost.p75 < 2000 USD, l1.downtime.p75 < 30m]")]
+    public void Harmless_shocks_and_risks_that_grow_with_time_leave_a_pass(string stress, string limits)
+    {
+        Assert.Equal(RunStatus.Pass, Assess(Apply(Create(Cdp, stress, limits))).Status);
+    }
+
+    [Fact]
+    public void A_stress_case_is_continued_although_it_is_not_the_tightest_at_the_horizon()
+    {
+        const string Rest = Limit + "uncertainties: {crash.severity: [1, 0.05]}";
+        var state = Apply(Create(Cdp, Crash + "at: 55m, fall: 1h, severity: 0.1}", Rest));
+
+        Assert.Equal(RunStatus.NotTested, Assess(state).Status);
+    }
+
+    [Fact]
+    public void Unchecked_configurations_are_not_recommended_once_the_tries_are_used_up()
+    {
+        const string Rest = Limit + "sweep: {feed.deviation: [0.1 %, 0.2 %, 0.3 %, 0.4 %, 0.5 %, 0.6 %, 0.7 %]}";
+        var state = Apply(Create(Cdp, SlowCrash, Rest));
+
+        Assert.Equal(CellChecks.MaxRejections + 1, state.Evidence.HorizonChecks.Count);
+        Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
+        Assert.Equal(RunStatus.NotTested, Assess(state).Status);
+    }
+
+    private static DecisionState Apply(Campaign campaign) => new StepRig(campaign).Apply(new HorizonStep());
+
+    private static RunAssessment Assess(DecisionState state) =>
+        RunAssessor.Assess(state, isFinished: true, disputedCells: 0);
+
+    private static Campaign Create(string book, string stress, string rest, string feed = "", int horizon = 3600) =>
+        TestCampaigns.Parse($$"""
+            version: 1
+            campaign: horizon
+            paths: 40
+            scenario:
+              horizon: {{horizon}}s
+              tick: 1m
+              stressTick: 1m
+              instances:
+                eth: {kind: gbm-market, spot: 3000 USD, volatility: 80 %/yr}
+                l1: {kind: proof-of-stake-chain}
+                pool: {kind: constant-product-venue, market: eth, chain: l1, liquidity: 5M USD, refillTime: 1m}
+                feed: {kind: push-feed, market: eth, chain: l1{{feed}}}
+                book: {kind: {{book}}, oracle: feed, router: pool, chain: l1}
+              stress: [{{stress}}]
+            {{rest}}
+            """);
+}
