@@ -29,7 +29,7 @@ public enum RunStatus
     [JsonStringEnumMemberName("undecided")]
     Undecided,
 
-    /// <summary>The limits are met, but an attack is infeasible because of how the scenario is set up.</summary>
+    /// <summary>The limits are met, but the scenario ends before its losses or makes an attack infeasible.</summary>
     [JsonStringEnumMemberName("not-tested")]
     NotTested,
 

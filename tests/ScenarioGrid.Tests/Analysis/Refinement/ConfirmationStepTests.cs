@@ -5,16 +5,20 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 using Xunit.Abstractions;
 
 namespace ScenarioGrid.Tests.Analysis.Refinement;
 
-/// <summary>Tests on a choice among 20 markets with independent prices of the same lognormal distribution.</summary>
+/// <summary>Tests on a choice among 20 configurations with independent losses of the same distribution.</summary>
 public sealed class ConfirmationStepTests(ITestOutputHelper output)
 {
-    // The quantiles of the standard normal distribution that 1.1 % and 0.3 % of the paths exceed.
-    private const double Breaching = 2.2904;
-    private const double Sound = 2.7478;
+    // The 99th percentile of the loss is exp(1.5 * 0.8416) = 3.534. On 0.3 % of the paths, the loss exceeds 10.3.
+    private const double Breaching = 3.534 / 1.1;
+    private const double Sound = 10.3;
+
+    private static readonly ComponentCatalog Catalog = new(typeof(IndependentLoss).Assembly);
 
     [Fact]
     [Trait("Length", "Long")]
@@ -42,7 +46,7 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
     [Fact]
     public void A_bounded_number_of_candidates_is_tried_and_none_passes_without_confirmation()
     {
-        var rig = new StepRig(Create(deviations: 9)) { Error = "numeric-fault" };
+        var rig = new StepRig(Create(limit: 1000)) { Error = "numeric-fault" };
         var state = rig.Apply(new ConfirmationStep());
 
         Assert.Equal(CellChecks.MaxRejections + 1, rig.Requests.Count);
@@ -55,40 +59,49 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
     [InlineData("p99", 1)]
     public void A_clear_pass_costs_at_most_one_case(string statistic, int requests)
     {
-        var rig = new StepRig(Create(deviations: 9, statistic));
+        var rig = new StepRig(Create(limit: 1000, statistic));
 
         Assert.True(rig.Apply(new ConfirmationStep()).Frontier.Recommendation!.Passes);
         Assert.Equal(requests, rig.Requests.Count);
     }
 
-    private static List<DecisionState> Decide(double deviations, int seeds)
+    private static List<DecisionState> Decide(double limit, int seeds)
     {
-        var campaign = Create(deviations);
+        var campaign = Create(limit);
         var rigs = Enumerable.Range(1, seeds).Select(seed => new StepRig(campaign with { Seed = (ulong)seed }));
         return [.. rigs.Select(rig => rig.Swept.With(
             DecisionProcess.Run(rig.Swept.Campaign, rig.Swept.Results, rig, new ParallelOptions())))];
     }
 
-    /// <summary>Creates the campaign with a limit that is some standard deviations above the mean log price.</summary>
-    private static Campaign Create(double deviations, string statistic = "p99")
+    private static Campaign Create(double limit, string statistic = "p99")
     {
-        const string Market = "{kind: gbm-market, spot: 1M USD, volatility: 100 %/yr, drift: 0 /yr}";
-        var variance = 60 / Tick.SecondsPerYear;
-        var limit = (int)(1e6 * Math.Exp(deviations * Math.Sqrt(variance) - variance / 2));
-        var names = Enumerable.Range(0, 20).Select(index => $"m{index}").ToList();
-        return TestCampaigns.Parse($$"""
+        var text = FormattableString.Invariant($$"""
             version: 1
             campaign: alternatives
             paths: 384
-            scenario:
-              horizon: 1m
-              tick: 1m
-              instances:
-                {{string.Join("\n    ", names.Select(name => $"{name}: {Market}"))}}
-                feed: {kind: push-feed, market: m0}
-            sweep: {feed.market: [{{string.Join(", ", names)}}]}
-            limits: [feed.market.price.{{statistic}} < {{limit}} USD]
-            uncertainties: {}
+            scenario: {horizon: 1m, tick: 1m, instances: {x: {kind: independent-loss} } }
+            sweep: {x.variant: [{{string.Join(", ", Enumerable.Range(0, 20))}}]}
+            limits: [x.loss.{{statistic}} < {{limit}} USD]
             """);
+        return TestCampaigns.Parse(text, Catalog);
+    }
+}
+
+/// <summary>A loss on 5 % of the paths, whose logarithm is normal with a standard deviation of 1.5.</summary>
+[Component("independent-loss", Family.Portfolios)]
+public sealed class IndependentLoss(IndependentLoss.Parameters p) : Component
+{
+    public sealed record Parameters
+    {
+        /// <summary>The number of the random stream.</summary>
+        [Bounds(0, 100)] public Quantity<Number> Variant { get; init; } = new(0);
+    }
+
+    public Lane<Usd> Loss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    protected override void Step(in Tick tick, int i)
+    {
+        var draw = 2 * (int)p.Variant.Value;
+        Loss[i] = Vec.Where(tick.Uniform(draw, i) < 0.05, LaneMath.Exp(1.5 * tick.Normal(draw + 1, i)));
     }
 }

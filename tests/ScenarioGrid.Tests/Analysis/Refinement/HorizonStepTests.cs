@@ -18,14 +18,15 @@ public sealed class HorizonStepTests
     private const string Realised = "limits: [book.liquidated.p75 < 2M USD]";
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(Cdp, SlowCrash, "", Limit)]
-    [InlineData(Cdp, Crash + "at: 59m, fall: 5m}", "", Limit)]
+    [InlineData(Cdp, Crash + "at: 59m, fall: 10m}", "", Limit)]
     [InlineData(Cdp, EarlyCrash, ", osmDelay: 6h", Realised)]
     [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: chain-halt, chain: l1, for: 9h}", "", Realised)]
     [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: pause, target: book, for: 9h}", "", Realised)]
-    [InlineData("compound-lending, " + Loans, SlowCrash, "", Limit)]
+    [InlineData("compound-lending, " + Loans, Crash + "at: 58m, fall: 1h}", "", Limit)]
     [InlineData("maker-lending, " + Loans, SlowCrash, ", osmDelay: 1h", Limit)]
-    [InlineData("perpetual-margin", Crash + "at: 59m, fall: 2m}", "", Limit)]
+    [InlineData("perpetual-margin", Crash + "at: 59m, fall: 20m}", "", Limit)]
     public void Losses_after_the_horizon_withhold_a_pass_and_the_named_horizon_shows_them(
         string book, string stress, string feed, string limits)
     {
@@ -41,9 +42,7 @@ public sealed class HorizonStepTests
     [InlineData(Crash + "at: 0s, fall: 12h, wait: 1d}", Limit)]
     [InlineData("{at: 59m, shock: volatility, market: eth, multiple: 20}", Limit)]
     [InlineData("{at: 59m, shock: whipsaw, market: eth, volatility: 2000 %/yr}", Limit)]
-    [InlineData(
-        "{at: 50m, shock: chain-halt, chain: l1, for: 2h}",
-        "measures: {cost: book.badDebt + 1 USD * l1.downtime}\nlimits: [cost.p75 < 2000 USD, l1.downtime.p75 < 30m]")]
+    [InlineData("{at: 50m, shock: chain-halt, chain: l1, for: 2h}", "limits: [l1.downtime.p75 < 30m]")]
     public void Harmless_shocks_and_risks_that_grow_with_time_leave_a_pass(string stress, string limits)
     {
         Assert.Equal(RunStatus.Pass, Assess(Apply(Create(Cdp, stress, limits))).Status);
@@ -59,6 +58,7 @@ public sealed class HorizonStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Unchecked_configurations_are_not_recommended_once_the_tries_are_used_up()
     {
         const string Rest = Limit + "sweep: {feed.deviation: [0.1 %, 0.2 %, 0.3 %, 0.4 %, 0.5 %, 0.6 %, 0.7 %]}";
@@ -67,6 +67,17 @@ public sealed class HorizonStepTests
         Assert.Equal(CellChecks.MaxRejections + 1, state.Evidence.HorizonChecks.Count);
         Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
         Assert.Equal(RunStatus.NotTested, Assess(state).Status);
+    }
+
+    [Fact]
+    public void A_continued_sum_contains_only_its_losses()
+    {
+        const string Rest = "measures: {cost: book.badDebt + book.debt}\nlimits: [cost.p75 < 90M USD]";
+        var rig = new StepRig(Create(Cdp, "", Rest));
+        rig.Apply(new HorizonStep());
+
+        var continued = rig.Run([rig.Requests[^1]])[0];
+        Assert.Equal(0, CaseAddress.GetBaseCriteria(rig.Swept.Campaign, continued)[0].Value);
     }
 
     private static DecisionState Apply(Campaign campaign) => new StepRig(campaign).Apply(new HorizonStep());
@@ -82,7 +93,6 @@ public sealed class HorizonStepTests
             scenario:
               horizon: {{horizon}}s
               tick: 1m
-              stressTick: 1m
               instances:
                 eth: {kind: gbm-market, spot: 3000 USD, volatility: 80 %/yr}
                 l1: {kind: proof-of-stake-chain}

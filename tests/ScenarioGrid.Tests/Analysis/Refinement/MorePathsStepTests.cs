@@ -141,11 +141,11 @@ public sealed class MorePathsStepTests
         const string Rest = """
             sweep: {feed.deviation: [1 %, 2 %]}
             current: {feed.deviation: 2 %}
-            measures: {cost: eth.price + 100k USD * feed.deviation}
+            measures: {cost: 100 USD * feed.deviation}
             extraPaths: 10k
             """;
         var sampling = new MorePathsStep();
-        var rig = new StepRig(Create("cost.p99 < 2800 USD", Objective + Rest));
+        var rig = new StepRig(Create("cost.p99 < 1.5 USD", Objective + Rest));
         var cells = rig.Apply(sampling, new EqualPathsStep(sampling)).Frontier.Cells;
 
         Assert.Equal([Verdict.Pass, Verdict.Fail], cells.Select(cell => cell.Verdict));
