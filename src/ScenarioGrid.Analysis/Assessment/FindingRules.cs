@@ -19,7 +19,6 @@ internal static class FindingRules
         new RareEventRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
-        new HorizonTooShortRule(),
     ];
 
     public static IEnumerable<Finding> Apply(AssessmentContext context) => All.SelectMany(rule => rule.Apply(context));

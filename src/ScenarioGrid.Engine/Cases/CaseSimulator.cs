@@ -39,7 +39,8 @@ public static class CaseSimulator
         var minGroups = request.KeepsPathValues ? 1 : RareEventSpec.MinGroups;
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths, minGroups);
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
-        return ApplyOverrides(campaign, request) with
+        var changed = ApplyOverrides(campaign, request);
+        return (request.Continuation?.ApplyTo(changed) ?? changed) with
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,
