@@ -19,7 +19,6 @@ scenario:
 sweep:
   vault.multiplier: [2, 3, 4, 6]
   vault.rebalanceInterval: [10m, 4h]
-uncertainties: {} # evaluate only the base case, without the default stress cases
 objectives:
   robustness: minimise vault.shortfall.es99
   efficiency: maximise vault.exposure.mean

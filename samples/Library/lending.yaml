@@ -18,7 +18,6 @@ scenario:
     - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 1h, recovery: 0s}
 sweep:
   loans.liquidationThreshold: [75 %, 80 %, 85 %, 90 %]
-uncertainties: {} # evaluate only the base case, without the default stress cases
 objectives:
   robustness: minimise loans.badDebt.mean
   efficiency: maximise loans.capitalEfficiency.mean

@@ -25,13 +25,14 @@ internal sealed class SurvivalTrial(DecisionState state, EvaluatedCell recommend
     /// <summary>The number of offsets that are reserved for each seed of the benchmark.</summary>
     private const uint OffsetsPerSeed = 100_000;
 
-    private readonly LocalCaseRunner _runner =
-        new(state.Campaign, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount });
+    private readonly LocalCaseRunner _runner = new(
+        UnseenCases.AddUncertainties(state.Campaign),
+        new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount });
 
     /// <summary>Draws stress cases and finds a configuration that survives each of them.</summary>
     public IReadOnlyList<CaseOutcome> RunStressCases(int count)
     {
-        var cases = UnseenCases.Draw(state.Campaign.StressCases, count, seed);
+        var cases = UnseenCases.Draw(UnseenCases.AddUncertainties(state.Campaign).StressCases, count, seed);
         var results = _runner.Run([.. cases.Select((stressCase, i) => CreateRequest(recommended, stressCase, i))]);
         return [.. cases.Select((stressCase, i) =>
             new CaseOutcome(stressCase, Survives(results[i]) ? recommended.Index : FindSurvivor(stressCase, i)))];

@@ -1,4 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.TimeSteps;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
@@ -6,13 +8,29 @@ namespace ScenarioGrid.Bench.Survival;
 
 /// <summary>The generator of stress cases that combine a campaign's uncertainties at new values.</summary>
 /// <remarks>
-/// The uncertainties are the declared ones, or else the parameters of the default stress cases. Each keeps its base
+/// The uncertainties are the declared ones, or else the uncertain inputs of the scenario. Each keeps its base
 /// value in half of the cases. In the others it is uniform between the lowest and the highest value that the campaign
-/// gives it. Uncertainties are drawn independently by Latin hypercube sampling, even if a default stress case moves
+/// gives it. Uncertainties are drawn independently by Latin hypercube sampling, even if a stress direction moves
 /// them together.
 /// </remarks>
 internal static class UnseenCases
 {
+    /// <summary>Returns a campaign with the uncertain inputs of its scenario, unless it declares its own.</summary>
+    public static Campaign AddUncertainties(Campaign campaign)
+    {
+        if (campaign.StressCases.Axes.Count > 0 || campaign.Limits.Count == 0)
+        {
+            return campaign;
+        }
+
+        var inputs = UncertainInput.FindUnswept(campaign).ToList();
+        Axis[] axes = [.. inputs.Select(input => input.Axis with { ListedLevels = [input.StressedValue] })];
+        var worst = new StressCase("all inputs stressed", [.. inputs.Select(input => input.StressedValue)]);
+        var cases = new StressCaseSet(axes, [.. inputs.Select(input => input.BaseValue)], [worst]);
+        var stressed = campaign with { StressCases = cases };
+        return GridScheduler.Reschedule(stressed) ?? stressed;
+    }
+
     /// <summary>Draws stress cases. In each of them, at least one uncertainty is stressed.</summary>
     public static IReadOnlyList<StressCase> Draw(StressCaseSet seen, int count, ulong seed)
     {
@@ -50,7 +68,7 @@ internal static class UnseenCases
     private static double[] GetValues(StressCaseSet seen, int index)
     {
         var axis = seen.Axes[index];
-        var levels = seen.IsUserDefined ? axis.ListedLevels ?? [axis.From, axis.To] : [];
+        var levels = axis.ListedLevels ?? [axis.From, axis.To];
         var inCases = seen.All.Select(stressCase => stressCase.Settings).OfType<double[]>().Select(all => all[index]);
         return [.. levels.Concat(inCases).Append(seen.BaseValues[index]).Distinct().Order()];
     }

@@ -3,7 +3,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds common shocks that a passing scenario does not contain.</summary>
-/// <remarks>The default stress cases only amplify the shocks that the scenario already has.</remarks>
+/// <remarks>A break-even severity only scales the shocks that the scenario already has.</remarks>
 internal sealed class MissingStressRule : IFindingRule
 {
     private static readonly CommonShock[] CommonShocks =

@@ -16,24 +16,24 @@ public static class PathForecast
     public const int MaxPaths = 1 << 20;
 
     /// <summary>Returns a value for <c>paths</c>, or null if nothing is open or more paths cannot help.</summary>
-    /// <remarks>The value is a power of two. For a cell that passes, it refers to its open stress cases.</remarks>
+    /// <remarks>The value is a power of two.</remarks>
     public static int? Compute(Campaign campaign, EvaluatedCell cell, CellResult result)
     {
-        if (cell.Verdict == Verdict.Fail || cell.LacksTacticSearch || cell.Limits.Any(limit => !limit.HasData)
+        if (cell.Verdict != Verdict.Undecided || cell.LacksTacticSearch || cell.Limits.Any(limit => !limit.HasData)
             || cell.AttackCases.Any(attack => attack.Error is not null))
         {
             return null;
         }
 
         var cases = GetCases(campaign, cell, result).Select(c => Forecast(campaign, c.Criteria, c.Paths));
-        var needsAll = cell.Passes || campaign.StressCases.MaxFailures > 0;
+        var needsAll = campaign.StressCases.MaxFailures > 0;
         if (Combine([.. cases.OfType<Need>()], needsAll) is not { } need)
         {
             return null;
         }
 
         var paths = (int)BitOperations.RoundUpToPowerOf2((uint)campaign.Paths + 1);
-        while (paths < MaxPaths && (cell.Passes ? campaign.StressCases.GetPathCount(paths) : paths) < need.Paths)
+        while (paths < MaxPaths && paths < need.Paths)
         {
             paths *= 2;
         }
@@ -71,12 +71,11 @@ public static class PathForecast
             yield return (attack.Criteria, campaign.Paths);
         }
 
-        if (cell.Passes || !cell.PassesRequiredCases)
+        if (!cell.PassesRequiredCases)
         {
             foreach (var (stressCase, criteria) in cell.StressCases.Zip(result.StressCases))
             {
-                yield return (
-                    stressCase.Attack?.Criteria ?? criteria, campaign.StressCases.GetPathCount(campaign.Paths));
+                yield return (stressCase.Attack?.Criteria ?? criteria, campaign.Paths);
             }
         }
     }

@@ -139,7 +139,7 @@ internal sealed class EffectConfirmation(ScreenedCase screened, EffectScale scal
     private bool Overturns(Verdict before, Verdict? after)
     {
         var campaign = screened.Campaign;
-        var isOnlyCase = !(campaign.StressCases.IsUserDefined && campaign.StressCases.All.Count > 0)
+        var isOnlyCase = campaign.StressCases.All.Count == 0
             && !campaign.Instances.Any(instance => instance.Kind.IsAttack);
         return screened.Cell.Passes
             ? after == Verdict.Fail

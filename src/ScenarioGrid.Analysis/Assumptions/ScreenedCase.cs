@@ -27,7 +27,7 @@ internal sealed record ScreenedCase(
         var cases = campaign.StressCases;
         foreach (var (index, criteria) in result.StressCases.Index())
         {
-            if (cases is { IsUserDefined: true, MaxFailures: 0 } && criteria.Length > 0 && !cases.All[index].UsesMedians
+            if (cases is { MaxFailures: 0 } && criteria.Length > 0 && !cases.All[index].UsesMedians
                 && tightest.IsMilderThan(criteria))
             {
                 var uncertainties = StressCaseSettings.Get(campaign, index, baseCase, result.StressCases);

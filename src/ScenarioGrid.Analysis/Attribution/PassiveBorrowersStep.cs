@@ -30,14 +30,11 @@ internal sealed class PassiveBorrowersStep : IDecisionStep
         var paths = CountPaths(campaign, state.Results.First(result => result.Cell == cell.Index));
         var passive = new OverridingRunner(PassiveBorrowers.GetOverrides(campaign, cell.Settings), runner);
         var baseCase = passive.Run([new CaseRequest(cell.Settings, paths)])[0] with { Cell = cell.Index };
-        return campaign.StressCases.IsUserDefined
-            ? StressCaseCompletion.Complete(campaign with { Paths = paths }, state.Grid, [baseCase], passive)[0]
-            : baseCase;
+        return StressCaseCompletion.Complete(campaign with { Paths = paths }, state.Grid, [baseCase], passive)[0];
     }
 
     /// <summary>Returns the largest number of paths that sequential sampling used in any case of a cell.</summary>
     private static int CountPaths(Campaign campaign, CellResult result) => result.StressCases
-        .Where(_ => campaign.StressCases.IsUserDefined)
         .SelectMany(estimates => estimates.Select(estimate => estimate.Paths))
         .Append(result.Paths)
         .Append(campaign.InitialPaths)

@@ -85,7 +85,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             return 0;
         }
 
-        var cases = campaign.StressCases.IsUserDefined ? 4 : 2;
+        var cases = campaign.StressCases.All.Count > 0 ? 4 : 2;
         return ChooseSize(campaign, GetBudget(campaign, swept), cases) is var (grid, paths)
             ? (double)cases * paths * (grid.Count + campaign.Ticks)
             : 0;
@@ -118,7 +118,6 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             : campaign.StressCases.All.First(stressCase => stressCase.Name == name).Settings;
         var carriedOut = cell.AttackCases
             .Where(t => t is { Origin: AttackCaseOrigin.Search, Verdict: Verdict.Pass, AttemptProbability: > 0 })
-            .Where(t => t.StressCase is null || campaign.StressCases.IsUserDefined)
             .Where(t => GetLevels(t.StressCase) is not null);
         var tactic = carriedOut
             .Where(t => StressCaseVerdict.Evaluate(campaign, t.Criteria).All(limit => limit.Verdict == Verdict.Pass))
@@ -180,19 +179,19 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     }
 
     /// <summary>
-    /// Returns the base case and the user-defined stress case that decides the cell's verdict. That is the worst case
+    /// Returns the base case and the stress case that decides the cell's verdict. That is the worst case
     /// that the cell is not allowed to fail. Of equally bad cases, the last one counts as the worst.
     /// </summary>
     private IEnumerable<Case> SelectCases(Candidate candidate)
     {
         var cell = candidate.Cell;
         yield return new Case(cell.Index, Name: null, cell.Settings, candidate.BaseCase);
-        if (!campaign.StressCases.IsUserDefined || campaign.Limits.Count == 0)
+        if (campaign.Limits.Count == 0)
         {
             yield break;
         }
 
-        // User-defined cases are never skipped one by one, so the cell lists them at their positions in the campaign.
+        // The cell lists its cases at their positions in the campaign.
         var worstFirst = cell.StressCases.Index().Reverse().OrderBy(c => (
             !c.Item.Limits.Any(limit => limit.Verdict == Verdict.Fail),
             c.Item.IsAccepted,

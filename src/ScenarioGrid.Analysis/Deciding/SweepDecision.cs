@@ -98,7 +98,7 @@ public sealed class SweepDecision
     {
         if (_grid.Count <= _capacity || result.Error is not null)
         {
-            return new Promise(Rank: int.MaxValue, Fragility: (0, 0), Cost: 0, result.Cell);
+            return new Promise(Rank: int.MaxValue, Fragility: 0, Cost: 0, result.Cell);
         }
 
         var cell = Frontier.EvaluateCell(_campaign, _grid, result);
@@ -106,8 +106,7 @@ public sealed class SweepDecision
     }
 
     /// <summary>The sort key of a cell. A larger value in any field makes the cell less promising.</summary>
-    private readonly record struct Promise(int Rank, (int Single, int All) Fragility, double Cost, long Cell)
-        : IComparable<Promise>
+    private readonly record struct Promise(int Rank, int Fragility, double Cost, long Cell) : IComparable<Promise>
     {
         public int CompareTo(Promise other) =>
             (other.Rank, other.Fragility, other.Cost, other.Cell).CompareTo((Rank, Fragility, Cost, Cell));

@@ -37,14 +37,12 @@ internal sealed class PilotRun
     public PilotRun(Campaign campaign)
     {
         var paths = Math.Min(Racing.FirstPaths, campaign.InitialPaths);
-        var stressCases = campaign.StressCases.IsUserDefined ? campaign.StressCases : StressCaseSet.None;
         _campaign = campaign;
         _plan = new ScenarioPlan(campaign with
         {
             Paths = paths,
             InitialPaths = paths,
             RareEvent = null,
-            StressCases = stressCases with { GroupSize = 1 },
             Current = null,
         });
         _instances = ScenarioFactory.CreateInstances(_plan);

@@ -67,7 +67,7 @@ public sealed record RunForecast(
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var stressCases = campaign.StressCases;
         double basePaths = campaign.InitialPaths;
-        var allPaths = basePaths + (double)stressCases.All.Count * stressCases.GetPathCount(campaign.InitialPaths);
+        var allPaths = basePaths * (1 + stressCases.All.Count);
         (double Swept, double Exhaustive) Predict(CellResult result)
         {
             if (result.Error is not null)
@@ -117,7 +117,7 @@ public sealed record RunForecast(
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var reported = Math.Min(grid.Count, 2);
-        var cases = campaign.StressCases.IsUserDefined ? 1 + campaign.StressCases.All.Count : 1;
+        var cases = 1 + campaign.StressCases.All.Count;
         var hasPassiveRuns = PassiveBorrowers.FindUncalibrated(campaign, grid.Settings(0)).Count > 0;
         var fullCases = (hasPassiveRuns ? cases : 0) + (campaign.Costs.Count > 0 ? 1 : 0);
         return TimeStepChecker.EstimatePathTicks(campaign, exhaustive) / campaign.Ticks

@@ -32,7 +32,6 @@ public static class AttackConstraints
     private static EvaluatedCell Apply(Campaign campaign, EvaluatedCell cell, AttackCaseResult[] attacks, bool hasEnded)
     {
         StressCaseResult[] cases = [.. cell.StressCases.Select(result => Apply(campaign, result, attacks))];
-        var required = campaign.StressCases.IsUserDefined ? cases : [];
         var maxFailures = campaign.StressCases.MaxFailures;
         var tested = attacks.Where(attack => attack is { Origin: AttackCaseOrigin.Search, ReplacesLateTactic: true });
         return cell with
@@ -41,8 +40,8 @@ public static class AttackConstraints
             AttackCases = attacks,
             LacksTacticSearch = hasEnded && !attacks.Any(attack => attack.Origin == AttackCaseOrigin.Search),
             StressCases = cases,
-            PassesRequiredCases = cell.PassesRequiredCases && required.Count(c => !c.IsAccepted) <= maxFailures,
-            FailsRequiredCases = cell.FailsRequiredCases || required.Count(c => c.Fails) > maxFailures,
+            PassesRequiredCases = cell.PassesRequiredCases && cases.Count(c => !c.IsAccepted) <= maxFailures,
+            FailsRequiredCases = cell.FailsRequiredCases || cases.Count(c => c.Fails) > maxFailures,
         };
     }
 
@@ -60,7 +59,7 @@ public static class AttackConstraints
 
         var limits = StressCaseVerdict.Evaluate(campaign, attack.Criteria)
             .Zip(result.Limits, (limit, swept) => limit with { UsesMedian = swept.UsesMedian }).ToArray();
-        var isAccepted = result.IsAccepted && StressCaseVerdict.Passes(campaign.StressCases, limits);
+        var isAccepted = result.IsAccepted && StressCaseVerdict.Passes(limits);
         return result with { Attack = attack, Limits = limits, IsAccepted = isAccepted };
     }
 }

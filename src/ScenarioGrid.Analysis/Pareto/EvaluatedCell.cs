@@ -53,7 +53,7 @@ public sealed record EvaluatedCell(
 
     /// <summary>
     /// True if every limit passes at 95 % confidence in the base case and in as many
-    /// user-defined stress cases as the campaign requires, whichever known tactic an attacker uses. It is also true if
+    /// stress cases as the campaign requires, whichever known tactic an attacker uses. It is also true if
     /// there are no limits.
     /// </summary>
     public bool Passes => !IsStopped && PassesRequiredCases && AttackVerdict == Verdict.Pass
@@ -66,10 +66,10 @@ public sealed record EvaluatedCell(
     /// <summary>True if the scenario lets every attack take effect in this cell.</summary>
     public bool IsTested => InfeasibleAttacks.Count == 0;
 
-    /// <summary>True if the cell passes the required number of user-defined stress cases.</summary>
+    /// <summary>True if the cell passes the required number of stress cases.</summary>
     public bool PassesRequiredCases { get; init; } = true;
 
-    /// <summary>True if more user-defined stress cases fail at 95 % confidence than the campaign allows.</summary>
+    /// <summary>True if more stress cases fail at 95 % confidence than the campaign allows.</summary>
     public bool FailsRequiredCases { get; init; }
 
     /// <summary>
@@ -98,38 +98,8 @@ public sealed record EvaluatedCell(
         .DefaultIfEmpty()
         .Min();
 
-    /// <summary>
-    /// Removes stress cases that had no effect, so that they do not count as passed. Cases are considered ineffective
-    /// if every cell passes them and two of them give identical results in every cell, although those results have
-    /// sampling error.
-    /// </summary>
-    public static IEnumerable<EvaluatedCell> RemoveIneffectiveCases(IReadOnlyList<EvaluatedCell> cells)
-    {
-        ArgumentNullException.ThrowIfNull(cells);
-        static bool IsClearPass(StressCaseResult result) => result.IsAccepted && !result.IsInconclusive;
-        static bool IsRandom(StressCaseResult result) => result.Objectives.Any(o => o.StandardError > 0);
-        static bool AreEqual((long Cell, StressCaseResult Result) a, (long Cell, StressCaseResult Result) b) =>
-            a.Cell == b.Cell
-            && a.Result.Objectives.SequenceEqual(b.Result.Objectives)
-            && a.Result.Limits.SequenceEqual(b.Result.Limits);
-
-        var byCase = cells.SelectMany(c => c.StressCases.Select(result => (Cell: c.Index, Result: result)))
-            .GroupBy(r => r.Result.Name);
-        var passed = byCase.Where(g => g.All(r => IsClearPass(r.Result)) && g.Any(r => IsRandom(r.Result)))
-            .Select(g => g.ToArray()).ToArray();
-        var ineffective = passed
-            .Where(a => passed.Any(b => b != a && b.Length == a.Length && a.Zip(b, AreEqual).All(same => same)))
-            .Select(results => results[0].Result.Name).ToHashSet();
-        return ineffective.Count == 0
-            ? cells
-            : cells.Select(c => c with { StressCases = [.. c.StressCases.Where(r => !ineffective.Contains(r.Name))] });
-    }
-
-    /// <summary>
-    /// Number of stress cases passed. A case in which a point estimate violates its limit does not count, even if the
-    /// violation is not significant.
-    /// </summary>
-    public int PassedCaseCount => StressCases.Count(result => result.IsAccepted && !result.IsInconclusive);
+    /// <summary>The number of stress cases passed.</summary>
+    public int PassedCaseCount => StressCases.Count(result => result.IsAccepted);
 
     /// <summary>
     /// Batch residuals of each of <see cref="Objectives"/> (see <see cref="BatchResiduals"/>), or empty if unavailable.
@@ -138,57 +108,23 @@ public sealed record EvaluatedCell(
 
     /// <summary>The stress cases that clearly break the cell, as they are written or with a searched tactic.</summary>
     public IEnumerable<StressCaseResult> BrokenCases => StressCases.Where(result => result.Fails);
-
-    /// <summary>
-    /// The default stress cases that could not be simulated. They have no estimates, and are not among
-    /// <see cref="StressCases"/>.
-    /// </summary>
-    internal IReadOnlyList<StressCaseResult> SkippedCases { get; init; } = [];
-
-    /// <summary>The stress cases that ended in an error, as they are written or with a searched tactic.</summary>
-    internal IEnumerable<StressCaseResult> CasesWithErrors =>
-        SkippedCases.Concat(StressCases.Where(result => result is { Attack.Error: not null, Fails: false }));
-}
-
-/// <summary>The role of a stress case in the decision.</summary>
-public enum StressCaseKind
-{
-    /// <summary>A default case that worsens one group of uncertainties. Failing it is a reason to change.</summary>
-    OneFactor,
-
-    /// <summary>A default case that worsens every uncertainty at once. It only ranks candidates.</summary>
-    Combined,
-
-    /// <summary>A case from the campaign file, in which the limits are requirements.</summary>
-    UserDefined,
 }
 
 /// <summary>The result of a cell in one stress case.</summary>
 /// <param name="Name">The name of the stress case.</param>
 /// <param name="Objectives">Estimate of each objective.</param>
 /// <param name="Limits">The verdict of each limit.</param>
-/// <param name="IsAccepted">
-/// True if the case is accepted. A user-defined case must pass at 95 % confidence. A default case is accepted unless it
-/// fails at 95 % confidence.
-/// </param>
+/// <param name="IsAccepted">True if the case passes at 95 % confidence.</param>
 public sealed record StressCaseResult(string Name, Estimate[] Objectives, LimitVerdict[] Limits, bool IsAccepted)
 {
-    /// <summary>The role of the case in the decision.</summary>
-    public StressCaseKind Kind { get; init; }
-
     /// <summary>True if medians replace the tail statistics of the objectives and limits.</summary>
     public bool UsesMedians => Limits is [{ UsesMedian: true }, ..];
 
     /// <summary>The tactic whose results <see cref="Limits"/> judges, or null for the tactics in the file.</summary>
     public AttackCaseResult? Attack { get; init; }
 
-    /// <summary>
-    /// True if the result is inconclusive. Either the case is accepted although a point estimate violates its limit, or
-    /// it is not accepted although no limit fails significantly.
-    /// </summary>
-    public bool IsInconclusive => IsAccepted
-        ? Array.Exists(Limits, limit => limit.Margin < 0)
-        : !Array.Exists(Limits, limit => limit.Verdict == Verdict.Fail);
+    /// <summary>True if the case neither passes nor fails at 95 % confidence.</summary>
+    public bool IsInconclusive => !IsAccepted && !Array.Exists(Limits, limit => limit.Verdict == Verdict.Fail);
 
     /// <summary>True if a limit fails at 95 % confidence.</summary>
     public bool Fails => !IsAccepted && !IsInconclusive;

@@ -13,9 +13,6 @@ internal readonly record struct CaseAddress(long Cell, int? StressCase)
     public static Estimate[] GetBaseCriteria(Campaign campaign, CellResult result) =>
         [.. campaign.CriterionStatistics().Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
 
-    /// <summary>Returns true for a default stress case, which a cell need not pass.</summary>
-    public bool IsDefaultCase(Campaign campaign) => StressCase is not null && !campaign.StressCases.IsUserDefined;
-
     /// <summary>Returns the estimates of the objectives and limits in this case, or none if it was skipped.</summary>
     public Estimate[] GetCriteria(Campaign campaign, CellResult result) => StressCase is { } index
         ? result.StressCases.ElementAtOrDefault(index) ?? []

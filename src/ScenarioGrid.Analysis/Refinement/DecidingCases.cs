@@ -11,12 +11,10 @@ internal static class DecidingCases
     /// <summary>Returns the cases in order of priority. Some of them may already be decided.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="frontier">The evaluated cells and the present recommendation.</param>
-    /// <param name="retested">The cases that have already received more paths.</param>
     /// <returns>
     /// First the cases of the current configuration and those that the recommended one must pass, and then the others.
     /// </returns>
-    public static (CaseAddress[] First, CaseAddress[] Second) Find(
-        Campaign campaign, Frontier frontier, IEnumerable<CaseAddress> retested)
+    public static (CaseAddress[] First, CaseAddress[] Second) Find(Campaign campaign, Frontier frontier)
     {
         if (frontier.Recommendation is not { } recommendation)
         {
@@ -30,22 +28,12 @@ internal static class DecidingCases
         CaseAddress[] cases =
         [
             .. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep),
-            .. GetRequired(campaign, proposal), .. GetLikelyBreaches(proposal).Select(Locate),
+            .. GetRequired(campaign, proposal),
         ];
-        EvaluatedCell?[] named = [recommendation.Current, recommendation.Cell, proposal];
-        long[] reported = [.. named.Where(cell => cell is { Verdict: not Verdict.Fail }).Select(cell => cell!.Index)];
-
-        // A default stress case that received more paths because its estimate breached a limit keeps receiving them.
-        // Stopping as soon as the estimate is within the limit would favour a pass.
-        var continued = retested.Where(address => address.IsDefaultCase(campaign) && reported.Contains(address.Cell));
-        var byPriority = cases.Union(continued).ToLookup(address => address.Cell == recommendation.Current?.Index
-            || (address.Cell == recommendation.Cell.Index && !address.IsDefaultCase(campaign)));
+        var byPriority = cases.Distinct().ToLookup(
+            address => address.Cell == recommendation.Current?.Index || address.Cell == recommendation.Cell.Index);
         return ([.. byPriority[true]], [.. byPriority[false]]);
     }
-
-    /// <summary>Returns the default stress cases of a passing cell in which an estimate breaches a limit.</summary>
-    private static IEnumerable<UndecidedCase> GetLikelyBreaches(EvaluatedCell? cell) =>
-        cell is { Passes: true } ? UndecidedCase.FindLikelyBreaches(cell, includeCombined: true) : [];
 
     /// <summary>Returns the cases on which the verdict of a cell depends, if it is undecided.</summary>
     private static IEnumerable<CaseAddress> GetRequired(Campaign campaign, EvaluatedCell? cell)

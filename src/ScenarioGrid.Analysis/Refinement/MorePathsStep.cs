@@ -33,7 +33,7 @@ internal sealed class MorePathsStep : IDecisionStep
 
         _budget ??= PathBudget.Create(state.Campaign, state.Results);
         var results = state.Results.ToDictionary(result => result.Cell);
-        var (first, second) = DecidingCases.Find(state.Campaign, state.Frontier, _retests.Keys);
+        var (first, second) = DecidingCases.Find(state.Campaign, state.Frontier);
         var used = state.Evidence.ExtraPaths?.Used ?? 0;
         var undecided = 0;
         foreach (var cases in new[] { first, second })
@@ -60,21 +60,15 @@ internal sealed class MorePathsStep : IDecisionStep
         var criteria = result.Error is null ? address.GetCriteria(campaign, result) : [];
         var limits = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
         var earlier = _retests.GetValueOrDefault(address);
-        var isDefaultCase = address.IsDefaultCase(campaign);
-
-        // A default stress case is accepted with an undecided limit, unless the estimate has breached that limit.
-        bool IsOpen(int limit) => limits[limit].Verdict == Verdict.Undecided
-            && (!isDefaultCase || limits[limit].Margin < 0 || earlier?.Limits.Contains(limit) == true);
-        int[] open = [.. Enumerable.Range(0, limits.Length).Where(IsOpen)];
+        int[] open = [.. Enumerable.Range(0, limits.Length).Where(i => limits[i].Verdict == Verdict.Undecided)];
         if (open.Length == 0 || limits.Any(limit => limit.Verdict == Verdict.Fail))
         {
             return null;
         }
 
-        // A default stress case goes straight to the paths of the base case. A conditional measure can have fewer
-        // values than there are paths.
+        // A conditional measure can have fewer values than there are paths.
         var done = address.StressCase is null ? result.Paths : Estimate.CountPaths(criteria);
-        var paths = Math.Max(2L * Math.Max(done, earlier?.Paths ?? 0), (isDefaultCase ? 1 : 2) * campaign.InitialPaths);
+        var paths = Math.Max(2L * Math.Max(done, earlier?.Paths ?? 0), 2 * campaign.InitialPaths);
 
         // An estimate that breaches a limit can fail with any number of paths. To pass, every limit needs enough.
         var canFail = open.Any(limit => limits[limit].Margin < 0);
@@ -84,10 +78,10 @@ internal sealed class MorePathsStep : IDecisionStep
             paths *= 2;
         }
 
-        var count = earlier is { HasFault: true } ? int.MaxValue : (int)Math.Min(paths, int.MaxValue);
+        var count = (int)Math.Min(paths, int.MaxValue);
         return new Retest(address, count, [.. open.Union(earlier?.Limits ?? [])])
         {
-            OnlyServesPass = !canFail && !isDefaultCase && campaign.StressCases.MaxFailures == 0,
+            OnlyServesPass = !canFail && campaign.StressCases.MaxFailures == 0,
         };
     }
 
@@ -147,7 +141,7 @@ internal sealed class MorePathsStep : IDecisionStep
             var result = results[ofCell.Key];
             foreach (var (test, outcome) in ofCell)
             {
-                _retests[test.Address] = test with { HasFault = outcome.Error is not null };
+                _retests[test.Address] = test;
                 result = result.Error is null ? Revise(campaign, result, test, outcome) : result;
             }
 
@@ -158,16 +152,13 @@ internal sealed class MorePathsStep : IDecisionStep
     }
 
     /// <summary>Replaces one case of a cell's result.</summary>
-    /// <remarks>
-    /// As in the sweep, a fault becomes the cell's result unless it occurs in a default stress case. Such a case keeps
-    /// its undecided estimate.
-    /// </remarks>
+    /// <remarks>As in the sweep, a fault becomes the cell's result.</remarks>
     private static CellResult Revise(Campaign campaign, CellResult result, Retest test, CellResult outcome)
     {
         var index = test.Address.StressCase;
         if (outcome.Error is not null)
         {
-            return test.Address.IsDefaultCase(campaign) ? result : outcome with { Cell = result.Cell };
+            return outcome with { Cell = result.Cell };
         }
 
         var widened = RepeatedTest.Widen(campaign, outcome, test.Limits);
@@ -188,8 +179,5 @@ internal sealed class MorePathsStep : IDecisionStep
     {
         /// <summary>True if the cell must pass this case, and no estimate suggests that it fails.</summary>
         public bool OnlyServesPass { get; init; }
-
-        /// <summary>True if the simulation ended with an error, which more paths would repeat.</summary>
-        public bool HasFault { get; init; }
     }
 }

@@ -56,9 +56,7 @@ internal static class StressCaseCompletion
         var requests = new List<CaseRequest>();
         foreach (var (owner, result) in results.Index().Where(entry => IsIncomplete(campaign, entry.Item)))
         {
-            var paths = campaign.StressCases.GetPathCount(campaign.StressCases.IsUserDefined
-                ? Math.Clamp(result.Paths, campaign.InitialPaths, campaign.Paths)
-                : campaign.InitialPaths);
+            var paths = Math.Clamp(result.Paths, campaign.InitialPaths, campaign.Paths);
             for (var index = result.StressCases.Count; index < count; index++)
             {
                 owners.Add(owner);
@@ -72,7 +70,7 @@ internal static class StressCaseCompletion
         }
     }
 
-    /// <summary>Appends a stress case. An error skips a default case, and otherwise becomes the result.</summary>
+    /// <summary>Appends a stress case. An error becomes the result.</summary>
     private static CellResult Append(Campaign campaign, CellResult result, CellResult simulated)
     {
         if (result.Error is not null)
@@ -80,12 +78,12 @@ internal static class StressCaseCompletion
             return result;
         }
 
-        if (simulated.Error is not null && campaign.StressCases.IsUserDefined)
+        if (simulated.Error is not null)
         {
             return simulated with { Cell = result.Cell };
         }
 
-        var criteria = simulated.Error is null ? CaseAddress.GetBaseCriteria(campaign, simulated) : [];
+        var criteria = CaseAddress.GetBaseCriteria(campaign, simulated);
         return result with { StressCases = [.. result.StressCases, criteria] };
     }
 }

@@ -37,7 +37,7 @@ public sealed record ReverseStressResult
 
     /// <summary>
     /// The assessment of the configuration in the base case. After <see cref="ReverseStressTest.RunAndAssessAsync"/>,
-    /// it also covers the user-defined stress cases.
+    /// it also covers the stress cases.
     /// </summary>
     public required RunAssessment Assessment { get; init; }
 
@@ -49,7 +49,7 @@ public sealed record ReverseStressResult
 
     /// <summary>The uncertainties that the test did not vary, because they cannot be scaled.</summary>
     public IEnumerable<Axis> UnscaledUncertainties =>
-        Campaign.StressCases.Axes.Where((_, axis) => Directions.All(direction => direction.Steps[axis] == 0));
+        Campaign.StressCases.Axes.Where(axis => !Directions.Any(d => d.Inputs.Any(i => i.Axis.Name == axis.Name)));
 
     /// <summary>True if a stress case that could not be computed is milder than the nearest breaking point.</summary>
     public bool IsIncomplete =>

@@ -49,7 +49,7 @@ public sealed class ReverseStressTest
     }
 
     /// <summary>
-    /// Finds the breaking points, and also evaluates the user-defined stress cases and checks the time step, so that
+    /// Finds the breaking points, and also evaluates the stress cases and checks the time step, so that
     /// the configuration gets the status that a run would give it. The search alone omits cases that cannot be scaled,
     /// such as another model.
     /// </summary>
@@ -80,16 +80,12 @@ public sealed class ReverseStressTest
 
     /// <summary>Returns the value of every scalable uncertainty, given the severity in each direction.</summary>
     internal static IEnumerable<AxisValue> GetStressedValues(
-        Campaign campaign, IReadOnlyList<StressDirection> directions, IReadOnlyList<double> severities)
+        IReadOnlyList<StressDirection> directions, IReadOnlyList<double> severities)
     {
-        foreach (var (index, axis) in campaign.StressCases.Axes.Index())
-        {
-            if (directions.Any(direction => direction.Steps[index] != 0))
-            {
-                var change = severities.Zip(directions).Sum(pair => pair.First * pair.Second.Steps[index]);
-                yield return new AxisValue(axis, campaign.StressCases.BaseValues[index] + change);
-            }
-        }
+        var moves = directions.SelectMany((direction, index) =>
+            direction.Inputs.Select(input => (input.Axis, input.BaseValue, Change: severities[index] * input.Step)));
+        return moves.GroupBy(move => move.Axis.Name)
+            .Select(same => new AxisValue(same.First().Axis, same.First().BaseValue + same.Sum(move => move.Change)));
     }
 
     private static RunAssessment Assess(Campaign campaign, CellResult result)
@@ -146,7 +142,7 @@ public sealed class ReverseStressTest
     private async Task<IReadOnlyList<StressEvaluation>> EvaluateAsync(IReadOnlyList<double[]> cases, SearchPhase phase)
     {
         var round = _campaign.WithOnlyVariants(
-            cases.Select(severities => _configuration.Concat(GetStressedValues(_campaign, _directions, severities))));
+            cases.Select(severities => _configuration.Concat(GetStressedValues(_directions, severities))));
         _latestRound = round;
 
         // Cases that round to the same parameter values share a cell.

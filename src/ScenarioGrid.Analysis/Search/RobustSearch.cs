@@ -48,12 +48,13 @@ public static class RobustSearch
             if (!combinesStresses
                 || addedCases.Count == MaxAddedCases
                 || found.ReverseStress is not { Nearest.Evaluation.Severities: { } severities } test
+                || test.UnscaledUncertainties.Count() == campaign.StressCases.Axes.Count
                 || severities.Any(severity => severity > 1))
             {
                 return found;
             }
 
-            addedCases.Add([.. ReverseStressTest.GetStressedValues(campaign, test.Directions, severities)]);
+            addedCases.Add([.. ReverseStressTest.GetStressedValues(test.Directions, severities)]);
             campaign = campaign.WithListedStressCases(addedCases);
         }
     }

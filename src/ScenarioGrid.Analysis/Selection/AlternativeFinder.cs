@@ -38,7 +38,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         }
 
         var cases = cell.StressCases
-            .Where(result => !cell.PassesRequiredCases && result is { IsAccepted: false, IsInconclusive: true })
+            .Where(result => !cell.PassesRequiredCases && result.IsInconclusive)
             .Select(result => new UndecidedCase(cell.Index, result.Name));
         return cell.Limits.Any(limit => limit.Verdict == Verdict.Undecided)
             ? cases.Prepend(new UndecidedCase(cell.Index, null))
@@ -82,7 +82,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
     }
 
     private bool IsImprovement(EvaluatedCell cell, EvaluatedCell current) => rule.Goal.IsClearlyBetter(cell, current)
-        || CellRanking.GetFragility(cell).CompareTo(CellRanking.GetFragility(current)) < 0;
+        || CellRanking.GetFragility(cell) < CellRanking.GetFragility(current);
 
     /// <summary>Returns the rule's choice among the passing cells that are clearly better on one objective.</summary>
     private EvaluatedCell? FindBetterOn(int objective, EvaluatedCell choice)
@@ -97,12 +97,12 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
     /// <summary>Returns the undecided cells that would be recommended if they passed, best first.</summary>
     private List<EvaluatedCell> FindContenders(Recommendation recommendation)
     {
-        var candidates = cells.Where(cell => cell.Verdict != Verdict.Fail).ToList();
-        if (recommendation.Current is { Verdict: not Verdict.Fail } current)
+        if (recommendation.Current is { Verdict: not Verdict.Fail })
         {
-            candidates.RemoveAll(cell => !DecisionRule.IsBetterSurvivor(cell, current));
+            return [];
         }
 
+        var candidates = cells.Where(cell => cell.Verdict != Verdict.Fail).ToList();
         var contenders = new List<EvaluatedCell>();
         while (contenders.Count < MaxContenders && ranking.Choose(candidates) is { Passes: false } contender)
         {
@@ -113,36 +113,10 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         return contenders;
     }
 
-    private IEnumerable<UndecidedCase> ListUndecided(Recommendation recommendation, List<EvaluatedCell> contenders)
+    private static IEnumerable<UndecidedCase> ListUndecided(Recommendation choice, List<EvaluatedCell> contenders)
     {
-        var choice = recommendation.Cell;
-        var undecided = new List<UndecidedCase>();
-        if (recommendation.Current is { Verdict: not Verdict.Fail } current)
-        {
-            undecided.AddRange(GetUndecidedRequirements(current));
-            undecided.AddRange(UndecidedCase.FindLikelyBreaches(current, includeCombined: false));
-        }
-
-        undecided.AddRange(GetUndecidedRequirements(choice));
-        if (recommendation.Action == RecommendedAction.Change)
-        {
-            undecided.AddRange(UndecidedCase.FindLikelyBreaches(choice, includeCombined: true));
-        }
-
-        foreach (var change in recommendation.Changes.Where(change => change.Reason == ChangeReason.Undecided))
-        {
-            undecided.AddRange(GetUndecidedRequirements(change.Reverted!));
-            undecided.AddRange(UndecidedCase.FindLikelyBreaches(change.Reverted!, includeCombined: false));
-        }
-
-        if (recommendation.Reason == DecisionReason.NoBetterSurvivor)
-        {
-            var breaks = CellRanking.CountSingleBreaks(choice);
-            var likeliest = _passing.Where(cell => CellRanking.CountSingleBreaks(cell) < breaks).MaxBy(c => c.Margin);
-            undecided.AddRange(
-                likeliest is null ? [] : UndecidedCase.FindLikelyBreaches(likeliest, includeCombined: false));
-        }
-
-        return undecided.Concat(contenders.SelectMany(GetUndecidedRequirements));
+        var reverted = choice.Changes.Where(change => change.Reason == ChangeReason.Undecided).Select(c => c.Reverted);
+        EvaluatedCell?[] deciding = [choice.Current, choice.Cell, .. reverted, .. contenders];
+        return deciding.OfType<EvaluatedCell>().SelectMany(GetUndecidedRequirements);
     }
 }

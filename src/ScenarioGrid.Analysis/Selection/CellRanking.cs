@@ -14,19 +14,9 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
     /// <summary>The index of adjacent cells.</summary>
     public Neighbourhood Neighbourhood => field ??= new Neighbourhood(cells, rule.Axes.Count);
 
-    /// <summary>Returns the number of single default stress cases that clearly break a cell.</summary>
-    public static int CountSingleBreaks(EvaluatedCell cell) =>
-        cell.BrokenCases.Count(result => result.Kind == StressCaseKind.OneFactor);
-
-    /// <summary>
-    /// Returns a key that is lower for a more robust cell: the number of stress cases that clearly break it or end in
-    /// an error, first without the combined default cases and then with them.
-    /// </summary>
-    public static (int Single, int All) GetFragility(EvaluatedCell cell)
-    {
-        var lost = cell.BrokenCases.Concat(cell.CasesWithErrors).ToList();
-        return (lost.Count(result => result.Kind != StressCaseKind.Combined), lost.Count);
-    }
+    /// <summary>Returns the number of stress cases that clearly break a cell or end in an error.</summary>
+    public static int GetFragility(EvaluatedCell cell) =>
+        cell.StressCases.Count(result => result.Fails || result.Attack?.Error is not null);
 
     /// <summary>Returns the candidates that the fewest stress cases break.</summary>
     public static List<EvaluatedCell> GetMostRobust(IReadOnlyList<EvaluatedCell> candidates)

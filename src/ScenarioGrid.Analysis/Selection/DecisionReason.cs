@@ -16,19 +16,12 @@ public enum DecisionReason
     Untested,
 
     /// <summary>
-    /// Keep: the current configuration meets every limit, and no single stress case clearly breaks it. If there are no
-    /// limits, no configuration is clearly better.
+    /// Keep: the current configuration meets every limit. If there are no limits, no other one is clearly better.
     /// </summary>
     CurrentPasses,
 
-    /// <summary>Keep: a single stress case breaks the current configuration, but no other one does better.</summary>
-    NoBetterSurvivor,
-
     /// <summary>Change: the current configuration breaches a limit.</summary>
     CurrentFails,
-
-    /// <summary>Change: a single stress case breaks the current configuration, and another one survives it.</summary>
-    StressCaseBreaksCurrent,
 
     /// <summary>Change: there are no limits, and another configuration is clearly better on the goal.</summary>
     BetterGoal,

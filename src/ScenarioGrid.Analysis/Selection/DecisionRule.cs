@@ -7,7 +7,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The rule that turns evaluated cells into a recommendation. It simulates nothing.</summary>
 /// <remarks>
 /// <para>
-/// The current configuration is kept if it meets every limit and no single stress case clearly breaks it. Otherwise
+/// The current configuration is kept if it meets every limit in the cases that it must pass. Otherwise
 /// the rule chooses among the passing cells: first those that the fewest stress cases break, then those that are best
 /// on the <see cref="Goal"/> within noise, then the one with the fewest and smallest changes. Each change is then
 /// reverted in turn, and is dropped unless it is needed.
@@ -93,22 +93,6 @@ public sealed class DecisionRule(
         return new AlternativeFinder(this, ranking, ordered).AddTo(recommendation);
     }
 
-    /// <summary>
-    /// Returns true if a cell is broken by fewer single stress cases than the current configuration, and survives one
-    /// that breaks it. A case whose estimate breaches a limit is not survived, even if it is undecided. A case
-    /// that ends in an error only in this cell counts as broken.
-    /// </summary>
-    internal static bool IsBetterSurvivor(EvaluatedCell cell, EvaluatedCell current)
-    {
-        bool Survives(StressCaseResult broken) => broken.Kind == StressCaseKind.OneFactor
-            && cell.StressCases.Any(r => r.Name == broken.Name && r is { IsAccepted: true, IsInconclusive: false });
-        var newErrors = cell.CasesWithErrors.ExceptBy(current.CasesWithErrors.Select(r => r.Name), r => r.Name)
-            .Count(result => result.Kind == StressCaseKind.OneFactor);
-        return cell.IsTested
-            && CellRanking.CountSingleBreaks(cell) + newErrors < CellRanking.CountSingleBreaks(current)
-            && current.BrokenCases.Any(Survives);
-    }
-
     private Recommendation Decide(CellRanking ranking, List<EvaluatedCell> passing, EvaluatedCell? current)
     {
         if (current is { Verdict: not Verdict.Fail })
@@ -134,12 +118,6 @@ public sealed class DecisionRule(
     private Recommendation DecideWhetherToKeep(
         CellRanking ranking, List<EvaluatedCell> passing, EvaluatedCell current)
     {
-        var isBroken = CellRanking.CountSingleBreaks(current) > 0;
-        if (isBroken && ranking.Choose([.. passing.Where(cell => IsBetterSurvivor(cell, current))]) is { } survivor)
-        {
-            return new Recommendation(survivor, DecisionReason.StressCaseBreaksCurrent);
-        }
-
         // Without limits every cell passes, so only the goal can justify a change.
         var better = passing.Where(cell => cell.IsTested && Goal.IsClearlyBetter(cell, current));
         if (current is { Limits.Length: 0, IsTested: true } && ranking.Choose([.. better]) is { } best)
@@ -151,7 +129,6 @@ public sealed class DecisionRule(
         {
             { Passes: false } => DecisionReason.CurrentUndecided,
             { IsTested: false } => DecisionReason.Untested,
-            _ when isBroken => DecisionReason.NoBetterSurvivor,
             _ => DecisionReason.CurrentPasses,
         };
         return new Recommendation(current, reason);

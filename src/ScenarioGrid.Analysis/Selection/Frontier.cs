@@ -154,7 +154,6 @@ public sealed record Frontier(
     /// <summary>Computes the recommendation among evaluated cells, which are given in cell order.</summary>
     internal static Frontier Recommend(Campaign campaign, CellGrid grid, List<EvaluatedCell> cells)
     {
-        cells = campaign.StressCases.IsUserDefined ? cells : [.. EvaluatedCell.RemoveIneffectiveCases(cells)];
         var rule = DecisionRule.Create(campaign, grid);
         var hasCriteria = rule.Goal.PrimaryObjective is not null || campaign.Limits.Count > 0;
         var recommendation = cells.Count > 0 && hasCriteria && campaign.VariesOnlyDecisions ? rule.Apply(cells) : null;
@@ -168,29 +167,15 @@ public sealed record Frontier(
         Estimate[] criteria = [.. campaign.CriterionStatistics()
             .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
         var cases = new List<StressCaseResult>();
-        var skipped = new List<StressCaseResult>();
         foreach (var (stressCase, estimates) in campaign.StressCases.All.Zip(result.StressCases))
         {
-            var defaultKind = stressCase.IsCombined ? StressCaseKind.Combined : StressCaseKind.OneFactor;
-            var kind = campaign.StressCases.IsUserDefined ? StressCaseKind.UserDefined : defaultKind;
-            if (estimates.Length == 0)
-            {
-                skipped.Add(new StressCaseResult(stressCase.Name, [], [], IsAccepted: false) { Kind = kind });
-                continue;
-            }
-
             var limits = StressCaseVerdict.Evaluate(campaign, estimates);
             limits = Array.ConvertAll(limits, limit => limit with { UsesMedian = stressCase.UsesMedians });
             cases.Add(new StressCaseResult(
-                stressCase.Name, estimates[..campaign.Objectives.Count], limits,
-                StressCaseVerdict.Passes(campaign.StressCases, limits))
-            {
-                Kind = kind,
-            });
+                stressCase.Name, estimates[..campaign.Objectives.Count], limits, StressCaseVerdict.Passes(limits)));
         }
 
         var objectives = criteria[..campaign.Objectives.Count];
-        var isUserDefined = campaign.StressCases.IsUserDefined;
         return new EvaluatedCell(
             result.Cell, grid.Settings(result.Cell), objectives, StressCaseVerdict.Evaluate(campaign, criteria))
         {
@@ -198,12 +183,10 @@ public sealed record Frontier(
             IsSwept = result.Cell < grid.SweptCount,
             IsStopped = result.IsStopped,
             StressCases = cases,
-            SkippedCases = skipped,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
-            PassesRequiredCases = !isUserDefined || cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
-            FailsRequiredCases = isUserDefined
-                && cases.Count(c => c.Limits.Any(l => l.Verdict == Verdict.Fail)) > campaign.StressCases.MaxFailures,
+            PassesRequiredCases = cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
+            FailsRequiredCases = cases.Count(c => c.Fails) > campaign.StressCases.MaxFailures,
         };
     }
 

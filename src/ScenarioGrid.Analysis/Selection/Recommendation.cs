@@ -13,9 +13,9 @@ public sealed record Recommendation(EvaluatedCell Cell, DecisionReason Reason)
     /// <summary>The recommended action.</summary>
     public RecommendedAction Action => Reason switch
     {
-        DecisionReason.CurrentPasses or DecisionReason.NoBetterSurvivor => RecommendedAction.Keep,
-        DecisionReason.CurrentFails or DecisionReason.StressCaseBreaksCurrent or DecisionReason.BetterGoal
-            or DecisionReason.NoCurrent => RecommendedAction.Change,
+        DecisionReason.CurrentPasses => RecommendedAction.Keep,
+        DecisionReason.CurrentFails or DecisionReason.BetterGoal or DecisionReason.NoCurrent =>
+            RecommendedAction.Change,
         _ => RecommendedAction.None,
     };
 

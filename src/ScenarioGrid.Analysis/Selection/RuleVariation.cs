@@ -31,14 +31,13 @@ public sealed record RuleVariation(
     private EvaluatedCell Vary(EvaluatedCell cell, StressCaseSet stressCases)
     {
         StressCaseResult[] cases = [.. cell.StressCases.Where(result => !ExcludedCases.Contains(result.Name))];
-        var required = stressCases.IsUserDefined ? cases : [];
         return cell with
         {
             Objectives = Reorder(cell.Objectives),
             Residuals = Reorder(cell.Residuals),
             StressCases = [.. cases.Select(result => result with { Objectives = Reorder(result.Objectives) })],
-            PassesRequiredCases = required.Count(result => !result.IsAccepted) <= stressCases.MaxFailures,
-            FailsRequiredCases = required.Count(result => result.Fails) > stressCases.MaxFailures,
+            PassesRequiredCases = cases.Count(result => !result.IsAccepted) <= stressCases.MaxFailures,
+            FailsRequiredCases = cases.Count(result => result.Fails) > stressCases.MaxFailures,
         };
     }
 

@@ -42,25 +42,15 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
 
     public TacticSpace Space => field ??= new TacticSpace(Campaign, Settings, AttackIndex);
 
-    /// <summary>True if every limit must pass at its confidence bound, and false in a default stress case.</summary>
-    public bool IsRequired => StressCase is null || Campaign.StressCases.IsUserDefined;
-
     /// <summary>The most paths for an undecided tactic. More than the sweep's help only if the sweep passed.</summary>
-    public int MaxPaths => IsRequired switch
-    {
-        true when SweptLimits.Any(limit => limit.Verdict != Verdict.Pass) => Paths,
-        true => Math.Max(PathGrowth * Paths, Campaign.Paths),
-        false => PathGrowth * Paths,
-    };
+    public int MaxPaths => SweptLimits.Any(limit => limit.Verdict != Verdict.Pass)
+        ? Paths
+        : Math.Max(PathGrowth * Paths, Campaign.Paths);
 
     /// <summary>The indices of the uncertainties that differ from the base case.</summary>
     public IEnumerable<int> ChangedUncertainties => Settings.Skip(Campaign.Sweep.Axes.Count).Index()
         .Where(setting => setting.Item != Campaign.StressCases.BaseValues[setting.Index])
         .Select(setting => setting.Index);
-
-    /// <summary>True if the case changes the attack itself or an instance that the attack names.</summary>
-    public bool StressesAttack => ChangedUncertainties.Select(index => Campaign.StressCases.Axes[index].Owner)
-        .Any(owner => owner == Attack.Name || Attack.Slots.Values.Any(names => names.Contains(owner)));
 
     /// <summary>False if the attack has a severity of 0 in this case, so that it never begins.</summary>
     public bool IsActive => new ScenarioPlan(Campaign).GetSchedule(Settings).Of(Attack.Name).Severity > 0;
@@ -84,12 +74,6 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
         }
     }
 
-    /// <summary>Returns true if this default case worsens every uncertainty at least as much as another.</summary>
-    public bool Covers(AttackTarget other) => other.ChangedUncertainties.All(index =>
-        other.GetLevel(index) > Campaign.StressCases.BaseValues[index]
-            ? GetLevel(index) >= other.GetLevel(index)
-            : GetLevel(index) <= other.GetLevel(index));
-
     /// <summary>Returns the attack against a cell in the base case.</summary>
     public static AttackTarget InBaseCase(DecisionState state, CellResult result, int attack) =>
         new(state.Campaign, result.Cell, state.Grid.Settings(result.Cell), attack, result.Paths)
@@ -110,7 +94,7 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
         Estimate[] baseCase = [.. campaign.CriterionStatistics()
             .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
         var targets = new List<AttackTarget>();
-        foreach (var (index, estimates) in result.StressCases.Index().Where(entry => entry.Item.Length > 0))
+        foreach (var (index, estimates) in result.StressCases.Index())
         {
             double[] settings = [.. cell, .. StressCaseSettings.Get(campaign, index, baseCase, result.StressCases)];
             targets.Insert(0, new AttackTarget(campaign, result.Cell, settings, attack, estimates.Max(e => e.Paths))

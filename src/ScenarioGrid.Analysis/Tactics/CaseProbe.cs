@@ -44,19 +44,6 @@ internal sealed class CaseProbe
     /// <summary>The number of paths that the comparison simulated.</summary>
     public long PathsSimulated { get; }
 
-    /// <summary>Returns the default stress case that most deserves a search.</summary>
-    /// <remarks>
-    /// A case that is at least as severe as all others keeps that place unless the attack is harmful and clearly
-    /// closer to paying in another. The cost of a harmless attack is a weak sign, as it also grows with the budget.
-    /// </remarks>
-    public AttackTarget FindMostDangerous(IReadOnlyList<AttackTarget> targets)
-    {
-        var closest = targets.OrderByDescending(GetCloseness).ThenByDescending(t => t.StressesAttack).First();
-        return targets.FirstOrDefault(target => targets.All(target.Covers)) is { } covering
-            ? FindCloser(covering, targets) ?? covering
-            : closest;
-    }
-
     /// <summary>Returns the closest case if the attack is harmful there and clearly closer than in a target.</summary>
     public AttackTarget? FindCloser(AttackTarget target, IReadOnlyList<AttackTarget> others)
     {
@@ -66,13 +53,6 @@ internal sealed class CaseProbe
             .Where(other => GetCloseness(other).CompareTo(threshold) > 0)
             .MaxBy(GetCloseness);
     }
-
-    /// <summary>Returns the most harmful tactic that paid and breached a limit in a case, if there is one.</summary>
-    public IEnumerable<TacticTransfer> GetSuspects(AttackTarget target) => _trials[target.StressCase]
-        .Where(trial => trial is { IsSuspected: true, Pays: true })
-        .OrderBy(trial => trial.Margin)
-        .Take(1)
-        .Select(trial => new TacticTransfer(target, target.Space.Export(trial.Tactic)));
 
     private static IEnumerable<Tactic> GetTactics(
         TacticSpace space, IEnumerable<IReadOnlyList<TacticPosition>> promising) =>

@@ -153,7 +153,7 @@ internal sealed class LosingAttackStep : IDecisionStep
             var address = new CaseAddress(result.Cell, index < 0 ? null : index);
             var criteria = address.GetCriteria(campaign, result);
             var limits = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
-            var mustPass = index < 0 || (isAdvised && campaign.StressCases.IsUserDefined);
+            var mustPass = index < 0 || isAdvised;
             if (!limits.Any(limit => limit.Verdict != Verdict.Pass && (mustPass || limit.Margin < 0))
                 || (index < 0 && !HasLoss(campaign, result)))
             {

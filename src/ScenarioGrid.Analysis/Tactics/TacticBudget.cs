@@ -39,12 +39,12 @@ internal sealed class TacticBudget(DecisionState state)
     public static double EstimatePaths(Campaign campaign, double swept)
     {
         var attacks = CountSearchedAttacks(campaign);
-        var cases = 1 + (campaign.StressCases.IsUserDefined ? campaign.StressCases.All.Count : 1);
+        var cases = 1 + campaign.StressCases.All.Count;
         var guaranteed = attacks * cases * (GetGuaranteedPaths(campaign.InitialPaths) + 2.0 * campaign.InitialPaths);
         return attacks == 0 ? 0 : Math.Max(ShareOfSweep * swept, guaranteed);
     }
 
-    /// <summary>Returns the effort of a search in a further user-defined case: half of the guaranteed one.</summary>
+    /// <summary>Returns the effort of a search in a further stress case: half of the guaranteed one.</summary>
     public static SearchSize GetBriefSize(AttackTarget target, int cellPaths) =>
         SearchSize.Create(target.Space, GetGuaranteedPaths(cellPaths) / 2, cellPaths);
 

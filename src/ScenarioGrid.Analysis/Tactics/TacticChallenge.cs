@@ -24,7 +24,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     public DecisionEvidence? Search(EvaluatedCell cell) => SearchBaseCase(cell)
         ?? TryStressTacticsInBaseCase(cell)
         ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell))
-        ?? (cell.Passes && state.Campaign.StressCases.IsUserDefined ? SearchRequiredCases(cell) : null);
+        ?? (cell.Passes ? SearchRequiredCases(cell) : null);
 
     /// <summary>Searches every attack in the base case.</summary>
     public DecisionEvidence? SearchBaseCase(EvaluatedCell cell)
@@ -157,48 +157,22 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     {
         foreach (var attack in _attacks.Where(IsSearchable))
         {
-            var earlier = GetSearches(cell, attack).Where(search => search.StressCase is not null).ToList();
-            var targets = NeedsStressSearch(cell, earlier) ? GetStressTargets(cell, attack).ToList() : [];
+            var isSearched = GetSearches(cell, attack).Any(search => search.StressCase is not null);
+            var targets = isSearched ? [] : GetStressTargets(cell, attack).ToList();
             if (targets.Count == 0)
             {
                 continue;
             }
 
-            var probe = targets is [{ IsRequired: false }, _, ..] ? Probe(cell, targets) : null;
-            var chosen = probe?.FindMostDangerous(targets) ?? targets[0];
-            var evidence = AddSearch(_evidence, chosen, isBrief: earlier.Count > 0, probe?.PathsSimulated ?? 0);
+            var evidence = AddSearch(_evidence, targets[0]);
             var deciding = evidence.AttackCases.Skip(_evidence.AttackCases.Count).Where(result => result.Error is null);
-            if (deciding.Any(tactic => tactic.Verdict == Verdict.Fail))
-            {
-                targets.Remove(chosen);
-            }
-
-            var carried = deciding.SelectMany(tactic =>
-                targets.Where(target => target != chosen).SelectMany(target => CarryOver(tactic, chosen, target)));
-            TacticTransfer[] transfers = [.. carried, .. probe is null ? [] : targets.SelectMany(probe.GetSuspects)];
+            TacticTransfer[] transfers =
+                [.. deciding.SelectMany(tactic => targets.Skip(1).SelectMany(target => CarryOver(tactic, target)))];
             var found = TacticTransfer.Run(transfers, runner).Select(r => r with { Origin = AttackCaseOrigin.Search });
             return evidence with { AttackCases = [.. evidence.AttackCases, .. found] };
         }
 
         return null;
-    }
-
-    /// <summary>Returns true before the first search in a stress case, and while every default case broke.</summary>
-    /// <remarks>
-    /// A break in one case gives no assurance about the rest, which another tactic may break. Single cases decide the
-    /// action, so the budget applies only once one of them has been searched.
-    /// </remarks>
-    private bool NeedsStressSearch(EvaluatedCell cell, List<TacticSearchResult> earlier)
-    {
-        if (earlier.Count == 0)
-        {
-            return true;
-        }
-
-        var single = cell.StressCases.Where(result => result.Kind == StressCaseKind.OneFactor).Select(r => r.Name);
-        return !state.Campaign.StressCases.IsUserDefined
-            && earlier.TrueForAll(search => search.Best is { Verdict: Verdict.Fail })
-            && (!earlier.Exists(s => single.Contains(s.StressCase)) || new TacticBudget(state).AllowsOptionalSearch);
     }
 
     private CaseProbe Probe(EvaluatedCell cell, List<AttackTarget> targets)
@@ -207,7 +181,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         return new CaseProbe(targets, [.. promising.OfType<IReadOnlyList<TacticPosition>>().Take(2)], runner);
     }
 
-    /// <summary>Searches the user-defined cases that have had no search, until one of them does not pass.</summary>
+    /// <summary>Searches the stress cases that have had no search, until one of them does not pass.</summary>
     /// <remarks>
     /// The sweep cannot show which case is the most severe if the tactic in the file is harmless in all of them. A
     /// case that changes more uncertainties need not be worse either, because a listed value may favour the defender.
@@ -271,23 +245,12 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
 
     /// <summary>Returns the tactics to try in another stress case after a search in the most dangerous.</summary>
     /// <remarks>
-    /// A default case needs none if the cell survived a case that is at least as severe in every respect. Otherwise
-    /// the search may have had nothing to aim for, so the most persistent tactic is tried as well.
+    /// A search that broke nothing may have had nothing to aim for, so the most persistent tactic is tried as well.
     /// </remarks>
-    private static IEnumerable<TacticTransfer> CarryOver(AttackCaseResult tactic, AttackTarget from, AttackTarget to)
-    {
-        if (tactic.Verdict != Verdict.Pass)
-        {
-            return [new(to, tactic.Positions)];
-        }
-
-        if (!to.IsRequired && from.Covers(to))
-        {
-            return [];
-        }
-
-        return [new(to, tactic.Positions), TacticTransfer.CreateLongest(to)];
-    }
+    private static IEnumerable<TacticTransfer> CarryOver(AttackCaseResult tactic, AttackTarget to) =>
+        tactic.Verdict == Verdict.Pass
+            ? [new(to, tactic.Positions), TacticTransfer.CreateLongest(to)]
+            : [new(to, tactic.Positions)];
 
     private IEnumerable<AttackTarget> GetStressTargets(EvaluatedCell cell, int attack) =>
         AttackTarget.InStressCases(state, _results[cell.Index], attack).Where(target =>

@@ -86,7 +86,7 @@ internal static class TacticSearch
     /// <remarks>This takes all paths of the sweep, because those of a search miss a breach in the tail.</remarks>
     private static AttackTarget AddUnrelatedBreaches(AttackTarget target, TrialRunner runner)
     {
-        if (!target.IsRequired || !target.SweptLimits.Any(limit => limit.Verdict == Verdict.Fail || limit.Margin < 0))
+        if (!target.SweptLimits.Any(limit => limit.Verdict == Verdict.Fail || limit.Margin < 0))
         {
             return target;
         }

@@ -92,7 +92,7 @@ internal sealed class TacticTrial
                 return Verdict.Fail;
             }
 
-            var isOpen = Target.IsRequired ? CountedLimits.Any(limit => limit.Verdict != Verdict.Pass) : Margin < 0;
+            var isOpen = CountedLimits.Any(limit => limit.Verdict != Verdict.Pass);
             return isOpen ? Verdict.Undecided : Verdict.Pass;
         }
     }

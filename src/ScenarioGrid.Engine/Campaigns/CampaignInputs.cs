@@ -18,7 +18,7 @@ public sealed class CampaignInputs
     public CampaignInputs(Campaign campaign)
     {
         _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign.Instances, campaign.Sweep, axis))];
-        var uncertainties = campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [];
+        var uncertainties = campaign.StressCases.Axes;
         _stressedKeys = [.. uncertainties.SelectMany(axis => GetKeys(campaign.Instances, campaign.Sweep, axis))];
         _assumedKeys = [.. campaign.Assumptions.Select(axis => axis.Name)];
         var instances = campaign.Instances

@@ -11,9 +11,6 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <param name="Uncertainty">The index of the only uncertainty that differs from the base case, or -1.</param>
 public sealed record StressCase(string Name, double[]? Settings, int Uncertainty = -1)
 {
-    /// <summary>True for a default stress case that worsens every uncertainty at once.</summary>
-    public bool IsCombined { get; init; }
-
     /// <summary>
     /// True if the case is judged by medians, which replace every tail statistic. This suits a case that is itself a
     /// tail event. No other case has the same settings.
@@ -29,45 +26,15 @@ public sealed record StressCase(string Name, double[]? Settings, int Uncertainty
 /// <param name="Axes">The uncertainties.</param>
 /// <param name="BaseValues">The base-case values of the uncertainties.</param>
 /// <param name="All">The stress cases in evaluation order, excluding the base case.</param>
-/// <param name="IsUserDefined">
-/// True for user-defined stress cases. False for default stress cases, which only help to rank configurations.
-/// </param>
-/// <param name="MinPassShare">
-/// The share of user-defined stress cases in which a configuration must meet its limits.
-/// </param>
+/// <param name="MinPassShare">The share of the stress cases in which a configuration must meet its limits.</param>
 public sealed record StressCaseSet(
-    IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, bool IsUserDefined,
-    double MinPassShare = 1)
+    IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, double MinPassShare = 1)
 {
-    private const int MinPaths = 64;
-
-    /// <summary>
-    /// The number of paths that importance splitting resamples together, or 1 without it. The number of paths in a
-    /// stress case is a multiple of it.
-    /// </summary>
-    public int GroupSize { get; init; } = 1;
-
     /// <summary>True if this campaign reruns a single stress case that is judged by medians.</summary>
     internal bool BaseUsesMedians { get; init; }
 
     /// <summary>The empty set, for a campaign that has only a base case.</summary>
-    public static StressCaseSet None { get; } = new([], [], [], false);
-
-    /// <summary>
-    /// Returns the number of paths per stress case. Default stress cases use about an eighth as many as the base case.
-    /// </summary>
-    /// <param name="paths">The number of paths in the base case.</param>
-    public int GetPathCount(int paths)
-    {
-        if (IsUserDefined)
-        {
-            return paths;
-        }
-
-        var minPaths = GroupSize == 1 ? MinPaths : GroupSize * RareEventSpec.MinGroups;
-        var eighthInWholeGroups = (paths + 8 * GroupSize - 1) / (8 * GroupSize) * GroupSize;
-        return Math.Min(paths, Math.Max(minPaths, eighthInWholeGroups));
-    }
+    public static StressCaseSet None { get; } = new([], [], []);
 
     /// <summary>Maximum number of stress cases that a configuration may fail.</summary>
     public int MaxFailures => (int)Math.Floor((1 - MinPassShare) * All.Count + 1e-9);

@@ -13,13 +13,8 @@ public static class StressCaseVerdict
         [.. campaign.Limits.Select((t, i) => LimitVerdict.Evaluate(
             t.Text, estimates[campaign.Objectives.Count + i], ParseComparison(t.Sign), t.Limit))];
 
-    /// <summary>
-    /// Returns true if a configuration passes a stress case. In a user-defined case, every limit must pass at its
-    /// confidence bound. In a default case, which uses fewer paths, it is enough that no limit fails significantly, so
-    /// sampling error does not affect the ranking.
-    /// </summary>
-    public static bool Passes(StressCaseSet stressCases, IEnumerable<LimitVerdict> limits) =>
-        limits.All(t => stressCases.IsUserDefined ? t.Verdict == Verdict.Pass : t.Verdict != Verdict.Fail);
+    /// <summary>Returns true if every limit passes at its confidence bound.</summary>
+    public static bool Passes(IEnumerable<LimitVerdict> limits) => limits.All(limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>Returns the <see cref="RequiredSampleSize"/> of a limit, or null if no number is enough.</summary>
     public static int? GetFewestPathsToPass(this LimitSpec limit) =>

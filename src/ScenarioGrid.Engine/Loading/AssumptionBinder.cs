@@ -41,7 +41,7 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
         // Cases that are judged by medians apply only at the stated values, so they do not replace an assumption.
         bool IsStressed(int axis) => stressCases.All.Any(stressCase =>
             stressCase is { UsesMedians: false, Settings: { } levels } && levels[axis] != stressCases.BaseValues[axis]);
-        var varied = sweep.Axes.Concat(stressCases.Axes.Where((_, a) => stressCases.IsUserDefined && IsStressed(a)))
+        var varied = sweep.Axes.Concat(stressCases.Axes.Where((_, a) => IsStressed(a)))
             .SelectMany(axis => CampaignInputs.GetKeys(system.Instances, sweep, axis));
         return axes.FindAll(axis => IsUsable(map.Entries.First(entry => entry.Key == axis.Name).Value, axis, varied));
     }

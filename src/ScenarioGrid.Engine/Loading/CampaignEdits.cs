@@ -41,7 +41,7 @@ public static class CampaignEdits
     public static Campaign WithoutSweep(this Campaign campaign) => Apply(campaign, "sweep={}", "presets={}");
 
     /// <summary>Returns the campaign with explicitly listed stress cases, which replace any listed so far.</summary>
-    /// <param name="campaign">A campaign with user-defined uncertainties.</param>
+    /// <param name="campaign">A campaign with uncertainties.</param>
     /// <param name="cases">For each stress case, the values of the uncertainties that it sets.</param>
     public static Campaign WithListedStressCases(this Campaign campaign, IEnumerable<IEnumerable<AxisValue>> cases) =>
         Apply(campaign, $"uncertainties.cases=[{string.Join(", ", cases.Select(FormatMap))}]");

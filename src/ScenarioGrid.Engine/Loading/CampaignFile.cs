@@ -95,7 +95,7 @@ public static class CampaignFile
         var rareEvent = measures.ReadRareEvent(rareNode, initialPaths, paths);
         var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(limits.Select(t => t.Measure)));
         var stressCases = new UncertaintyBinder(system, sweep, keys, values)
-            .Read(keys.OptionalMap(map, "uncertainties"), criteria, limits.Count > 0);
+            .Read(keys.OptionalMap(map, "uncertainties"), criteria);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         CheckConsistency(system, sweep, stressCases, clock, problems);
         var header = ReadHeader(map, keys, problems);
@@ -128,7 +128,7 @@ public static class CampaignFile
             Crises = system.Crises,
             Correlations = system.Correlations,
             Sweep = sweep,
-            StressCases = rareEvent is null ? stressCases : stressCases with { GroupSize = RareEventSpec.GroupSize },
+            StressCases = stressCases,
             Assumptions = assumptions,
             RareEvent = rareEvent,
             Current = current,

@@ -120,8 +120,7 @@ internal sealed class GridBinder
         foreach (var shock in scheduler.Shocks.GroupBy(variant => variant.Name))
         {
             var place = system.StressLocations[shock.Key];
-            var distorted = shock.OrderBy(variant => variant.IsDefaultStressCase)
-                .FirstOrDefault(variant => scheduled.Distorts(variant) is not null);
+            var distorted = shock.FirstOrDefault(variant => scheduled.Distorts(variant) is not null);
             if (distorted is null)
             {
                 continue;
@@ -134,14 +133,7 @@ internal sealed class GridBinder
                 : $"set stressTick to {TickLengths.FormatSetting(fitting)} or less, or remove stressTick";
             var message = $"ticks of {TickLengths.Format(scheduled.FinestTick)} are too long for {shock.Key} and would "
                 + scheduled.Distorts(distorted);
-            if (distorted.IsDefaultStressCase)
-            {
-                _problems.Warn(place, "TICK", $"in a default stress case, {message}; {remedy}");
-            }
-            else
-            {
-                _problems.Add(place, "TICK", $"{message}; {remedy}");
-            }
+            _problems.Add(place, "TICK", $"{message}; {remedy}");
         }
 
         var spacingOfScan = scheduled.Grid.Horizon / BreakpointScan.Intervals;

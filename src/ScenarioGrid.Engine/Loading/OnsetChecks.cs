@@ -16,7 +16,7 @@ internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCase
     /// <summary>The schedule with every onset at its latest and every jitter at its longest.</summary>
     private readonly StressTimes _latest = StressTimes.Of(system.Shocks, system.Crises, system.Instances).With(
         stressCases.Axes.Index()
-            .Where(a => stressCases.IsUserDefined && a.Item.Target == AxisTarget.Schedule)
+            .Where(a => a.Item.Target == AxisTarget.Schedule)
             .Select(a => ToLatest(a.Item, stressCases.BaseValues[a.Index])));
 
     /// <summary>Reports stresses that never start, and attacks whose onset varies between paths.</summary>

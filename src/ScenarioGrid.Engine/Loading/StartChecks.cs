@@ -52,10 +52,8 @@ internal static class StartChecks
         }
     }
 
-    /// <summary>Returns false also for the axes of default stress cases, which have no levels.</summary>
     private static bool CanChangePrices(Axis axis) =>
-        (axis.Target is AxisTarget.Slot or AxisTarget.Substitute || axis.Unit == UsdPerToken.Info)
-        && (axis.ListedLevels is not null || axis.Levels > 1);
+        axis.Target is AxisTarget.Slot or AxisTarget.Substitute || axis.Unit == UsdPerToken.Info;
 
     private static ScenarioFaultException? FindFault(ScenarioPlan plan, double[] settings)
     {

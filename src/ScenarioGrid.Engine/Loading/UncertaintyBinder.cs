@@ -7,7 +7,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The binder of uncertainties. It creates default stress cases if the campaign declares none.</summary>
+/// <summary>The binder of uncertainties.</summary>
 internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyReader keys, ValueReader values)
 {
     /// <summary>Maximum number of stress cases, excluding the base case.</summary>
@@ -19,37 +19,19 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     /// <summary>The only value of <see cref="JudgedByKey"/>.</summary>
     public const string Median = "median";
 
-    /// <summary>Factor by which an uncertain parameter worsens in the moderate combined stress case.</summary>
-    private const double ModerateFactor = 1.2;
-
-    /// <summary>Factor by which an uncertain parameter worsens in all other default stress cases.</summary>
-    private const double SevereFactor = 1.5;
-
-    /// <summary>Moderate factor for shocks. It is smaller because the declared shocks are already severe.</summary>
-    private const double ModerateShockFactor = 1.1;
-
-    /// <summary>Severe factor for shocks.</summary>
-    private const double SevereShockFactor = 1.2;
-
     private static readonly string[] Keys = ["design", "minPassShare", "sample", "cases"];
     private static readonly string[] Designs = ["one-by-one", "product"];
 
     /// <summary>Reads the stress cases of a campaign.</summary>
     /// <param name="map">The <c>uncertainties</c> section, or null.</param>
     /// <param name="criteria">The measures that objectives and limits use.</param>
-    /// <param name="hasLimits">True if the campaign has limits. Without them, no stress case can fail.</param>
-    public StressCaseSet Read(SpecMap? map, IReadOnlyList<MeasureSpec> criteria, bool hasLimits)
+    public StressCaseSet Read(SpecMap? map, IReadOnlyList<MeasureSpec> criteria)
     {
-        if (map is not null)
+        if (map is null)
         {
-            return ReadUserDefined(map, criteria);
+            return StressCaseSet.None;
         }
 
-        return hasLimits ? CreateDefaults() : StressCaseSet.None;
-    }
-
-    private StressCaseSet ReadUserDefined(SpecMap map, IReadOnlyList<MeasureSpec> criteria)
-    {
         var settings = new SweepBinder(system, keys, values);
         var correlationBinder = new CorrelationBinder(keys);
         var substitutes = new SubstituteBinder(system, sweep, keys);
@@ -97,7 +79,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         var insertAt = cases.FindIndex(w => w.Settings is null) is >= 0 and var worstCase ? worstCase : cases.Count;
         cases.InsertRange(insertAt, ReadListedCases(map, axes, baseValues));
         CheckMedianCases(map, cases, baseValues);
-        return new StressCaseSet(axes, baseValues, cases, IsUserDefined: true, share);
+        return new StressCaseSet(axes, baseValues, cases, share);
     }
 
     /// <summary>Creates axes for uncertainties that only listed cases use. Their only level is the base.</summary>
@@ -269,86 +251,4 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
 
         return count <= MaxStressCases;
     }
-
-    /// <summary>Creates default stress cases from the severities and uncertain parameters not in the sweep.</summary>
-    private StressCaseSet CreateDefaults()
-    {
-        var uncertainties = GetDefaultUncertainties()
-            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && (c.BaseValue != 0 || c.SevereValue != 0))
-            .ToList();
-        if (uncertainties.Count == 0)
-        {
-            return StressCaseSet.None;
-        }
-
-        double[] With(Func<DefaultUncertainty, double> value) => [.. uncertainties.Select(value)];
-        List<StressCase> cases = [.. uncertainties.GroupBy(c => c.CaseName).Select(g => new StressCase(
-            g.Key, With(c => c.CaseName == g.Key ? c.SevereValue : c.BaseValue)))];
-        cases.Add(new StressCase("moderate combined stress", With(c => c.ModerateValue)) { IsCombined = true });
-        if (cases.Count > 2)
-        {
-            cases.Add(new StressCase("severe combined stress", With(c => c.SevereValue)) { IsCombined = true });
-        }
-
-        return new StressCaseSet(
-            [.. uncertainties.Select(c => c.Axis)], With(c => c.BaseValue), cases, IsUserDefined: false);
-    }
-
-    private IEnumerable<DefaultUncertainty> GetDefaultUncertainties()
-    {
-        var shocks = system.Shocks.Select(s => (s.Name, false, s.Time));
-        var crises = system.Crises.Select(c => (c.Name, false, c.Time));
-        var attacks = system.Instances.Where(i => i.Time is not null).Select(i => (i.Name, true, i.Time!));
-        foreach (var (name, isAttack, time) in shocks.Concat(crises).Concat(attacks))
-        {
-            // Nested entries, such as the events of a crisis, inherit the severity of their parent.
-            if (!time.IsNested)
-            {
-                var axis = CreateAxis(name, AxisTarget.Schedule, StressTime.SeverityField,
-                    StressBinder.GetFieldParameter(StressTime.SeverityField));
-                yield return isAttack
-                    ? new DefaultUncertainty(
-                        axis, "larger attacker budgets", time.Severity, time.Severity * ModerateFactor,
-                        time.Severity * SevereFactor)
-                    : new DefaultUncertainty(axis, "harsher shocks", time.Severity, time.Severity * ModerateShockFactor,
-                        time.Severity * SevereShockFactor);
-            }
-        }
-
-        foreach (var instance in system.Instances.Where(i => !i.Kind.IsAttack))
-        {
-            for (var p = 0; p < instance.Kind.Parameters.Count; p++)
-            {
-                if (instance.Kind.Parameters[p] is { Uncertainty: { } uncertain } parameter)
-                {
-                    var value = instance.Values[p];
-                    double Worsened(double factor, double level)
-                    {
-                        // MaxNumber and MinNumber ignore a level that is NaN.
-                        var scaled = uncertain.Direction == AdverseDirection.Higher
-                            ? double.MaxNumber(value * factor, level)
-                            : double.MinNumber(value / factor, level);
-                        return Math.Clamp(RoundIfInteger(parameter, scaled), parameter.Low, parameter.High);
-                    }
-
-                    yield return new DefaultUncertainty(
-                        CreateAxis(instance.Name, AxisTarget.Instance, p, parameter),
-                        uncertain.StressCase, value, Worsened(ModerateFactor, uncertain.Moderate),
-                        Worsened(SevereFactor, uncertain.Severe));
-                }
-            }
-        }
-    }
-
-    private static double RoundIfInteger(ParameterInfo parameter, double value) =>
-        parameter.IsInteger ? Math.Round(value) : value;
-
-    private static Axis CreateAxis(string owner, AxisTarget target, int index, ParameterInfo parameter) => new()
-    {
-        Name = $"{owner}.{parameter.Name}", Owner = owner, Target = target, Parameter = index, Levels = 1,
-        Unit = parameter.Unit, Setting = parameter,
-    };
-
-    private sealed record DefaultUncertainty(
-        Axis Axis, string CaseName, double BaseValue, double ModerateValue, double SevereValue);
 }

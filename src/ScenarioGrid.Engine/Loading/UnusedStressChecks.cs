@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <remarks>A configuration passes such a stress without having been tested by it.</remarks>
 internal static class UnusedStressChecks
 {
-    /// <summary>Reports each unused instance that is the target of a shock or of a user-defined stress case.</summary>
+    /// <summary>Reports each unused instance that is the target of a shock or of a stress case.</summary>
     public static void Warn(Campaign campaign, BoundScenario system, DiagnosticBag problems)
     {
         var stressCases = campaign.StressCases;
@@ -19,7 +19,7 @@ internal static class UnusedStressChecks
             return;
         }
 
-        var uncertain = stressCases.Axes.Where(axis => stressCases.IsUserDefined && axis.Target == AxisTarget.Instance);
+        var uncertain = stressCases.Axes.Where(axis => axis.Target == AxisTarget.Instance);
         var stressed = campaign.Shocks.Select(shock => shock.Target).Concat(uncertain.Select(axis => axis.Owner));
         var unused = campaign.Instances.Select(instance => instance.Name).Except(FindUsed(campaign));
         foreach (var name in unused.Intersect(stressed))

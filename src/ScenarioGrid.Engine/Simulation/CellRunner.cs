@@ -220,15 +220,13 @@ public sealed class CellRunner
         }
     }
 
-    /// <summary>
-    /// Skips the current case if it is a default stress case. Otherwise the error becomes the cell's result.
-    /// </summary>
+    /// <summary>Makes an error the cell's result, unless it only ends the pilot run.</summary>
     private void HandleFault(string error)
     {
         Splitter?.End();
-        if (_stressCases is not null && _stressCases.TrySkip(out var hasMore))
+        if (_stressCases is not null && _stressCases.TryRestart())
         {
-            EndCase(hasMore);
+            EndCase(hasMore: true);
         }
         else
         {

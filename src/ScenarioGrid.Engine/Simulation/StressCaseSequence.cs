@@ -11,7 +11,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </para>
 /// <para>
 /// With <see cref="Racing"/>, a case starts with few paths and doubles them, and the sequence ends as soon as the cell
-/// fails. If there are user-defined stress cases, a pilot run first tries all cases on the first paths, because a
+/// fails. If there are stress cases, a pilot run first tries all cases on the first paths, because a
 /// failure in the last case would otherwise be found only after the others are complete.
 /// </para>
 /// </remarks>
@@ -59,7 +59,7 @@ public sealed class StressCaseSequence
         _criteria = plan.Campaign.CriterionStatistics();
         _isRaced = Racing.AppliesTo(plan, cell);
         BeginCase(_cellSettings);
-        _isPilot = IsInterim && StressCases.IsUserDefined;
+        _isPilot = IsInterim && StressCases.All.Count > 0;
     }
 
     /// <summary>
@@ -81,17 +81,15 @@ public sealed class StressCaseSequence
 
     private StressCaseSet StressCases => _plan.Campaign.StressCases;
 
-    private bool IsBaseline => _cell == _plan.Campaign.Current && StressCases.IsUserDefined;
+    private bool IsBaseline => _cell == _plan.Campaign.Current;
 
     /// <summary>The number of paths that the current case gets at least, unless racing stops it.</summary>
-    private int RequiredPaths =>
-        _baseResult is null ? _plan.Campaign.InitialPaths : StressCases.GetPathCount(_plan.Campaign.InitialPaths);
+    private int RequiredPaths => _plan.Campaign.InitialPaths;
 
     private bool IsInterim => Paths < RequiredPaths;
 
     /// <summary>True if a raced cell fails whatever its remaining stress cases show.</summary>
-    private bool HasFailedStressCases =>
-        _isRaced && StressCases.IsUserDefined && _failedCases > StressCases.MaxFailures;
+    private bool HasFailedStressCases => _isRaced && _failedCases > StressCases.MaxFailures;
 
     /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
@@ -133,32 +131,17 @@ public sealed class StressCaseSequence
         return true;
     }
 
-    /// <summary>
-    /// Skips a default stress case that the cell cannot be run in, for example because it violates a constraint between
-    /// parameters.
-    /// </summary>
-    /// <returns>
-    /// False if the case is mandatory. Otherwise true, and <paramref name="hasMore"/> indicates whether another case
-    /// must be run.
-    /// </returns>
-    public bool TrySkip(out bool hasMore)
+    /// <summary>Handles an error in a stress case of the pilot run by starting again with the base case.</summary>
+    /// <remarks>The error only counts if the cell does not fail the base case, which is not yet known.</remarks>
+    /// <returns>False in any other case, whose error becomes the result of the cell.</returns>
+    public bool TryRestart()
     {
-        hasMore = false;
-        if (_isPilot && _baseResult is not null)
-        {
-            // The error only counts if the cell does not fail the base case, which the pilot run has not yet shown.
-            EndPilot();
-            hasMore = true;
-            return true;
-        }
-
-        if (_baseResult is null || StressCases.IsUserDefined)
+        if (!_isPilot || _baseResult is null)
         {
             return false;
         }
 
-        _stressResults.Add([]);
-        hasMore = MoveNext();
+        EndPilot();
         return true;
     }
 
@@ -233,12 +216,9 @@ public sealed class StressCaseSequence
     /// Returns true if the case needs more paths (sequential sampling). A cell that fails at 95 % confidence needs no
     /// more. Any other cell needs more until all its limits pass and its objectives are precise enough.
     /// </summary>
-    /// <remarks>
-    /// Default stress cases only help to rank cells, so they use the same number of paths for every cell.
-    /// </remarks>
     private bool NeedsMorePaths(Estimate[] estimates)
     {
-        if (Paths == _plan.Campaign.Paths || (_baseResult is not null && !StressCases.IsUserDefined))
+        if (Paths == _plan.Campaign.Paths)
         {
             return false;
         }
@@ -337,8 +317,7 @@ public sealed class StressCaseSequence
     private void BeginCase(double[] settings)
     {
         // A case is only tested early if its failure would end the sequence, or in the pilot run.
-        var decidesFailure = _baseResult is null || _isPilot
-            || (StressCases.IsUserDefined && _failedCases >= StressCases.MaxFailures);
+        var decidesFailure = _baseResult is null || _isPilot || _failedCases >= StressCases.MaxFailures;
         var names = _plan.Campaign.Statistics;
         _statistics = CellStatistics.FromNames(
             _plan.Campaign.UsesMedians(settings) ? [.. names.Select(StressCase.ToMedian)] : names);

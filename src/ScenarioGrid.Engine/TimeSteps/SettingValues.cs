@@ -18,10 +18,6 @@ internal sealed class SettingValues(ScenarioPlan plan)
     public double[] First { get; } =
         [.. plan.Cells.Axes.Select(axis => axis.Value(0)), .. plan.Campaign.StressCases.BaseValues];
 
-    /// <summary>Returns true if the settings belong to a default stress case, not to the base case.</summary>
-    public bool IsDefaultStressCase(double[] settings) => !_stressCases.IsUserDefined
-        && !settings.AsSpan(_sweep.Axes.Count).SequenceEqual(First.AsSpan(_sweep.Axes.Count));
-
     /// <summary>Returns the lowest and the highest value of a number, or all values of a choice.</summary>
     public IReadOnlyList<double> GetExtremes(int index)
     {

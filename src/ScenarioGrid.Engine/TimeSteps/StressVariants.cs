@@ -51,7 +51,6 @@ internal sealed class StressVariants(ScenarioPlan plan, SettingValues values)
             {
                 BreakpointSpread = Math.Min(_horizon, shifts.Append(0).Max()),
                 CriticalSpread = Math.Min(_horizon, criticalShifts.Append(0).Max()),
-                IsDefaultStressCase = values.IsDefaultStressCase(settings),
             };
         }
     }
@@ -213,9 +212,6 @@ internal sealed record ShockVariant(string Name, ShockProfile Profile, OnsetRang
 
     /// <summary>The same delay for the <see cref="ShockProfile.CriticalTimes"/>.</summary>
     public double CriticalSpread { get; init; }
-
-    /// <summary>True if only a default stress case has this variant.</summary>
-    public bool IsDefaultStressCase { get; init; }
 
     /// <summary>Returns how a grid distorts the shock, as a phrase that follows "would", or null.</summary>
     /// <param name="grid">The grid.</param>

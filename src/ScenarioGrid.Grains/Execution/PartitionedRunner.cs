@@ -87,9 +87,9 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
             }
             catch (GridException fault) when (fault.Code == GridErrorCode.ScenarioFault)
             {
-                if (_stressCases!.TrySkip(out var hasMore))
+                if (_stressCases!.TryRestart())
                 {
-                    EndStressCase(hasMore);
+                    EndStressCase(hasMore: true);
                 }
                 else
                 {

@@ -20,7 +20,7 @@ public sealed class ParameterChanges
     public void ExtendRange(string name, double value) => Replace(
         name, known => known with { Low = Math.Min(known.Low, value), High = Math.Max(known.High, value) });
 
-    /// <summary>Rejects a parameter that has no effect with this data, and removes its default stress case.</summary>
+    /// <summary>Rejects a parameter that has no effect with this data, and removes its stress direction.</summary>
     /// <param name="name">Name of the parameter in campaign files.</param>
     /// <param name="reason">The end of the sentence "NAME has no effect here, because ...".</param>
     /// <exception cref="ArgumentException">The kind has no such parameter.</exception>

@@ -56,7 +56,7 @@ public sealed record ParameterInfo(
     public ParameterRole Role { get; init; }
 
     /// <summary>
-    /// Default stress case of a parameter that the operator of the market does not control, or null for other
+    /// Stress direction of a parameter that the operator of the market does not control, or null for other
     /// parameters.
     /// </summary>
     public UncertainAttribute? Uncertainty { get; init; }

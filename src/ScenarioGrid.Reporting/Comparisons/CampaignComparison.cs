@@ -28,7 +28,7 @@ public static class CampaignComparison
             settings[axis.Name] = "swept: " + FormatLevels(axis);
         }
 
-        foreach (var axis in campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [])
+        foreach (var axis in campaign.StressCases.Axes)
         {
             settings[$"{axis.Name} in stress cases"] = FormatLevels(axis);
         }

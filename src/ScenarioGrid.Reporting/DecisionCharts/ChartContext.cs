@@ -145,7 +145,7 @@ internal sealed class ChartContext
             return AddFootnote(cell, cell.Limits[limit].Verdict);
         }
 
-        var verdicts = ListRequiredCases(cell).Select(result => result.Limits[limit].Verdict);
+        var verdicts = ListCases(cell).Select(result => result.Limits[limit].Verdict);
         var label = AddFootnote(cell, verdicts.MinBy(MemoContext.Rank));
         var isUnstressed = cell.StressCases.Count == 0 && Data.Campaign.StressCases.All.Count > 0;
         return cell.Verdict switch
@@ -160,9 +160,6 @@ internal sealed class ChartContext
     private static bool HasTacticCase(EvaluatedCell cell) =>
         AttackConstraints.FindWorst(cell.AttackCases, null) is not null;
 
-    private IEnumerable<CaseFigure> ListRequiredCases(EvaluatedCell cell) =>
-        ListCases(cell).Where(result => result.IsRequired);
-
     /// <summary>Lists the base case, a tactic that breaches a limit in it, and the stress cases.</summary>
     private IEnumerable<CaseFigure> ListCases(EvaluatedCell cell)
     {
@@ -175,8 +172,7 @@ internal sealed class ChartContext
 
         foreach (var result in cell.StressCases)
         {
-            var isRequired = result.Kind == StressCaseKind.UserDefined;
-            yield return new CaseFigure(GetEstimate(cell, result), result.Limits, isRequired);
+            yield return new CaseFigure(GetEstimate(cell, result), result.Limits);
         }
     }
 
@@ -200,7 +196,7 @@ internal sealed class ChartContext
             return label;
         }
 
-        var limits = ShowsWorstCase ? ListRequiredCases(cell).SelectMany(result => result.Limits) : cell.Limits;
+        var limits = ShowsWorstCase ? ListCases(cell).SelectMany(result => result.Limits) : cell.Limits;
         if (limits.Any(limit => limit.Verdict == cell.Verdict))
         {
             return label with { Footnote = VerdictLabel.OtherLimit };
@@ -241,11 +237,11 @@ internal sealed class ChartContext
         bool Explains(LimitVerdict[] limits) => Array.Exists(limits, limit => limit.Verdict == cell.Verdict);
         return cell.Passes
             ? cell.BrokenCases.Any()
-            : !Explains(cell.Limits) && ListRequiredCases(cell).Any(result => Explains(result.Limits));
+            : !Explains(cell.Limits) && ListCases(cell).Any(result => Explains(result.Limits));
     }
 
     private bool IsInSlice(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)
         .All(axis => Data.Axes[axis].IsSwept || cell.Settings[axis].Equals(Data.Axes[axis].Value(0)));
 
-    private sealed record CaseFigure(Estimate Estimate, LimitVerdict[] Limits, bool IsRequired = true);
+    private sealed record CaseFigure(Estimate Estimate, LimitVerdict[] Limits);
 }

@@ -118,11 +118,6 @@ internal static class StressCaseChart
         {
             label = new VerdictLabel(Verdict.Undecided);
         }
-        else if (!result.IsInconclusive && label?.Verdict == Verdict.Undecided)
-        {
-            const string Unproven = "* The estimate meets every limit, but there are too few paths to confirm it.";
-            label = new VerdictLabel(Verdict.Pass) { Word = "no breach", Footnote = Unproven };
-        }
 
         return new Bar("", context.GetEstimate(cell, result), label);
     }

@@ -42,7 +42,6 @@ internal sealed class FailuresBlock(MemoContext context)
         var campaign = context.Campaign;
         table.AddText("Stress case", result => StressCaseText.GetLabel(campaign, result.Name));
         table.AddFigures("Base value", r => StressCaseText.FormatBaseValue(campaign, r.Name), isOptional: true);
-        table.AddText("Inputs changed", r => StressCaseText.ListChanges(campaign, r.Name), isOptional: true);
         table.AddText("Measure", result => GetLimit(result).GetLabel(campaign, result.Limits[0]));
         foreach (var cell in ProposalSummary.AppendToCells(context))
         {
@@ -79,7 +78,6 @@ internal sealed class FailuresBlock(MemoContext context)
             { Fails: true } when ofLimit.Verdict != Verdict.Fail => new MemoValue("fails another limit", Verdict.Fail),
             { Fails: true } => MemoContext.FormatVerdict(Verdict.Fail),
             { IsInconclusive: true } => MemoContext.FormatVerdict(Verdict.Undecided),
-            _ when ConfigurationText.IsUnconfirmed(result) => new MemoValue("unconfirmed", Verdict.Undecided),
             _ => MemoContext.FormatVerdict(Verdict.Pass),
         };
         var cause = result.Attack is null ? "" : " (attack)";
@@ -155,18 +153,7 @@ internal sealed class FailuresBlock(MemoContext context)
             sentences.Add($"Only the worst {MaxStressCases} of {count} stress cases are shown.");
         }
 
-        var ineffective = context.Campaign.StressCases.All.Count - count;
-        if (count > 0 && ineffective > 0)
-        {
-            sentences.Add($"Not counted for lack of any effect: {Prose.Count(ineffective, "stress case")}.");
-        }
-
-        if (context.Cells.Any(cell => cell.StressCases.Any(ConfigurationText.IsUnconfirmed)))
-        {
-            sentences.Add("Unconfirmed: the estimates meet the limits, but not at 95 % confidence.");
-        }
-
-        if (context.Campaign.StressCases.IsUserDefined && context.Cells.Any(HasCaseBetterThanBase))
+        if (context.Cells.Any(HasCaseBetterThanBase))
         {
             sentences.Add("Sampling error can make a stress case look better than the base case.");
         }

@@ -237,7 +237,6 @@ internal sealed class ImpactBlock(MemoContext context)
         var verdict = cell.Limits[limit.Position].Verdict;
         var stressVerdicts = cell.StressCases.Select(result => result.Limits[limit.Position].Verdict).ToList();
         var failsUnderStress = stressVerdicts.Contains(Verdict.Fail);
-        var isExceeded = cell.StressCases.Any(result => result.Limits[limit.Position].Margin < 0);
         return verdict switch
         {
             Verdict.Fail => MemoContext.FormatVerdict(verdict),
@@ -245,9 +244,9 @@ internal sealed class ImpactBlock(MemoContext context)
             Verdict.Undecided when failsUnderStress => new MemoValue("undecided, fails stress", Verdict.Undecided),
             _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
                 new MemoValue(verdict == Verdict.Pass ? "undecided (stress)" : "undecided", Verdict.Undecided),
-            Verdict.Pass when failsUnderStress || isExceeded => new MemoValue("pass (base)", Verdict.Undecided),
+            Verdict.Pass when failsUnderStress => new MemoValue("fails stress", Verdict.Undecided),
             Verdict.Pass when stressVerdicts.Count == 0 && context.Campaign.StressCases.All.Count > 0 && !cell.Passes =>
-                new MemoValue("pass (base)", Verdict.Undecided),
+                new MemoValue("undecided (stress)", Verdict.Undecided),
             _ => MemoContext.FormatVerdict(verdict),
         };
     }

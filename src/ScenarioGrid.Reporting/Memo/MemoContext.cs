@@ -180,7 +180,6 @@ internal sealed class MemoContext
         { IsTested: false } => new MemoValue("not tested", Verdict.Undecided),
         _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
             new MemoValue($"fails {Prose.Count(failed, "stress case")}", Verdict.Undecided),
-        _ when cell.StressCases.Any(result => result.IsInconclusive) => new MemoValue("pass (base)", Verdict.Undecided),
         _ => FormatVerdict(Verdict.Pass),
     };
 

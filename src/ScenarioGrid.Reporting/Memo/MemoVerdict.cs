@@ -39,8 +39,6 @@ internal sealed class MemoVerdict(MemoContext context)
         RunStatus.Fail => "No tested configuration can be recommended",
         RunStatus.Pass when context.Cells is [var only] && Counts.Total == 1 =>
             "The scenario meets its limits" + (only.StressCases.Any(c => c.Fails) ? " in the base case" : ""),
-        _ when context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor =>
-            "In the base case only. No tested change prevents the failures under stress",
         RunStatus.Pass when context.GetFindings(FindingCode.ProposalNotSupported).Count > 0 =>
             "The proposal meets the limits in the base case, but does not pass every stress case",
         RunStatus.Pass when context.Campaign.Proposal is not null && context.Current is not null =>
@@ -169,7 +167,7 @@ internal sealed class MemoVerdict(MemoContext context)
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 =>
-                $"{subject} meets {AllLimits} in the base case, but fails {failures}{CountOpenCases(cell)}.",
+                $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
             { StressCases.Count: 0 } => $"{subject} meets {AllLimits} in the base case.",
             _ => $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
         };
@@ -178,26 +176,13 @@ internal sealed class MemoVerdict(MemoContext context)
     private static bool PassesBaseCase(EvaluatedCell cell) =>
         cell.AttackVerdict == Verdict.Pass && cell.IsTested && cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
 
-    /// <summary>Describes stress cases of which none fails. Only a confirmed result is called a pass.</summary>
+    /// <summary>Describes stress cases of which none fails.</summary>
     private static string DescribeSurvival(EvaluatedCell cell)
     {
         var undecided = cell.StressCases.Count(result => result.IsInconclusive);
-        var unconfirmed = cell.StressCases.Count(ConfigurationText.IsUnconfirmed);
-        var all = CountCases(cell.StressCases.Count, cell);
-        return (undecided, unconfirmed) switch
-        {
-            (> 0, _) => $", but is undecided in {CountCases(undecided, cell)}",
-            (_, > 0) => $" and, by estimate, in {all} ({unconfirmed} with too few paths to confirm)",
-            _ => $" and in {all}",
-        };
-    }
-
-    /// <summary>Counts the stress cases that neither fail nor pass, so that they are not taken for passes.</summary>
-    private static string CountOpenCases(EvaluatedCell cell)
-    {
-        var open = cell.StressCases.Count(
-            result => !result.Fails && (result.IsInconclusive || ConfigurationText.IsUnconfirmed(result)));
-        return open == 0 ? "" : $" ({open} more unconfirmed)";
+        return undecided > 0
+            ? $", but is undecided in {CountCases(undecided, cell)}"
+            : $" and in {CountCases(cell.StressCases.Count, cell)}";
     }
 
     /// <summary>Returns, for example, "2 of 6 stress cases" or "all 6 stress cases".</summary>
@@ -234,8 +219,8 @@ internal sealed class MemoVerdict(MemoContext context)
     }
 
     /// <summary>Returns true if a case worsens everything at once, so that it does not show the cause.</summary>
-    private bool IsCombined(StressCaseResult result) => result.Kind == StressCaseKind.Combined
-        || (result.Fails && context.Campaign.StressCases.All.Any(c => c.Name == result.Name && c.Settings is null));
+    private bool IsCombined(StressCaseResult result) =>
+        result.Fails && context.Campaign.StressCases.All.Any(c => c.Name == result.Name && c.Settings is null);
 
     private string? DescribeConsequence()
     {
@@ -252,7 +237,6 @@ internal sealed class MemoVerdict(MemoContext context)
         }
 
         var verb = Counts.Passing == 1 ? "passes" : "pass";
-        var scope = context.Campaign.StressCases is { IsUserDefined: false, All.Count: > 0 } ? " the base case" : "";
         var unsearched = context.Data.Cells.Count(cell => cell.Passes && context.IsLeftOutOfSearch(cell));
         var caveat = unsearched > 0 ? $", {unsearched} of them without a search of attackers' tactics" : "";
         var open = Counts.Undecided switch
@@ -261,7 +245,7 @@ internal sealed class MemoVerdict(MemoContext context)
             1 => "; 1 is undecided",
             var count => $"; {count} are undecided",
         };
-        var passing = $"{Counts.Passing} of {Counts.Total} configurations {verb}{scope}{caveat}";
+        var passing = $"{Counts.Passing} of {Counts.Total} configurations {verb}{caveat}";
         return Counts.Total == 1 ? null : $"{passing}{open}.";
     }
 

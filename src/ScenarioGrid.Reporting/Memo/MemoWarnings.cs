@@ -31,7 +31,6 @@ internal static class MemoWarnings
             context.Campaign, context.Data.Assessment, context.Proposed is { } cell ? context.Name(cell) : null),
         .. DescribeWorstCircumstance(context),
         .. AssumptionsBlock.GetWarnings(context),
-        .. DescribeSingleStressCase(context),
         .. DescribeAddedDowntime(context),
         .. DescribeUndecidedOption(context),
         .. new AttackSummary(context).GetWarnings(),
@@ -50,25 +49,6 @@ internal static class MemoWarnings
         FindingText.GetSentences(
             context.Data,
             context.Data.Assessment.Findings.Where(isSelected).Where(finding => !CoveredCodes.Contains(finding.Code)));
-
-    /// <summary>
-    /// Describes the worst single stress case that breaks a proposed configuration. For the first configuration of the
-    /// memo, the verdict itself does so.
-    /// </summary>
-    private static IEnumerable<string> DescribeSingleStressCase(MemoContext context)
-    {
-        if (context.Cells is not [_, { Passes: true } cell])
-        {
-            yield break;
-        }
-
-        var failed = cell.StressCases.Where(result => result.Fails && result.Kind != StressCaseKind.Combined);
-        if (failed.MinBy(result => result.Limits.Min(limit => limit.Margin)) is { } worst)
-        {
-            yield return $"{Prose.Capitalise(context.Name(cell))} fails {context.NameCase(worst.Name)}. "
-                + $"{context.DescribeTightestLimit(worst.Limits)}.";
-        }
-    }
 
     /// <summary>Describes the largest downtime that a change at least doubles, unless the tables show it.</summary>
     private static IEnumerable<string> DescribeAddedDowntime(MemoContext context)

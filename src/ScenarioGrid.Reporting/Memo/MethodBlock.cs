@@ -93,11 +93,9 @@ internal static class MethodBlock
         var stress = set switch
         {
             { All.Count: 0 } => "There are no stress cases.",
-            { IsUserDefined: true, MaxFailures: 0, All.Count: 1 } => "It must also pass in the file's stress case.",
-            { IsUserDefined: true, MaxFailures: 0 } => $"It must also pass in the file's {cases}.",
-            { IsUserDefined: true } => $"Of the file's {cases}, {set.MaxFailures} may fail.",
-            _ => $"The file sets no stress cases, so the defaults apply, on {set.GetPathCount(campaign.Paths)} paths "
-                + "each at first. They affect the recommendation, but not the status.",
+            { MaxFailures: 0, All.Count: 1 } => "It must also pass in the file's stress case.",
+            { MaxFailures: 0 } => $"It must also pass in the file's {cases}.",
+            _ => $"Of the file's {cases}, {set.MaxFailures} may fail.",
         };
         return campaign.Limits.Count == 0
             ? "No limits are set."

@@ -46,13 +46,11 @@ public static class MorePathsNote
         ?? Find(context, [ProposalSummary.FindUndecided(context)], _ => "the proposal")
         ?? Find(context, [MemoWarnings.FindBetterUndecidedOption(context)?.Cell], _ => "the better option");
 
-    /// <summary>Returns the note for stress cases or an option that are undecided although the verdict is not.
-    /// </summary>
+    /// <summary>Returns the note for an option that is undecided although the verdict is not.</summary>
     internal static MemoNote? FindOther(MemoContext context)
     {
         var options = context.Data.Recommendation?.Options.Where(option => option.Kind == OptionKind.Undecided) ?? [];
-        return Find(context, context.Cells, _ => "the open stress cases")
-            ?? Find(context, options.Select(option => option.Cell), _ => "the open option");
+        return Find(context, options.Select(option => option.Cell), _ => "the open option");
     }
 
     private static MemoNote? Find(

@@ -266,10 +266,10 @@ internal static class KindPages
 
         if (parameter.Uncertainty is { } uncertainty)
         {
-            var operation = uncertainty.Direction == AdverseDirection.Higher ? "multiplies" : "divides";
+            var operation = uncertainty.Direction == AdverseDirection.Higher ? "raises" : "lowers";
             facts.Add(Fact.FromText(
                 "uncertain",
-                $"the default stress case '{uncertainty.StressCase}' {operation} it by 1.5, "
+                $"reverse-stress {operation} it in the direction '{uncertainty.StressCase}', "
                 + "unless the campaign declares its own uncertainties"));
         }
 

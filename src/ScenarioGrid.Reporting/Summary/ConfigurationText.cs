@@ -41,15 +41,9 @@ public static class ConfigurationText
     public static string DescribePassedCases(EvaluatedCell cell)
     {
         var undecided = cell.StressCases.Count(result => result.IsInconclusive);
-        var unconfirmed = cell.StressCases.Count(IsUnconfirmed);
         return $"{cell.PassedCaseCount} of {Prose.Count(cell.StressCases.Count, "stress case")}"
-            + (unconfirmed > 0 ? $" ({unconfirmed} unconfirmed)" : "")
             + (undecided > 0 ? $", with {undecided} more undecided" : "");
     }
-
-    /// <summary>Returns true if every estimate of a case meets its limit, but a confidence interval does not.</summary>
-    internal static bool IsUnconfirmed(StressCaseResult result) => result is { IsAccepted: true, IsInconclusive: false }
-        && Array.Exists(result.Limits, limit => limit.Verdict != Verdict.Pass);
 
     /// <summary>
     /// Describes the limit with the least headroom among those that are not clearly met, as in "VaR 99 of bad debt is

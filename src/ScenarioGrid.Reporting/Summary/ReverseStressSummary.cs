@@ -12,7 +12,7 @@ public static class ReverseStressSummary
 {
     /// <summary>Creates the formatter for the breaking points of a result.</summary>
     public static ReverseStressText CreateText(this ReverseStressResult result) =>
-        new(result.Campaign, result.RoundCampaign, result.Directions, result.BaseCase);
+        new(result.RoundCampaign, result.Directions, result.BaseCase);
 
     /// <summary>
     /// Returns the sentences that describe a result, with a warning if stress cases could not be computed.

@@ -10,14 +10,13 @@ namespace ScenarioGrid.Reporting.Summary;
 /// A direction is one way to stress the scenario, such as a deeper price fall. Its severity is 0 in the base case and 1
 /// at the stress that the campaign declares. A breaking point is the mildest stress that violates a limit.
 /// </remarks>
-/// <param name="campaign">The campaign, with all its uncertainties.</param>
 /// <param name="searchCampaign">
 /// The campaign that the search evaluated. It has the same limits and no objectives.
 /// </param>
 /// <param name="directions">The stress directions.</param>
 /// <param name="baseCase">The evaluation of the configuration in the base case.</param>
 public sealed class ReverseStressText(
-    Campaign campaign, Campaign searchCampaign, IReadOnlyList<StressDirection> directions, StressEvaluation baseCase)
+    Campaign searchCampaign, IReadOnlyList<StressDirection> directions, StressEvaluation baseCase)
 {
     /// <summary>
     /// A combined stress omits the directions whose severity is below this share of its overall size.
@@ -69,8 +68,8 @@ public sealed class ReverseStressText(
     public string DescribeDirection(int direction, double severity)
     {
         var value = FormatValue(direction, severity);
-        return directions[direction] is { Axis: >= 0 and var axis }
-            ? $"{ConfigurationText.DescribeAxis(campaign.StressCases.Axes[axis])} at {value}"
+        return directions[direction].Inputs is [var only]
+            ? $"{ConfigurationText.DescribeAxis(only.Axis)} at {value}"
             : $"{directions[direction].Name}, {value}";
     }
 
@@ -80,11 +79,9 @@ public sealed class ReverseStressText(
     /// </summary>
     public string FormatValue(int direction, double severity)
     {
-        var steps = directions[direction].Steps;
-        var index = Array.FindIndex(steps, s => s != 0);
-        var axis = campaign.StressCases.Axes[index];
-        var baseValue = campaign.StressCases.BaseValues[index];
-        var value = baseValue + severity * steps[index];
+        var input = directions[direction].Inputs[0];
+        var (_, axis, baseValue, _) = input;
+        var value = baseValue + severity * input.Step;
         if (severity is not (0 or 1))
         {
             // Round to an integer or to four significant digits. Round towards the more severe side, so that the
@@ -92,10 +89,10 @@ public sealed class ReverseStressText(
             var isInteger = axis.Setting is { IsInteger: true };
             var precision = value == 0 || isInteger ? 1 : Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(value))) - 3);
             var multiple = value / precision;
-            value = (steps[index] > 0 ? Math.Ceiling(multiple - 1e-6) : Math.Floor(multiple + 1e-6)) * precision;
+            value = (input.Step > 0 ? Math.Ceiling(multiple - 1e-6) : Math.Floor(multiple + 1e-6)) * precision;
         }
 
-        if (directions[direction].Axis < 0)
+        if (directions[direction].Inputs.Count > 1)
         {
             return $"{QuantityFormat.Number(QuantityFormat.Rounded(value / baseValue, 2))} times the base value";
         }

@@ -10,17 +10,15 @@ public static class StressCaseText
     /// <summary>The length to which a label is shortened within a sentence.</summary>
     private const int MaxWords = 9;
 
-    private const int MaxListedInputs = 2;
-
     /// <summary>Returns the label of a stress case, such as "Pool liquidity 40M USD".</summary>
     public static string GetLabel(Campaign campaign, string name)
     {
-        if (campaign.StressCases is { IsUserDefined: true, All: [.., { Settings: null } last] } && last.Name == name)
+        if (campaign.StressCases.All is [.., { Settings: null } last] && last.Name == name)
         {
             return "Listed uncertainties combined";
         }
 
-        var changes = campaign.StressCases.IsUserDefined ? FindChanges(campaign, name) : [];
+        var changes = FindChanges(campaign, name);
         var basis = campaign.StressCases.All.Any(c => c.Name == name && c.UsesMedians) ? " (median)" : "";
         return changes.Count == 0
             ? Prose.Capitalise(name)
@@ -31,19 +29,11 @@ public static class StressCaseText
     public static string GetPhrase(Campaign campaign, string name) =>
         Prose.Shorten(SettingLabels.ToLowerCase(GetLabel(campaign, name)), MaxWords);
 
-    /// <summary>Returns the base case value of the only input that a user-defined case changes, if any.</summary>
+    /// <summary>Returns the base case value of the only input that a stress case changes, if any.</summary>
     internal static string FormatBaseValue(Campaign campaign, string name) =>
-        campaign.StressCases.IsUserDefined && FindChanges(campaign, name) is [var only] && !IsSelfContained(only)
+        FindChanges(campaign, name) is [var only] && !IsSelfContained(only)
             ? FormatAsWritten(only.Axis, only.BaseValue)
             : "";
-
-    /// <summary>Lists the first inputs that a default stress case changes, because its name does not.</summary>
-    internal static string ListChanges(Campaign campaign, string name)
-    {
-        var changes = campaign.StressCases.IsUserDefined ? [] : FindChanges(campaign, name);
-        var listed = changes.Take(MaxListedInputs).Select(change => Describe(campaign, change));
-        return Join(listed) + (changes.Count > MaxListedInputs ? $" and {changes.Count - MaxListedInputs} more" : "");
-    }
 
     /// <summary>Returns the inputs that a cell's combined worst case changes, or null if it has no such case.</summary>
     internal static string[]? ListCombinedChanges(Campaign campaign, CellResult result)
@@ -80,9 +70,7 @@ public static class StressCaseText
     {
         var axis = change.Axis;
         var owner = SettingLabels.FromName(axis.Owner);
-        var value = campaign.StressCases.IsUserDefined
-            ? FormatAsWritten(axis, change.Value)
-            : Figures.FormatInput(axis.Setting!, change.Value);
+        var value = FormatAsWritten(axis, change.Value);
         if (change is { BaseValue: < 0, Value: > 0 } && !value.StartsWith('+'))
         {
             // Without its sign, a rally in place of a crash would be read as a larger crash.

@@ -23,7 +23,7 @@ public sealed class ConfigurationView
 
     public long Cell => _cell.Index;
 
-    public bool HasUserDefinedCases => _data.Campaign.StressCases.IsUserDefined;
+    public bool HasStressCases => _data.Campaign.StressCases.All.Count > 0;
 
     /// <summary>The badge of the recommendation, the current configuration or a preset, otherwise null.</summary>
     public BadgeView? Status

@@ -117,12 +117,8 @@ internal sealed record ExplorerChoice(
 
     private static (string Outcome, string Reason) Describe(DecisionReason reason) => reason switch
     {
-        DecisionReason.CurrentPasses => ("needs no change", "No limit or single stress case calls for a change."),
-        DecisionReason.NoBetterSurvivor =>
-            ("needs no change", "A stress case breaks it, but no other configuration does better."),
+        DecisionReason.CurrentPasses => ("needs no change", "No limit calls for a change."),
         DecisionReason.CurrentFails => ("is recommended", "The current configuration breaches a limit."),
-        DecisionReason.StressCaseBreaksCurrent =>
-            ("is recommended", "It survives a stress case that breaks the current configuration."),
         DecisionReason.BetterGoal => ("is recommended", "It is clearly better than the current configuration."),
         DecisionReason.NoCurrent => ("is recommended", "The campaign names no current configuration."),
         DecisionReason.CurrentUndecided =>

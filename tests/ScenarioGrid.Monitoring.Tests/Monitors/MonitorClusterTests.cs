@@ -90,24 +90,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task A_pass_states_the_failed_default_stress_cases_and_uncalibrated_borrowers()
-    {
-        await StartAsync();
-
-        // The final debt is about 750k USD, and 50 % higher in a default stress case.
-        await AddAsync(Scenario + """
-                feed: {kind: push-feed, market: eth}
-                pool: {kind: constant-product-venue, market: eth}
-                loans: {kind: cdp-lending, oracle: feed, router: pool, debt: 1M USD, cohorts: 4}
-            limits: [loans.debt.mean < 950k USD]
-            """);
-
-        var passing = await WaitForAsync(status => status.State == MonitorState.Pass);
-        Assert.Matches(@"fails [1-9] of \d stress cases.*not calibrated", passing.Reason);
-    }
-
-    [Fact]
-    [Trait("Length", "Long")]
     public async Task An_attack_that_breaks_a_limit_fails_the_monitor()
     {
         await StartAsync();

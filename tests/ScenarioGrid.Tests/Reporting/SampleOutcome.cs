@@ -62,7 +62,7 @@ internal static class SampleOutcome
             Campaign = outcome.Campaign with
             {
                 StressCases = new StressCaseSet(
-                    [], [], [.. cases.Select(c => new StressCase(c.Name, []))], IsUserDefined: false),
+                    [], [], [.. cases.Select(c => new StressCase(c.Name, []))], MinPassShare: 0),
             },
         };
         return outcome.Reassess();

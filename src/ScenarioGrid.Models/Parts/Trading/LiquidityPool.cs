@@ -40,7 +40,7 @@ public abstract record PoolParameters : PartParameters
     [Sourced("Uniswap v3 WBTC/WETH, 2021 to 2023", IsEstimate = true), Plausible(20, 150)]
     [ClassDefault(AssetClass.LongTail, 540, 350, 1900, "Uniswap v2 pools, 2021")]
     [DisplayName("refill time", Zero = "one block")]
-    [Bounds(0, 86_400), Uncertain("thinner pools", AdverseDirection.Higher, Moderate = 150, Severe = 300)]
+    [Bounds(0, 86_400), Uncertain("thinner pools", AdverseDirection.Higher, Severe = 300)]
     public Quantity<Second> RefillTime { get; init; } = new(60);
 
     /// <summary>Gas used by one arbitrage trade. The default is 120k, for a two-leg swap.</summary>

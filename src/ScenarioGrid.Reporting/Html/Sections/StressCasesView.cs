@@ -14,13 +14,9 @@ public sealed class StressCasesView(ReportData data)
 
     private readonly List<EvaluatedCell> _evaluated = [.. data.Cells.Where(cell => cell.StressCases.Count > 0)];
 
-    public override string Title => AreUserDefined ? "Stress cases" : "Default stress cases";
+    public override string Title => "Stress cases";
 
     public override bool HasContent => _evaluated.Count > 0;
-
-    public bool AreUserDefined => data.Campaign.StressCases.IsUserDefined;
-
-    public int PathsPerCase => data.Campaign.StressCases.GetPathCount(data.Campaign.Paths);
 
     public string ConfigurationTitle => data.Axes.Count == 0
         ? "configuration"

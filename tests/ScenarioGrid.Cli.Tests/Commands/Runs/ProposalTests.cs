@@ -32,30 +32,6 @@ public sealed class ProposalTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task A_proposal_fails_the_default_stress_cases_that_it_would_fail_as_the_current_configuration()
-    {
-        (await RunAsync("proposed")).Expect(ExitCode.Ok);
-        (await RunAsync("adopted", "presets={}", $"current={Proposed}")).Expect(ExitCode.Ok);
-
-        Assert.NotEmpty(GetSubjects("adopted", "stress-case-failed"));
-        Assert.Superset(GetSubjects("adopted", "stress-case-failed"), GetSubjects("proposed", "stress-case-failed"));
-        Assert.Single(GetSubjects("proposed", "proposal-not-supported"));
-        var memo = await File.ReadAllTextAsync(_folder["proposed/summary.md"]);
-        Assert.Contains("Unequal samples", memo, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    [Trait("Length", "Long")]
-    public async Task An_unconfirmed_breach_in_a_default_stress_case_qualifies_the_pass()
-    {
-        (await RunAsync("run", "extraPaths=0")).Expect(ExitCode.Ok);
-
-        Assert.Empty(GetSubjects("run", "stress-case-failed"));
-        Assert.Single(GetSubjects("run", "proposal-not-supported"));
-    }
-
-    [Fact]
-    [Trait("Length", "Long")]
     public async Task The_findings_and_the_list_of_runs_give_the_reason_for_a_failure()
     {
         (await RunAsync("run", TightLimit)).Expect(ExitCode.LimitViolated);

@@ -43,27 +43,4 @@ public class EvaluatedCellTests
     public void An_unbounded_interval_is_undecided() =>
         Assert.Equal(Verdict.Undecided,
             LimitVerdict.Evaluate("x", Estimate.Unbounded(1, 1), Comparison.Less, 1e300).Verdict);
-
-    [Fact]
-    public void Stress_cases_without_any_effect_are_not_counted_as_passed()
-    {
-        static StressCaseResult Case(string name, params double[] values) =>
-            new(name, [.. values.Select(v => new Estimate(v, v - 1, v + 1, v > 0 ? 0.5 : 0, 64))], [], true);
-        EvaluatedCell[] cells =
-        [
-            new(0, [], [], []) { StressCases = [Case("keys", 7), Case("pools", 7), Case("traffic", 9)] },
-            new(1, [], [], []) { StressCases = [Case("keys", 8), Case("pools", 8), Case("traffic", 8)] },
-        ];
-        Assert.All(EvaluatedCell.RemoveIneffectiveCases(cells),
-            c => Assert.Equal(["traffic"], c.StressCases.Select(result => result.Name)));
-
-        // A case that a cell fails has had an effect, so it is kept.
-        static StressCaseResult Reject(StressCaseResult result) => result with { IsAccepted = false };
-        EvaluatedCell[] failing = [.. cells.Select(c => c with { StressCases = [.. c.StressCases.Select(Reject)] })];
-        Assert.Equal(failing, EvaluatedCell.RemoveIneffectiveCases(failing));
-
-        // Without sampling error, identical results do not show that a case had no effect.
-        var exact = new EvaluatedCell(0, [], [], []) { StressCases = [Case("keys", 0), Case("pools", 0)] };
-        Assert.Equal([exact], EvaluatedCell.RemoveIneffectiveCases([exact]));
-    }
 }

@@ -95,21 +95,6 @@ public sealed class MorePathsStepTests
     }
 
     [Fact]
-    public void A_default_stress_case_whose_estimate_breaches_a_limit_is_decided()
-    {
-        // The stress case has 64 paths and a mean that is less than one standard error above the limit.
-        var campaign = Create("eth.price.mean < 1100 USD", "uncertainties: {eth.spot: [1115 USD]}", paths: "512");
-        campaign = campaign with { StressCases = campaign.StressCases with { IsUserDefined = false } };
-        var rig = Enumerable.Range(1, 20).Select(seed => new StepRig(campaign with { Seed = (ulong)seed }))
-            .First(candidate => candidate.Swept.Frontier.Cells[0].StressCases[0].IsInconclusive);
-
-        var cell = rig.Apply(new MorePathsStep()).Frontier.Cells[0];
-
-        Assert.Equal((true, true), (cell.Passes, cell.StressCases[0].Fails));
-        Assert.Equal(512, rig.Requests[0].Paths);
-    }
-
-    [Fact]
     public void A_fault_on_a_later_path_becomes_the_result()
     {
         var rig = new StepRig(Create("eth.price.p99 < 2000 USD")) { Error = "numeric-fault" };
@@ -137,7 +122,7 @@ public sealed class MorePathsStepTests
 
     private static Campaign Create(string limit, string rest = "", string paths = "64")
     {
-        var campaign = TestCampaigns.Parse($$"""
+        return TestCampaigns.Parse($$"""
             version: 1
             campaign: more-paths
             paths: {{paths}}
@@ -150,6 +135,5 @@ public sealed class MorePathsStepTests
             limits: [{{limit}}]
             {{rest}}
             """);
-        return campaign.StressCases.IsUserDefined ? campaign : campaign with { StressCases = StressCaseSet.None };
     }
 }

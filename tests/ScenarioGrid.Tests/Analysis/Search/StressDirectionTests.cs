@@ -31,17 +31,19 @@ public class StressDirectionTests
               bridge.keyCompromise: [0.4 /yr]
             """));
 
-        Assert.Equal([-0.1, 0.5, 0.3], directions.Select(d => Math.Round(d.Steps.Single(s => s != 0), 12)));
-        Assert.Equal([0, 0, 1], directions.Select(d => d.Axis));
+        Assert.Equal([-0.1, 0.5, 0.3], directions.Select(d => Math.Round(d.Inputs.Single().Step, 12)));
+        Assert.Equal(directions[0].Inputs[0].Axis, directions[1].Inputs[0].Axis);
 
         // A price cannot fall by more than 100 %, which is the base case of 25 % plus 7.5 steps of 10 %.
         Assert.Equal(7.5, directions[0].MaxSeverity, 0.01);
     }
 
-    [Fact]
-    public void Without_uncertainties_the_default_stress_cases_define_the_directions()
+    [Theory]
+    [InlineData("")]
+    [InlineData("uncertainties: {cases: [{price-jump.severity: 3, judgedBy: median}]}")]
+    public void Without_ordinary_stress_cases_the_uncertain_inputs_define_the_directions(string line)
     {
-        var directions = StressDirection.FromCampaign(TestCampaigns.Parse(Text));
+        var directions = StressDirection.FromCampaign(TestCampaigns.Parse($"{Text}\n{line}"));
 
         Assert.Equal(directions.Select(d => d.Name).Distinct(), directions.Select(d => d.Name));
         Assert.Contains("harsher shocks", directions.Select(d => d.Name));

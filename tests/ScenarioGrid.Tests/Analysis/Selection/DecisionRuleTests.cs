@@ -83,30 +83,11 @@ public class DecisionRuleTests
         Assert.Equal((DecisionReason.NoCurrent, expected), (advice.Reason, advice.Cell.Settings[0]));
     }
 
-    [Theory]
-    [InlineData(StressCaseKind.OneFactor, Failing, Passing, DecisionReason.StressCaseBreaksCurrent)]
-    [InlineData(StressCaseKind.OneFactor, Failing, Failing, DecisionReason.NoBetterSurvivor)]
-    [InlineData(StressCaseKind.OneFactor, Failing, Undecided, DecisionReason.NoBetterSurvivor)]
-    [InlineData(StressCaseKind.OneFactor, Undecided, Passing, DecisionReason.CurrentPasses)]
-    [InlineData(StressCaseKind.Combined, Failing, Passing, DecisionReason.CurrentPasses)]
-    public void Only_a_clear_break_in_a_single_stress_case_that_can_be_survived_forces_a_change(
-        StressCaseKind kind, double currentRisk, double otherRisk, DecisionReason expected)
-    {
-        var cells = CreateGrid((_, _) => 100, (_, _) => Passing)
-            .Select(cell => AddCase(cell, kind, cell.Settings[0] < 3 ? currentRisk : otherRisk));
-
-        var advice = Decide([1, 1], [.. cells]);
-
-        Assert.Equal(expected, advice.Reason);
-        Assert.Equal([advice.Action == RecommendedAction.Change ? 3 : 1, 1], advice.Cell.Settings);
-        Assert.Equal(currentRisk == Undecided || otherRisk == Undecided, advice.Undecided.Count > 0);
-    }
-
     [Fact]
-    public void Surviving_a_combined_case_outranks_the_goal_once_a_change_is_required()
+    public void Surviving_a_case_that_may_fail_outranks_the_goal_once_a_change_is_required()
     {
         var cells = CreateGrid((x, _) => 100 + 10 * x, (x, _) => x < 1 ? Failing : Passing)
-            .Select(cell => AddCase(cell, StressCaseKind.Combined, cell.Settings[0] < 3 ? Failing : Passing));
+            .Select(cell => AddCase(cell, cell.Settings[0] < 3 ? Failing : Passing));
 
         var advice = Decide([0, 2], [.. cells]);
 
@@ -155,8 +136,8 @@ public class DecisionRuleTests
         var unbounded = LimitVerdict.Evaluate("tail < 10", Estimate.Unbounded(1, 8), Comparison.Less, 10);
         EvaluatedCell[] cells = [.. CreateGrid((x, y) => 100 + x + y, (x, y) => x == 4 && y > 2 ? Passing : Failing)
             .Select(cell => cell with { Limits = [.. cell.Limits, unbounded] })];
-        cells[23] = AddCase(cells[23], StressCaseKind.UserDefined, Failing) with { FailsRequiredCases = true };
-        cells[24] = AddCase(cells[24], StressCaseKind.UserDefined, 2 * stressRisk - 5) with
+        cells[23] = AddCase(cells[23], Failing) with { FailsRequiredCases = true };
+        cells[24] = AddCase(cells[24], 2 * stressRisk - 5) with
         {
             FailsRequiredCases = stressRisk == Failing,
         };
@@ -256,7 +237,7 @@ public class DecisionRuleTests
             var random = new Random(seed);
             double DrawRisk() => risks[random.Next(risks.Length)];
             EvaluatedCell[] cells = [.. CreateGrid((_, _) => 100 + random.Next(12), (_, _) => DrawRisk())
-                .Select(cell => AddCase(cell, StressCaseKind.OneFactor, DrawRisk()))];
+                .Select(cell => AddCase(cell, DrawRisk()))];
             var current = cells[random.Next(cells.Length)].Settings;
 
             var advice = Decide(current, cells);
@@ -281,11 +262,11 @@ public class DecisionRuleTests
            select new EvaluatedCell(5 * x + y, [x, y], [Estimate.Exact(loss(x, y), 8)], [Judge(risk(x, y))]),
     ];
 
-    private static EvaluatedCell AddCase(EvaluatedCell cell, StressCaseKind kind, double risk)
+    private static EvaluatedCell AddCase(EvaluatedCell cell, double risk)
     {
         var limit = Judge(risk);
-        var result = new StressCaseResult("stress", cell.Objectives, [limit], limit.Verdict != Verdict.Fail);
-        return cell with { StressCases = [result with { Kind = kind }] };
+        var result = new StressCaseResult("stress", cell.Objectives, [limit], limit.Verdict == Verdict.Pass);
+        return cell with { StressCases = [result] };
     }
 
     private static LimitVerdict Judge(double risk) =>

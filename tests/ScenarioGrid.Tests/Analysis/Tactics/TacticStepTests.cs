@@ -21,8 +21,6 @@ public sealed class TacticStepTests
     private const string CheapestPool = "objectives={cost: minimise pool.depth.mean}";
     private const string DeepPool = "pool.liquidity=20B USD";
 
-    private static readonly string WithDefaultCases = Market.Replace("uncertainties: {}", "", StringComparison.Ordinal);
-
     private static readonly JsonSerializerOptions Json =
         new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
 
@@ -213,23 +211,9 @@ public sealed class TacticStepTests
     }
 
     [Fact]
-    public void A_tactic_in_a_default_stress_case_fails_that_case_but_not_the_configuration()
-    {
-        var campaign = ReadText(WithDefaultCases);
-        var runner = new ProxyRunner(CreateRunner(campaign), request => request.Settings.Length > 0
-            ? request
-            : request with { Overrides = [.. request.Overrides, new InputOverride("pump", "budget", 1)] });
-
-        var cell = RunSearches(Sweep(campaign), runner).Frontier.Cells[0];
-
-        Assert.True(cell.Passes);
-        Assert.True(cell.StressCases.Count(result => result is { Fails: true, Attack: not null }) > 1);
-    }
-
-    [Fact]
     public void A_tactic_that_breaks_a_stress_case_is_also_tried_in_the_base_case()
     {
-        var swept = Sweep(ReadText(WithDefaultCases, "paths=8"));
+        var swept = Sweep(Read("uncertainties={pool.liquidity: [2M USD]}", "paths=8"));
         var missed = new TacticSearchResult(Cell: 0, "pump", StressCase: null, TacticsTried: 60);
         var state = swept.With(new DecisionEvidence { TacticSearches = [missed] });
 
@@ -237,42 +221,6 @@ public sealed class TacticStepTests
 
         Assert.Equal(Verdict.Fail, state.Frontier.Cells[0].AttackVerdict);
         Assert.Equal(RunStatus.Fail, Assess(state).Status);
-    }
-
-    [Fact]
-    public void The_search_takes_the_default_case_in_which_the_attack_is_closest_to_paying()
-    {
-        const string Shocks = """
-              stress:
-                - {name: first, at: 1m, shock: volatility, market: token, multiple: 1.1, for: 1m}
-                - {name: second, at: 3m, shock: volatility, market: token, multiple: 1.1, for: 1m}
-                - {name: third, at: 5m, shock: volatility, market: token, multiple: 1.1, for: 1m}
-            """;
-        var text = WithDefaultCases.Replace("  stress:", Shocks, StringComparison.Ordinal);
-        var swept = Sweep(ReadText(text, "pool.liquidity=200M USD", "pump.budget=5B USD", "paths=8"));
-        var cases = swept.Campaign.StressCases.All;
-        var single = swept.Results[0].StressCases.Select((estimates, i) => cases[i].IsCombined ? [] : estimates);
-        var state = new DecisionState(
-            swept.Campaign, [swept.Results[0] with { StressCases = [.. single] }], DecisionEvidence.None);
-
-        var searches = RunSearches(state, CreateRunner(swept.Campaign)).Evidence.TacticSearches;
-
-        Assert.Equal([null, "thinner pools"], searches.Take(2).Select(search => search.StressCase));
-    }
-
-    [Fact]
-    public void A_break_in_a_combined_case_is_followed_by_a_search_in_another_case()
-    {
-        var campaign = ReadText(WithDefaultCases, "paths=8");
-        var severe = campaign.StressCases.All[^1];
-        var runner = new ProxyRunner(CreateRunner(campaign), request => request.Settings.SequenceEqual(severe.Settings!)
-            ? request
-            : request with { Overrides = [.. request.Overrides, new InputOverride("pump", "budget", 1)] });
-
-        var state = RunSearches(Sweep(campaign), runner);
-
-        Assert.Equal(severe.Name, Assert.Single(state.Frontier.Cells[0].BrokenCases).Name);
-        Assert.Equal(3, state.Evidence.TacticSearches.Count);
     }
 
     [Fact]
@@ -290,19 +238,6 @@ public sealed class TacticStepTests
         var cell = RunSearches(state, CreateRunner(swept.Campaign)).Frontier.Cells[0];
 
         Assert.Equal(cell.StressCases[^1], Assert.Single(cell.BrokenCases));
-    }
-
-    [Fact]
-    public void A_default_case_that_ends_in_an_error_ranks_as_broken()
-    {
-        var swept = Sweep(ReadText(WithDefaultCases, Depths, CheapestPool, "paths=8"));
-        var first = swept.Results[0] with { StressCases = [[], .. swept.Results[0].StressCases.Skip(1)] };
-
-        var frontier = Frontier.Recommend(swept.Campaign, swept.Grid, [first, .. swept.Results.Skip(1)]);
-
-        Assert.Equal(0, swept.Frontier.Recommendation!.Cell.Index);
-        Assert.Equal(1, frontier.Recommendation!.Cell.Index);
-        Assert.True(frontier.Cells[0].Passes);
     }
 
     [Theory]

@@ -80,7 +80,7 @@ public class NoLimitTests
             limits: [vaults.badDebt.mean < 1M USD]
             """));
         var direction = Assert.Single(StressDirection.FromCampaign(campaign));
-        Assert.Equal("eth.volatility", campaign.StressCases.Axes[direction.Axis].Name);
+        Assert.Equal("eth.volatility", direction.Inputs.Single().Axis.Name);
     }
 
     private static CellGrid Grid(string extraKeys) => new(TestCampaigns.Parse(Text(extraKeys)).Sweep, 1);

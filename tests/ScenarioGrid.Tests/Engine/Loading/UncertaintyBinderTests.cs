@@ -17,7 +17,6 @@ public class UncertaintyBinderTests
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
             """).StressCases;
-        Assert.True(cases.IsUserDefined);
         Assert.Equal([20e6, 1], cases.BaseValues);
         Assert.Equal(["pool.liquidity 10M USD", "price-jump.severity 1.5", "all uncertainties at their worst"],
             cases.All.Select(c => c.Name));
@@ -104,30 +103,11 @@ public class UncertaintyBinderTests
         Assert.Contains("not positive semidefinite", problems.ToString(), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_campaign_without_uncertainties_gets_default_stress_cases()
-    {
-        var cases = Read("").StressCases;
-        Assert.False(cases.IsUserDefined);
-        var names = cases.All.Select(c => c.Name);
-        Assert.Equal(DefaultCaseNames, names.OrderBy(name => Array.IndexOf(DefaultCaseNames, name)));
-        var liquidity = cases.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
-        Assert.Equal(20e6 / 1.5, cases.All.Single(c => c.Name == "thinner pools").Settings![liquidity], 1e-6);
-        var refillTime = cases.Axes.ToList().FindIndex(axis => axis.Name == "pool.refillTime");
-        Assert.Equal(300, cases.All.Single(c => c.Name == "thinner pools").Settings![refillTime]);
-        Assert.Equal(150, cases.All.Single(c => c.Name == "moderate combined stress").Settings![refillTime]);
-        Assert.Equal(20e6, cases.All.Single(c => c.Name == "more debt").Settings![liquidity]);
-    }
-
     [Theory]
     [InlineData("uncertainties: {}")]
-    [InlineData("limits: []")]
-    public void Default_stress_cases_are_omitted_if_disabled_or_if_there_are_no_limits(string line) =>
+    [InlineData("")]
+    public void A_campaign_without_uncertainties_has_no_stress_cases(string line) =>
         Assert.Empty(Read(line).StressCases.All);
-
-    [Fact]
-    public void A_swept_parameter_is_not_a_default_uncertainty() => Assert.DoesNotContain(
-        Read("sweep: {pool.liquidity: [20M USD, 30M USD]}").StressCases.Axes, a => a.Name == "pool.liquidity");
 
     [Theory]
     [InlineData("sweep: {price-jump.severity: [0.2, 1]}\nobjectives: {a: minimise vaults.badDebt.mean}",
@@ -169,12 +149,6 @@ public class UncertaintyBinderTests
         Assert.Equal(1, Read("sweep: {price-jump.severity: [2, 1]}\ncurrent: {}").Current);
         Assert.Null(Read(Sweep).Current);
     }
-
-    private static readonly string[] DefaultCaseNames =
-    [
-        "harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
-        "severe combined stress",
-    ];
 
     internal static Campaign Read(string lines, string instance = "", string scenario = "") =>
         TestCampaigns.Parse(Text(lines, instance, scenario));

@@ -22,14 +22,6 @@ public class StressCaseSequenceTests
     }
 
     [Fact]
-    public void Default_stress_cases_use_fewer_paths()
-    {
-        var (campaign, cell) = Run("20M USD", severity: "1", lines: "");
-        Assert.Equal(campaign.StressCases.All.Count, cell.StressCases.Count);
-        Assert.All(cell.StressCases, w => Assert.Equal(64, w[0].Paths));
-    }
-
-    [Fact]
     public void A_cell_that_fails_the_base_case_skips_the_stress_cases()
     {
         var (_, cell) = Run("20M USD", "1", "uncertainties: {pool.liquidity: [5M USD]}", limit: "-1 USD");

@@ -191,16 +191,6 @@ public class DecisionMemoTests
     }
 
     [Fact]
-    public void A_default_stress_case_that_sampling_error_leaves_open_is_not_called_a_pass()
-    {
-        var memo = CreateMemo(Create([1e6, 2e6, 4e6], stressFactor: 1.999, uncertainties: ""));
-
-        Assert.Equal(RunStatus.Pass, memo.Status);
-        Assert.Contains("too few paths to confirm", memo.Verdict[0], StringComparison.Ordinal);
-        Assert.Contains(", unconfirmed|", GetRow(memo.Failures), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void An_undecided_configuration_does_not_hide_the_stress_cases_that_it_fails()
     {
         var memo = CreateMemo(Create([1e6, 2e6, 7.99e6], stressFactor: 3, uncertainties: ""));
