@@ -69,5 +69,6 @@ public static class DecisionProcess
         new ChangeCostStep(),
         new AssumptionStep(),
         new PassiveBorrowersStep(),
+        new BreakEvenStep(),
     ];
 }

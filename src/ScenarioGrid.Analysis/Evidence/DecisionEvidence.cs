@@ -42,6 +42,9 @@ public sealed record DecisionEvidence
     /// <summary>The results of the assessed cells with passive borrowers, unless behaviour is calibrated.</summary>
     public IReadOnlyList<CellResult> PassiveResults { get; init; } = [];
 
+    /// <summary>The break-even values of the reported configuration, or null if nothing can be varied.</summary>
+    public BreakEven? BreakEven { get; init; }
+
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 

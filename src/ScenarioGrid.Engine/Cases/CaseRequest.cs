@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>A replacement for one input of a campaign.</summary>
-/// <param name="Owner">The name of the instance, attack or shock.</param>
+/// <param name="Owner">The name of the instance, attack, shock or crisis.</param>
 /// <param name="Name">The name of the parameter, or of a field of the schedule such as <c>at</c>.</param>
 /// <param name="Value">The value in base units. An attack's severity still multiplies its resources.</param>
 public sealed record InputOverride(string Owner, string Name, double Value)

@@ -95,6 +95,12 @@ public static class CaseSimulator
             return campaign with { Instances = [.. campaign.Instances.Select(i => i == instance ? changed : i)] };
         }
 
+        if (field >= 0 && campaign.Crises.FirstOrDefault(spec => spec.Name == input.Owner) is { } crisis)
+        {
+            var changed = crisis with { Time = crisis.Time.With(field, input.Value) };
+            return campaign with { Crises = [.. campaign.Crises.Select(c => c == crisis ? changed : c)] };
+        }
+
         var shock = campaign.Shocks.FirstOrDefault(spec => spec.Name == input.Owner) ?? throw Unknown();
         var changedShock = shock.Kind.IndexOf(input.Name) switch
         {

@@ -22,6 +22,8 @@ internal sealed class ExpectedShortfall(string name, decimal percent) : Statisti
 {
     private readonly double _tail = (double)((100 - percent) / 100);
 
+    public override double TailShare => _tail;
+
     public override string Definition =>
         FormattableString.Invariant($"Mean of the highest {100 - percent} % of the paths.");
 

@@ -22,6 +22,8 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
 {
     private readonly double _share = (double)(percent / 100);
 
+    public override double TailShare => Math.Min(_share, 1 - _share);
+
     public override string Definition =>
         FormattableString.Invariant($"Smallest value that at least {percent} % of the paths do not exceed.");
 

@@ -14,6 +14,9 @@ public abstract class Statistic(string name)
     /// </summary>
     public string Name { get; } = name;
 
+    /// <summary>The share of the paths in the tail that the statistic describes, or 0 if it has no level.</summary>
+    public virtual double TailShare => 0;
+
     /// <summary>One-sentence definition of the statistic.</summary>
     public abstract string Definition { get; }
 

@@ -83,6 +83,7 @@ internal sealed class JsonReport : ReportFormat
             ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
         ["recommendation"] = RecommendationJson.Convert(data),
+        ["breakEven"] = EvidenceJson.ConvertBreakEven(data.Outcome.Evidence.BreakEven),
         ["attacks"] = EvidenceJson.ConvertAttacks(data),
         ["assumptions"] = EvidenceJson.ConvertAssumptions(data, inputs),
         ["inputs"] = EvidenceJson.ConvertInputs(inputs),

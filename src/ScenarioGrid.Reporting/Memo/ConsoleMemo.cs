@@ -89,13 +89,13 @@ public sealed class ConsoleMemo
         IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => Allow(block, isTable: false, count);
 
         List<(Section, int)> order = [(_warnings, 2), (_pegs, 1)];
-        order.AddRange([.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)]);
+        order.AddRange([.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2), .. Notes(_memo.Failures, 1)]);
         order.AddRange([(_warnings, MaxLines), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
-        order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 1), .. Notes(_memo.Assumptions, 1)]);
+        order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
         order.Add((_pegs, 3));
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
-        order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 3), .. Notes(_memo.Impact, 1)]);
+        order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 4), .. Notes(_memo.Impact, 1)]);
         order.AddRange([.. Rows(_memo.Failures, 3), .. Rows(_memo.Options, 4)]);
         return order.Concat(_sections.Where(s => s.Block != _memo.Method).Select(section => (section, MaxLines)));
     }

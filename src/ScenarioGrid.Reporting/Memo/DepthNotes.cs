@@ -6,14 +6,14 @@ using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>The largest debts and the simulated orders, as multiples of the depth at which lenders liquidate.</summary>
+/// <summary>The largest debts, as multiples of the depth at which lenders liquidate.</summary>
 /// <param name="context">The memo's context.</param>
 /// <param name="cell">The configuration whose base case is described.</param>
 internal sealed class DepthNotes(MemoContext context, long cell)
 {
     private const int SignificantDigits = 2;
 
-    /// <summary>Returns a note on the books and one on the orders, as far as the campaign has them.</summary>
+    /// <summary>Returns a note on the books, if the campaign has any.</summary>
     public IEnumerable<MemoNote> Create()
     {
         var lenders = context.Campaign.Instances.Where(instance => instance.Kind.Family == Family.Lending).ToList();
@@ -23,15 +23,6 @@ internal sealed class DepthNotes(MemoContext context, long cell)
             var texts = debts.Select(debt => $"{debt.Factor}: {Figures.FormatDollars(debt.Debt)}, or "
                 + $"{Round(debt.Multiple)} times the modelled depth at 2 %.");
             yield return new MemoNote("Largest debt", string.Join(' ', texts));
-        }
-
-        var venues = lenders.SelectMany(lender => FindVenues(lender.Slots.Values.SelectMany(names => names)));
-        if (venues.MaxBy(venue => GetMean(venue, Ports.HourlyFlowToDepth)) is { } busiest
-            && GetMean(busiest, Ports.FlowToDepth) is >= 1 and var total)
-        {
-            var hourly = Round(GetMean(busiest, Ports.HourlyFlowToDepth));
-            yield return new MemoNote("Absorption", $"In the base case, {Prose.Quote(busiest)} absorbs on average "
-                + $"{Round(total)} times its depth at 2 %, and {hourly} times in the worst hour.");
         }
     }
 

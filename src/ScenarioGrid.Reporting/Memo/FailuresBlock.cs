@@ -17,7 +17,8 @@ internal sealed class FailuresBlock(MemoContext context)
         var cases = SortCases();
         MemoNote?[] notes =
         [
-            DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(), DescribeNearestFailure(),
+            DescribeError(), BreakEvenNote.Create(context), DescribeUntested(attacks),
+            .. attacks.GetNotes(), DescribeNearestFailure(),
             .. context.Data.Outcome.ReverseStressNotes.Select(note => new MemoNote("Reverse stress", note)),
             DescribeStressCases(cases.Count), .. attacks.GetTactics(), .. DescribeCombinedCases(),
         ];
