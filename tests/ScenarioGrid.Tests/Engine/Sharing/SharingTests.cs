@@ -220,7 +220,7 @@ public sealed class SharingTests
                 Paths = BlockPaths,
                 RareEvent = null,
                 Grid = TimeGrid.Uniform(read.Grid.Horizon / Ticks, Ticks),
-                StressCases = read.StressCases with { All = [.. read.StressCases.All.Take(1)], GroupSize = 1 },
+                StressCases = read.StressCases with { All = [.. read.StressCases.All.Take(1)] },
             };
             var plan = new ScenarioPlan(campaign);
             long[] cells = [.. new[] { 0, 1 % plan.Cells.Count, plan.Cells.Count - 1 }.Distinct()];
