@@ -28,7 +28,7 @@ internal static class BreakEvenNote
         var opening = cell.StressCases.Count > 0 ? $"in {place}, " : "";
         var tactics = cell.AttackCases.Count > 0 ? "with unchanged tactics, " : "";
         var text = $"{opening}{tactics}{context.Name(cell)} {string.Join(", and ", clauses)}.";
-        return new MemoNote(Label, Prose.Capitalise(text));
+        return new MemoNote(Label, $"{Prose.Capitalise(text)} Estimated on {Prose.Count(found.Paths, "path")}.");
     }
 
     private static string GetVerb(bool holds, bool isFound) => (holds, isFound) switch

@@ -7,8 +7,6 @@ namespace ScenarioGrid.Tests.Analysis.Refinement;
 /// <summary>Tests on a price of 1,000 USD that only a shock moves, so that the break-even fall is known.</summary>
 public sealed class BreakEvenStepTests
 {
-    private const string Fall = "shock: price-jump, market: eth, size: -30 %, fall: 0s, recovery: 0s";
-
     [Theory]
     [InlineData(600, "", true)]
     [InlineData(350, "", true)]
@@ -58,7 +56,7 @@ public sealed class BreakEvenStepTests
             eth: {kind: gbm-market, spot: 1000 USD, volatility: 0 %/yr, drift: 0 /yr}
             pool: {kind: constant-product-venue, market: eth}
           stress:
-            - {at: 1h, {{Fall}}}
+            - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 0s, recovery: 0s}
         limits: [{{limit}}]
         {{rest}}
         """);

@@ -26,7 +26,7 @@ public sealed class MissingCellsStepTests
         Assert.Equal([0.7, 0.05], choice.Settings);
         var added = state.Results.Single(result => result.Cell == choice.Index);
         var swept = CellRunner.Run(new ScenarioPlan(state.Campaign), [choice.Index])[0];
-        Assert.NotEmpty(added.StressCases);
+        Assert.Equal(state.Campaign.StressCases.All.Count, added.StressCases.Count);
         Assert.Equal((swept with { Residuals = [.. swept.Residuals.Take(2)] }).ToBytes(), added.ToBytes());
     }
 

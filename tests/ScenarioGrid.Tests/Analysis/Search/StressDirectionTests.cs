@@ -40,7 +40,7 @@ public class StressDirectionTests
 
     [Theory]
     [InlineData("")]
-    [InlineData("uncertainties: {cases: [{price-jump.severity: 3, judgedBy: median}]}")]
+    [InlineData("uncertainties: {cases: [{fall.severity: 3, judgedBy: median}]}")]
     public void Without_ordinary_stress_cases_the_uncertain_inputs_define_the_directions(string line)
     {
         var directions = StressDirection.FromCampaign(TestCampaigns.Parse($"{Text}\n{line}"));

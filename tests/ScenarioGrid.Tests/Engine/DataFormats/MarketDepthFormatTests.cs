@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using static ScenarioGrid.Tests.Engine.DataFormats.MarketDataFolder;
 
@@ -127,13 +128,12 @@ public sealed class MarketDepthFormatTests : IDisposable
     }
 
     [Fact]
-    public void A_table_replaces_the_depth_at_2_percent_and_keeps_the_stress_case_with_less_liquidity()
+    public void A_table_replaces_the_depth_at_2_percent_and_keeps_the_direction_with_less_liquidity()
     {
         _folder.Write(Book.Split(' '));
         Assert.Null(_folder.TryBind("kind: aggregator-venue, depth: data.csv, depthAt2Percent: 1M USD"));
-        var cases = Bind("", "limits: [subject.slippage.mean < 1 %]").StressCases;
-        var axis = cases.Axes.ToList().FindIndex(axis => axis.Name == "subject.depthScale");
-        Assert.Equal(1 / 1.5, cases.All.Min(stressCase => stressCase.Settings?[axis])!.Value, 1e-3);
+        var scale = UncertainInput.FindAll(Bind("", "")).Single(input => input.Axis.Name == "subject.depthScale");
+        Assert.Equal(1 / 1.5, scale.StressedValue, 1e-3);
     }
 
     /// <summary>The expected values are the medians of the quotes within a factor of 1.3 of each size.</summary>

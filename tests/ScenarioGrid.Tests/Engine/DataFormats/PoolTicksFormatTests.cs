@@ -4,6 +4,7 @@ using Parquet;
 using Parquet.Schema;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Models.Venues;
 using ScenarioGrid.Testing;
@@ -101,15 +102,14 @@ public sealed class PoolTicksFormatTests : IDisposable
     }
 
     [Fact]
-    public void Ticks_replace_the_shape_and_keep_the_stress_case_with_less_liquidity()
+    public void Ticks_replace_the_shape_and_keep_the_direction_with_less_liquidity()
     {
         _folder.Write([Header, .. Balanced.Split(' ')]);
         var subject = $"kind: concentrated-liquidity-venue, ticks: {{file: data.csv, {Tokens}, tick: 0}}";
         Assert.Null(_folder.TryBind(subject + ", range: 0.1"));
         var campaign = _folder.Bind(subject, "limits: [subject.slippage.mean < 1 %]");
-        var axis = campaign.StressCases.Axes.ToList().FindIndex(axis => axis.Name == "subject.liquidity");
-        var thinnest = campaign.StressCases.All.Min(stressCase => stressCase.Settings?[axis]);
-        Assert.Equal(Figure(campaign, "value") / 1.5, thinnest!.Value, 1e4);
+        var liquidity = UncertainInput.FindAll(campaign).Single(input => input.Axis.Name == "subject.liquidity");
+        Assert.Equal(Figure(campaign, "value") / 1.5, liquidity.StressedValue, 1e4);
     }
 
     [Fact]

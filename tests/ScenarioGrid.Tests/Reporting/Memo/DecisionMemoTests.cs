@@ -193,7 +193,8 @@ public class DecisionMemoTests
     [Fact]
     public void An_undecided_configuration_does_not_hide_the_stress_cases_that_it_fails()
     {
-        var memo = CreateMemo(Create([1e6, 2e6, 7.99e6], stressFactor: 3, uncertainties: ""));
+        const string Optional = "uncertainties: {minPassShare: 0 %, pool.liquidity: [10M USD]}";
+        var memo = CreateMemo(Create([1e6, 2e6, 7.99e6], stressFactor: 3, uncertainties: Optional));
 
         Assert.Equal(RunStatus.Undecided, memo.Status);
         Assert.Contains("and fails", memo.Verdict[0], StringComparison.Ordinal);
