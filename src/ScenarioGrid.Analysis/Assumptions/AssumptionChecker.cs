@@ -115,7 +115,6 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         // A case that is judged by medians applies only at the stated values. Allowed failures excuse the tightest.
         var excused = _campaign.StressCases.MaxFailures - cell.StressCases.Count(stress => !stress.IsAccepted);
         var stressed = cell.StressCases.Index().Where(stress => stress.Item is { IsAccepted: true, UsesMedians: false })
-            .Where(_ => _campaign.StressCases.IsUserDefined)
             .OrderBy(stress => (stress.Item.Limits.Min(limit => limit.Margin), -stress.Index));
         List<RequiredCase> cases = [.. stressed.Skip(excused).Select(stress => Create(stress.Index)), Create(null)];
         return [.. cases, .. cases.SelectMany(entry => ListTactics(plan, entry))];

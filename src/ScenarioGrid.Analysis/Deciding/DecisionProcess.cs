@@ -71,5 +71,6 @@ public static class DecisionProcess
         new NeighbourPathsStep(),
         new ChangeCostStep(),
         new ConditionStep(),
+        new BreakEvenStep(),
     ];
 }

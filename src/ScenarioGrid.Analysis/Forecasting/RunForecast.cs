@@ -68,7 +68,7 @@ public sealed record RunForecast(
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var stressCases = campaign.StressCases;
         double basePaths = campaign.InitialPaths;
-        var allPaths = basePaths + (double)stressCases.All.Count * stressCases.GetPathCount(campaign.InitialPaths);
+        var allPaths = basePaths * (1 + stressCases.All.Count);
         (double Swept, double Exhaustive) Predict(CellResult result)
         {
             if (result.Error is not null)

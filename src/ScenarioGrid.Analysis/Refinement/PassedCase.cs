@@ -27,7 +27,7 @@ internal sealed record PassedCase(bool IsBase, CaseRequest Request, Estimate[] C
                 StressCaseVerdict.Evaluate(campaign, criteria));
         }
 
-        var cases = CaseAddress.FindAll(result).Where(address => !address.IsDefaultCase(campaign)).Select(Create);
+        var cases = CaseAddress.FindAll(result).Select(Create);
         return [.. cases.Where(passed => passed.Limits.All(limit => limit.Verdict == Verdict.Pass))];
     }
 

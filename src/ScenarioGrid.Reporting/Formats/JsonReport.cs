@@ -87,6 +87,7 @@ internal sealed class JsonReport : ReportFormat
         ["memo"] = ConvertMemo(DecisionMemo.Create(data)),
         ["uncoveredLosses"] = ToArray(data.UncoveredLosses.Select(ConvertLoss)),
         ["recommendation"] = RecommendationJson.Convert(data),
+        ["breakEven"] = EvidenceJson.ConvertBreakEven(data.Outcome.Evidence.BreakEven),
         ["attacks"] = EvidenceJson.ConvertAttacks(data),
         ["assumptions"] = EvidenceJson.ConvertAssumptions(data),
         ["inputs"] = EvidenceJson.ConvertInputs(inputs),

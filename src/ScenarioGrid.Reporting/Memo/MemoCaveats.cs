@@ -36,7 +36,6 @@ internal static class MemoCaveats
         var timeStepRank = TimeStepText.FindReason(assessment) is null ? CaveatRank.Contradiction : CaveatRank.Status;
         var attacks = new AttackSummary(context);
         var pegs = PegText.Describe(campaign);
-        Add(CaveatRank.Contradiction, DescribeSingleStressCase(context));
         Add(CaveatRank.Contradiction, [.. DescribeWorstCircumstance(context), .. attacks.DescribeBreachAtLoss()]);
         Add(timeStepRank, TimeStepText.GetWarnings(campaign, assessment, proposed));
         Add(CaveatRank.Unchecked, attacks.DescribeMissingSearch());
@@ -67,25 +66,6 @@ internal static class MemoCaveats
         { Code: FindingCode.ConfigurationNotEvaluated } => CaveatRank.Choice,
         _ => CaveatRank.Unchecked,
     };
-
-    /// <summary>
-    /// Describes the worst single stress case that breaks a proposed configuration. For the first configuration of the
-    /// memo, the verdict itself does so.
-    /// </summary>
-    private static IEnumerable<string> DescribeSingleStressCase(MemoContext context)
-    {
-        if (context.Cells is not [_, { Passes: true } cell])
-        {
-            yield break;
-        }
-
-        var failed = cell.StressCases.Where(result => result.Fails && result.Kind != StressCaseKind.Combined);
-        if (failed.MinBy(result => result.Limits.Min(limit => limit.Margin)) is { } worst)
-        {
-            yield return $"{Prose.Capitalise(context.Name(cell))} fails {context.NameCase(worst.Name)}. "
-                + $"{context.DescribeTightestLimit(worst.Limits)}.";
-        }
-    }
 
     /// <summary>Describes the largest downtime that a change at least doubles, unless the tables show it.</summary>
     private static IEnumerable<string> DescribeAddedDowntime(MemoContext context)
