@@ -86,6 +86,9 @@ public sealed class CppiVault(CppiVault.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Exposure { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Capital.Value;
+
+    /// <inheritdoc/>
     protected override void BeginTick(in Tick tick) =>
         _rebalances = tick.IsFirst || tick.CompletesInterval(p.RebalanceInterval);
 

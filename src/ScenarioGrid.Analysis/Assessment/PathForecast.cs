@@ -8,7 +8,8 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>The forecast of the number of paths that decides a configuration. It never affects a verdict.</summary>
 /// <remarks>
 /// An interval of half-width h on n paths excludes a limit at the distance d from the estimate on n * (h / d)^2 paths.
-/// The forecast is four times that number, which is still enough if further paths halve the distance.
+/// The forecast is four times that number, which is still enough if further paths halve the distance. The allowance
+/// for an unobserved loss is not part of h, because it falls in proportion to n.
 /// </remarks>
 public static class PathForecast
 {
@@ -27,7 +28,7 @@ public static class PathForecast
 
         var cases = GetCases(campaign, cell, result).Select(c => Forecast(campaign, c.Criteria, c.Paths));
         var needsAll = cell.Passes || campaign.StressCases.MaxFailures > 0;
-        if (Combine([.. cases.OfType<Need>()], needsAll) is not { } need)
+        if (Combine([.. cases.OfType<Need>()], needsAll) is not { IsHopeless: false } need)
         {
             return null;
         }
@@ -101,10 +102,11 @@ public static class PathForecast
 
             // The square root law does not apply below the fewest paths that can pass, or before an event has occurred.
             var shortfall = isBreach || campaign.RareEvent is not null ? 0 : GetFewestPaths(limit) / estimate.Paths;
-            var growth = shortfall > 1 || estimate.Value == 0
-                ? 2 * shortfall
-                : safetyFactor * GetGrowth(estimate, limit.Limit);
-            needs.Add(new Need(paths * Math.Max(2, growth), isBreach));
+            var linear = isBreach ? 0 : limit.GetGrowthForAllowance(estimate, estimate.Value);
+            var growth = shortfall > 1 || estimate.Value == 0 || double.IsInfinity(linear)
+                ? 2 * Math.Max(shortfall, linear)
+                : 2 * linear + safetyFactor * GetGrowth(estimate, limit.Limit, linear);
+            needs.Add(new Need(paths * Math.Max(2, growth), isBreach, limit.CoversEveryPath()));
         }
 
         return Combine(needs, needsAll: false);
@@ -113,11 +115,11 @@ public static class PathForecast
     private static double GetFewestPaths(LimitSpec limit) => limit.GetFewestPathsToPass() ?? double.PositiveInfinity;
 
     /// <summary>Returns (h / d)^2, or 1 if the interval has no bound.</summary>
-    private static double GetGrowth(Estimate estimate, double limit)
+    private static double GetGrowth(Estimate estimate, double limit, double allowanceRatio)
     {
         var bound = estimate.Value > limit ? estimate.Low : estimate.High;
         var distance = limit - estimate.Value;
-        var ratio = distance == 0 ? double.PositiveInfinity : (bound - estimate.Value) / distance;
+        var ratio = distance == 0 ? double.PositiveInfinity : (bound - estimate.Value) / distance - allowanceRatio;
         return double.IsFinite(bound) ? ratio * ratio : 1;
     }
 
@@ -125,5 +127,5 @@ public static class PathForecast
     private static Need? Combine(List<Need> needs, bool needsAll) =>
         needs.Where(need => need.IsBreach && !needsAll).MinBy(need => need.Paths) ?? needs.MaxBy(need => need.Paths);
 
-    private sealed record Need(double Paths, bool IsBreach);
+    private sealed record Need(double Paths, bool IsBreach, bool IsHopeless);
 }

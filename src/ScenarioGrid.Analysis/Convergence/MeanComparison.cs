@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Convergence;
@@ -18,13 +17,6 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
 
     /// <summary>Differences below this size, in base units, are rounding errors of a measure that is zero.</summary>
     private const double RoundingError = 1e-9;
-
-    /// <summary>The parameters that state how much value an instance holds, lends or insures.</summary>
-    private static readonly string[] ExposureParameters =
-    [
-        "capital", "debt", "liabilities", "openInterest", "pool", "position", "securedValue", "treasury", "tvl",
-        "value",
-    ];
 
     /// <summary>
     /// The largest difference that is not material: 10 % of the mean on the finer grid, 0.1 % of the exposure or three
@@ -56,19 +48,6 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
             GetExposure(plan, settings, measure));
     }
 
-    /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
-    internal static double GetLargestExposure(ScenarioPlan plan, double[] settings, IEnumerable<int> instances)
-    {
-        static bool IsExposure(ParameterInfo parameter) =>
-            parameter.Unit == Usd.Info && parameter.ExclusionReason is null && !parameter.AllowsNone
-            && ExposureParameters.Contains(parameter.Name);
-        IEnumerable<double> GetAmounts(int instance) => plan.Campaign.Instances[instance].Kind.Parameters
-            .Zip(plan.GetParameterValues(instance, settings))
-            .Where(pair => IsExposure(pair.First))
-            .Select(pair => pair.Second);
-        return instances.SelectMany(GetAmounts).DefaultIfEmpty().Max();
-    }
-
     /// <summary>
     /// Returns 1 for a fraction. For an amount in dollars, returns the largest exposure of the measured instances.
     /// </summary>
@@ -83,6 +62,6 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
 
         var instances = spec.GetMeasuredTerms(measure)
             .Select(term => plan.WiringVariants.ResolveMeasure(campaign.Measures[term], settings).Instance);
-        return GetLargestExposure(plan, settings, instances);
+        return new CaseExposure(plan, settings).GetLargest(instances);
     }
 }

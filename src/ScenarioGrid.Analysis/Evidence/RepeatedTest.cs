@@ -16,7 +16,7 @@ internal static class RepeatedTest
             var (measure, statistic) = criteria[campaign.Objectives.Count + limit];
             var position = measure * campaign.Statistics.Count + statistic;
             var original = result.Estimates[position];
-            var widened = original.WidenForRepeatedTest();
+            var widened = StatisticCatalog.Find(campaign.Statistics[statistic])!.WidenForRepeatedTest(original);
             var (lowest, highest) = campaign.Statistics[statistic] == "prob" ? (0, 1) : campaign.GetBounds(measure);
             estimates[position] = widened with
             {

@@ -78,7 +78,8 @@ internal sealed class MorePathsStep : IDecisionStep
 
         // An estimate that breaches a limit can fail with any number of paths. To pass, every limit needs enough.
         var canFail = open.Any(limit => limits[limit].Margin < 0);
-        var needed = canFail ? 0 : open.Max(limit => GetPathsToPass(campaign, limit, limits[limit]));
+        var needed = canFail ? 0 : open.Max(limit =>
+            GetPathsToPass(campaign, limit, criteria, isWidened: earlier?.Limits.Contains(limit) == true));
         while (paths < needed)
         {
             paths *= 2;
@@ -92,9 +93,12 @@ internal sealed class MorePathsStep : IDecisionStep
     }
 
     /// <summary>Returns the smallest number of paths with which a limit can pass a repeated test.</summary>
-    private int GetPathsToPass(Campaign campaign, int index, LimitVerdict verdict)
+    private int GetPathsToPass(Campaign campaign, int index, Estimate[] criteria, bool isWidened)
     {
-        if (!verdict.HasData)
+        var limit = campaign.Limits[index];
+        var statistic = StatisticCatalog.Find(limit.Statistic)!;
+        var estimate = criteria[campaign.Objectives.Count + index];
+        if (!estimate.HasData)
         {
             return int.MaxValue;
         }
@@ -106,14 +110,15 @@ internal sealed class MorePathsStep : IDecisionStep
 
         if (!_pathsToPass.TryGetValue(index, out var paths))
         {
-            var limit = campaign.Limits[index];
             paths = RequiredSampleSize.Compute(
-                StatisticCatalog.Find(limit.Statistic)!, StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit,
-                isRepeatedTest: true);
+                statistic, StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit, isRepeatedTest: true);
             _pathsToPass[index] = paths;
         }
 
-        return paths ?? int.MaxValue;
+        // Further paths can move the estimate as far as its favourable bound.
+        var repeated = isWidened ? estimate : statistic.WidenForRepeatedTest(estimate);
+        var growth = limit.GetGrowthForAllowance(repeated, limit.Sign[0] == '<' ? estimate.Low : estimate.High);
+        return (int)Math.Clamp(growth * estimate.Paths, paths ?? int.MaxValue, int.MaxValue);
     }
 
     /// <summary>Returns the tests, in order of priority, that fit into the remaining budget.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
@@ -218,7 +217,7 @@ internal sealed class LosingAttackStep : IDecisionStep
     private static double GetHighestProfit(Campaign campaign, double[] settings, CellResult result, string attack)
     {
         var instances = Enumerable.Range(0, campaign.Instances.Count);
-        var exposure = MeanComparison.GetLargestExposure(new ScenarioPlan(campaign), settings, instances);
+        var exposure = new CaseExposure(new ScenarioPlan(campaign), settings).GetLargest(instances);
         var gain = ExcludingRunner.GetMean(campaign, result, $"{attack}.{WellKnownNames.Ports.PotentialGain}").Value;
         var profit = ExcludingRunner.GetProfit(campaign, result, attack);
         return profit.WidenForRepeatedTest().High + RuleOfThree * double.MaxNumber(exposure, gain) / profit.Paths;

@@ -86,8 +86,14 @@ public static class StressCaseSettings
 
         var margins = StressCaseVerdict.Evaluate(campaign, first)
             .Zip(StressCaseVerdict.Evaluate(campaign, second), (one, other) => Math.Min(one.Margin, other.Margin));
-        var tightest = campaign.Objectives.Count + margins.Index().MinBy(limit => limit.Item).Index;
-        return first[tightest].Low <= second[tightest].High && second[tightest].Low <= first[tightest].High;
+        var tightest = margins.Index().MinBy(limit => limit.Item).Index;
+        var a = first[campaign.Objectives.Count + tightest];
+        var b = second[campaign.Objectives.Count + tightest];
+
+        // An allowance for unobserved paths is common to both cases, so it is no part of their sampling error.
+        return StatisticCatalog.Find(campaign.Limits[tightest].Statistic) is TailMean or Maximum or Minimum
+            ? !(Math.Abs(a.Value - b.Value) > Estimate.Z * (a.StandardError + b.StandardError))
+            : a.Low <= b.High && b.Low <= a.High;
     }
 
     /// <summary>Returns true if a level is declared to be less adverse than another, or gives a weaker shock.</summary>

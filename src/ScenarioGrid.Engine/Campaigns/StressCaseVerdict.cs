@@ -25,6 +25,22 @@ public static class StressCaseVerdict
     public static int? GetFewestPathsToPass(this LimitSpec limit) =>
         RequiredSampleSize.Compute(StatisticCatalog.Find(limit.Statistic)!, ParseComparison(limit.Sign), limit.Limit);
 
+    /// <summary>Returns true if a limit must hold on every possible path, which no number of paths can show.</summary>
+    public static bool CoversEveryPath(this LimitSpec limit) =>
+        limit.Statistic == (limit.Sign[0] == '<' ? "max" : "min");
+
+    /// <summary>
+    /// Returns the factor by which the paths of an undecided limit must grow before the allowance for an unobserved
+    /// loss fits between a value and the limit. It is 0 if the statistic has no such allowance.
+    /// </summary>
+    public static double GetGrowthForAllowance(this LimitSpec limit, Estimate estimate, double value)
+    {
+        var allowance = TailMean.GetAllowance(estimate, limit.Sign[0] == '<' ? estimate.High : estimate.Low);
+        return allowance > 0 && StatisticCatalog.Find(limit.Statistic) is TailMean
+            ? allowance / Math.Abs(limit.Limit - value)
+            : 0;
+    }
+
     /// <summary>Parses a comparison operator of a campaign file.</summary>
     public static Comparison ParseComparison(string sign) => sign switch
     {

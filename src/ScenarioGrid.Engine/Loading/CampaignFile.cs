@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -110,7 +109,6 @@ public static class CampaignFile
             return null;
         }
 
-        WarnAboutTooFewPaths(keys.OptionalList(map, "limits"), rareEvent is null ? limits : [], paths, problems);
         var campaign = new Campaign
         {
             Name = header.Name,
@@ -141,7 +139,7 @@ public static class CampaignFile
             Text = text,
             Tables = tables,
         };
-        return CheckAndSchedule(campaign, system, clock, problems);
+        return CheckAndSchedule(campaign, system, clock, keys.OptionalList(map, "limits"), problems);
     }
 
     /// <summary>Returns the section "current", or null if there is no such map.</summary>
@@ -152,8 +150,9 @@ public static class CampaignFile
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
     private static Campaign? CheckAndSchedule(
-        Campaign campaign, BoundScenario system, GridBinder clock, DiagnosticBag problems)
+        Campaign campaign, BoundScenario system, GridBinder clock, SpecList? limits, DiagnosticBag problems)
     {
+        PathCountChecks.Warn(campaign, limits, problems);
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };
@@ -299,24 +298,6 @@ public static class CampaignFile
                 var names = string.Join(" or ", parameters.Select(p => $"{target.Name}.{p.Item.Name}"));
                 problems.Warn(system.Locations[source.Name], "IDLE",
                     $"{source.Name} has no effect on {target.Name}, which has no limit to lower; set {names}");
-            }
-        }
-    }
-
-    /// <summary>Warns about limits that no configuration can pass because there are too few paths.</summary>
-    private static void WarnAboutTooFewPaths(
-        SpecList? nodes, IReadOnlyList<LimitSpec> limits, int paths, DiagnosticBag problems)
-    {
-        foreach (var (i, limit) in limits.Index())
-        {
-            var statistic = StatisticCatalog.Find(limit.Statistic)!;
-            var comparison = StressCaseVerdict.ParseComparison(limit.Sign);
-            var needed = RequiredSampleSize.Compute(statistic, comparison, limit.Limit, atLeast: paths);
-            if (needed > paths)
-            {
-                problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
-                    $"{limit.Text} needs {needed} paths to pass, but the sweep has {paths}; set paths to {needed} or ")
-                    + "more, or the verdict depends on the further paths that extraPaths allows");
             }
         }
     }

@@ -255,8 +255,7 @@ public sealed class ScenarioPlan
         ArgumentNullException.ThrowIfNull(values);
         foreach (var (sum, measure) in Campaign.Measures.Index().Where(m => m.Item.IsSum))
         {
-            var fixedCost = measure.Offset + measure.PricedParameters.Sum(
-                p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
+            var fixedCost = GetFixedAmount(measure, settings);
             for (var path = first; path < first + count; path++)
             {
                 var total = fixedCost;
@@ -270,19 +269,29 @@ public sealed class ScenarioPlan
         }
     }
 
+    /// <summary>Returns the part of a sum that is the same on every path.</summary>
+    internal double GetFixedAmount(MeasureSpec sum, double[] settings) =>
+        sum.Offset + sum.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
+
     /// <summary>Creates the sample of a measure from the first paths, with the bounds that its port declares.</summary>
     /// <param name="measure">The index of the measure.</param>
     /// <param name="values">
     /// One array of per-path values for each measure. With importance splitting, an extra last array holds the weights.
     /// </param>
     /// <param name="paths">The number of paths.</param>
-    public Sample CreateSample(int measure, double[][] values, int paths)
+    /// <param name="exposure">The amounts at risk in the case.</param>
+    public Sample CreateSample(int measure, double[][] values, int paths, CaseExposure exposure)
     {
         ArgumentNullException.ThrowIfNull(values);
         var (lowest, highest) = Campaign.GetBounds(measure);
         var weighted = Campaign.RareEvent is null ? null
             : new WeightedSample(
                 values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareEventSpec.GroupSize);
-        return new Sample(values[measure].AsSpan(0, paths), lowest, highest) { Weighted = weighted };
+        return new Sample(values[measure].AsSpan(0, paths), lowest, highest)
+        {
+            Weighted = weighted,
+            Highest = exposure.FindWorstPath(measure, sign: 1),
+            Lowest = exposure.FindWorstPath(measure, sign: -1),
+        };
     }
 }

@@ -31,6 +31,7 @@ public sealed class StressCaseSequence
     private readonly List<StressCasePaths> _pathsToCache = [];
     private readonly bool _isRaced;
     private Statistic[] _statistics = [];
+    private CaseExposure? _exposure;
     private bool _isPilot;
     private bool _isStopped;
     private float[][] _baseResiduals = [];
@@ -190,7 +191,7 @@ public sealed class StressCaseSequence
 
         _baseResiduals = residuals;
         _baseResult = CellStatistics.Compute(
-            _cell, _plan.Campaign.Measures.Select((_, m) => _plan.CreateSample(m, _values, Paths)), _statistics);
+            _cell, _plan.Campaign.Measures.Select((_, m) => CreateSample(m)), _statistics);
     }
 
     /// <summary>
@@ -217,7 +218,7 @@ public sealed class StressCaseSequence
         foreach (var criteriaOfMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
         {
             var paths = _values[criteriaOfMeasure.Key].AsSpan(0, Paths);
-            var sample = _plan.CreateSample(criteriaOfMeasure.Key, _values, Paths);
+            var sample = CreateSample(criteriaOfMeasure.Key);
             foreach (var (j, (_, statistic)) in criteriaOfMeasure)
             {
                 estimates[j] = _statistics[statistic].Evaluate(sample);
@@ -243,7 +244,8 @@ public sealed class StressCaseSequence
             return false;
         }
 
-        var verdicts = EvaluateInterim(estimates, (estimate, _) => estimate.WidenForRepeatedTest());
+        var verdicts = EvaluateInterim(
+            estimates, (e, j) => _statistics[_criteria[j].Statistic].WidenForRepeatedTest(e));
         if (Array.Exists(verdicts, IsFailure))
         {
             return false;
@@ -268,7 +270,7 @@ public sealed class StressCaseSequence
         Estimate Widen(Estimate estimate, int criterion)
         {
             var (measure, statistic) = _criteria[criterion];
-            return _statistics[statistic].WidenForEarlyTest(estimate, _plan.CreateSample(measure, _values, Paths));
+            return _statistics[statistic].WidenForEarlyTest(estimate, CreateSample(measure));
         }
 
         return Array.Exists(EvaluateInterim(estimates, Widen), IsFailure);
@@ -281,12 +283,20 @@ public sealed class StressCaseSequence
     /// </remarks>
     private LimitVerdict[] EvaluateInterim(Estimate[] estimates, Func<Estimate, int, Estimate> widen) =>
         EvaluateLimits([.. estimates.Select((e, j) =>
-            !e.HasData || IsUnobserved(e, j) ? Estimate.Unbounded(e.Value, e.Paths) : widen(e, j))]);
+            !e.HasData || (e.Low == e.High && IsUnobserved(e, j))
+                ? Estimate.Unbounded(e.Value, e.Paths)
+                : widen(e, j))]);
 
     private bool IsUnobserved(Estimate estimate, int criterion) => estimate is { StandardError: 0, Value: var value }
         && !_statistics[_criteria[criterion].Statistic].BoundsUnobservedEvents
         && _plan.Campaign.GetBounds(_criteria[criterion].Measure) is var (lowest, highest)
         && (value == 0 || value <= lowest || value >= highest);
+
+    private Sample CreateSample(int measure)
+    {
+        _exposure ??= new CaseExposure(_plan, Settings);
+        return _plan.CreateSample(measure, _values, Paths, _exposure);
+    }
 
     private static bool IsFailure(LimitVerdict limit) => limit.Verdict == Verdict.Fail;
 
@@ -343,6 +353,7 @@ public sealed class StressCaseSequence
         _statistics = CellStatistics.FromNames(
             _plan.Campaign.UsesMedians(settings) ? [.. names.Select(StressCase.ToMedian)] : names);
         Settings = settings;
+        _exposure = null;
         Paths = _isRaced && decidesFailure ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
         _pathsDone = 0;
         if (_cachedCases.Where(c => c.Settings.AsSpan().SequenceEqual(settings)).MaxBy(c => c.Count) is { } cached)

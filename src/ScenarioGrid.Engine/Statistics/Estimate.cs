@@ -26,7 +26,7 @@ public readonly record struct Estimate(double Value, double Low, double High, do
 
     /// <summary>Factor by which a confidence interval is widened when a limit is tested repeatedly.</summary>
     /// <remarks>It gives the Haybittle-Peto boundary of about 3 standard errors.</remarks>
-    private const double InterimWideningFactor = 1.5;
+    internal const double InterimWideningFactor = 1.5;
 
     /// <summary>The estimate for a measure whose event did not occur on any path.</summary>
     public static Estimate NoData { get; } = Unbounded(double.NaN, 0);
@@ -34,7 +34,7 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>True if at least one path has a value.</summary>
     public bool HasData => Paths > 0;
 
-    /// <summary>Creates an estimate without sampling error, such as the maximum over the simulated paths.</summary>
+    /// <summary>Creates an estimate without sampling error.</summary>
     public static Estimate Exact(double value, int paths) => new(value, value, value, 0, paths);
 
     /// <summary>Creates a point estimate with an infinite confidence interval.</summary>

@@ -15,13 +15,13 @@ namespace ScenarioGrid.Engine.Statistics;
 /// all paths (Hong, Hu and Liu, ACM TOMACS 24, 2014, section 3). Unlike a bootstrap, it needs only one pass and no
 /// random numbers. The interval uses Student's t with k - 1 degrees of freedom, because only the k tail paths carry
 /// information. It is unbounded if the tail has fewer than two paths or a value is infinite.
+/// <see cref="TailMean"/> extends it for a measure with an exposure.
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]
-internal sealed class ExpectedShortfall(string name, decimal percent) : Statistic(name), IWeightedStatistic
+internal sealed class ExpectedShortfall(string name, decimal percent)
+    : TailMean(name, (double)((100 - percent) / 100)), IWeightedStatistic
 {
-    private readonly double _tail = (double)((100 - percent) / 100);
-
     public override string Definition =>
         FormattableString.Invariant($"Mean of the highest {100 - percent} % of the paths.");
 
@@ -30,23 +30,23 @@ internal sealed class ExpectedShortfall(string name, decimal percent) : Statisti
 
     internal override Func<double, double> Influence(Sample sample)
     {
-        var quantile = sample.Quantile(1 - _tail);
+        var quantile = sample.Quantile(1 - Tail);
         return value => Math.Max(0, value - quantile);
     }
 
     Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted)
     {
-        var quantile = weighted.UpperQuantile(_tail).Value;
+        var quantile = weighted.UpperQuantile(Tail).Value;
         var (value, low, high, error, paths) = weighted.Mean(path => Math.Max(0, path - quantile));
         return new Estimate(
-            quantile + value / _tail, quantile + low / _tail, quantile + high / _tail, error / _tail, paths);
+            quantile + value / Tail, quantile + low / Tail, quantile + high / Tail, error / Tail, paths);
     }
 
     protected override Estimate Compute(Sample sample)
     {
         var sorted = sample.Sorted;
         var n = sorted.Length;
-        var k = Math.Min(n, _tail * n);
+        var k = Math.Min(n, Tail * n);
         var whole = (int)k;
         // Summing the excesses over the boundary value ensures that rounding cannot push the result above the maximum.
         var boundary = sorted[n - whole - 1];
@@ -80,6 +80,6 @@ internal sealed class ExpectedShortfall(string name, decimal percent) : Statisti
 
         var mean = excess.Value / n;
         var variance = Math.Max(0, squares.Value / n - mean * mean);
-        return Math.Sqrt(variance / n) / _tail;
+        return Math.Sqrt(variance / n) / Tail;
     }
 }

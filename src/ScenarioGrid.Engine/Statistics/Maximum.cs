@@ -1,18 +1,20 @@
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Largest value over the simulated paths.</summary>
-/// <remarks>The value is exact for these paths but does not bound other paths. For inference, use a quantile.</remarks>
+/// <remarks>Further paths can raise it, so its interval extends to the exposure or the measure's bound.</remarks>
 [Statistic("max")]
 internal sealed class Maximum() : Statistic("max")
 {
     public override string Definition =>
-        "Largest value over the simulated paths (exact for them, no inference beyond).";
+        "Largest value over the simulated paths. Further paths can raise it.";
 
     public override string GetLabel(string measure) => $"highest {measure} on any path";
 
-    /// <summary>Further paths can only raise the maximum.</summary>
-    internal override Estimate WidenForEarlyTest(Estimate estimate, Sample sample) =>
-        estimate with { High = double.PositiveInfinity };
+    public override Estimate WidenForRepeatedTest(Estimate estimate) => estimate;
 
-    protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Max, sample.Paths);
+    protected override Estimate Compute(Sample sample)
+    {
+        var ceiling = sample.Highest?.GetCeiling(sample.Max) ?? double.PositiveInfinity;
+        return new Estimate(sample.Max, sample.Max, ceiling, 0, sample.Paths).ClampTo(sample);
+    }
 }

@@ -2,11 +2,11 @@ namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Arithmetic mean with Student's t interval.</summary>
 /// <remarks>
-/// If all paths have the same value, the interval has zero width. To bound a rare event that has not been observed, use
-/// <c>prob</c> instead. With a single path or an infinite value, the interval is unbounded.
+/// The interval is approximate, because it knows only the values that occurred. <see cref="TailMean"/> extends it for a
+/// measure with an exposure. With a single path or an infinite value, it is unbounded.
 /// </remarks>
 [Statistic("mean")]
-public sealed class Mean() : Statistic("mean"), IWeightedStatistic
+public sealed class Mean() : TailMean("mean", tail: 1), IWeightedStatistic
 {
     public override string Definition => "Arithmetic mean over all paths.";
 

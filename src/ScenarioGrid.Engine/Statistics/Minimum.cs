@@ -1,18 +1,20 @@
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Smallest value over the simulated paths.</summary>
-/// <remarks>The value is exact for these paths but does not bound other paths. For inference, use a quantile.</remarks>
+/// <remarks>Further paths can lower it, so its interval extends to the exposure or the measure's bound.</remarks>
 [Statistic("min")]
 internal sealed class Minimum() : Statistic("min")
 {
     public override string Definition =>
-        "Smallest value over the simulated paths (exact for them, no inference beyond).";
+        "Smallest value over the simulated paths. Further paths can lower it.";
 
     public override string GetLabel(string measure) => $"lowest {measure} on any path";
 
-    /// <summary>Further paths can only lower the minimum.</summary>
-    internal override Estimate WidenForEarlyTest(Estimate estimate, Sample sample) =>
-        estimate with { Low = double.NegativeInfinity };
+    public override Estimate WidenForRepeatedTest(Estimate estimate) => estimate;
 
-    protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Min, sample.Paths);
+    protected override Estimate Compute(Sample sample)
+    {
+        var floor = -sample.Lowest?.Negate().GetCeiling(-sample.Min) ?? double.NegativeInfinity;
+        return new Estimate(sample.Min, floor, sample.Min, 0, sample.Paths).ClampTo(sample);
+    }
 }

@@ -24,6 +24,11 @@ public static class RequiredSampleSize
     {
         ArgumentNullException.ThrowIfNull(statistic);
         var isBelow = comparison is Comparison.Less or Comparison.LessOrEqual;
+        if (isBelow ? statistic is Maximum : statistic is Minimum)
+        {
+            return null;
+        }
+
         var passing = isBelow ? Math.Min(limit, 0) - 1 - Math.Abs(limit) : Math.Max(limit, 0) + 1 + Math.Abs(limit);
         var enough = atLeast;
         var tooFew = atLeast - 1;
@@ -51,7 +56,7 @@ public static class RequiredSampleSize
             var values = new double[paths];
             Array.Fill(values, passing);
             var estimate = statistic.Evaluate(new Sample(values));
-            estimate = isRepeatedTest ? estimate.WidenForRepeatedTest() : estimate;
+            estimate = isRepeatedTest ? statistic.WidenForRepeatedTest(estimate) : estimate;
             return LimitVerdict.Evaluate("", estimate, comparison, limit).Verdict == Verdict.Pass;
         }
     }

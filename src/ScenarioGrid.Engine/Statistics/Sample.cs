@@ -45,6 +45,12 @@ public sealed class Sample
     /// </summary>
     public WeightedSample? Weighted { get; init; }
 
+    /// <summary>The highest path that upper confidence bounds must allow for, or null.</summary>
+    public WorstPath? Highest { get; init; }
+
+    /// <summary>The lowest path that lower confidence bounds must allow for, or null.</summary>
+    public WorstPath? Lowest { get; init; }
+
     /// <summary>Lower bound of the measure, or -infinity if it has none.</summary>
     public double LowerBound { get; }
 

@@ -32,14 +32,18 @@ public abstract class Statistic(string name)
             return Estimate.NoData;
         }
 
-        return sample.Weighted is { } weighted
+        var estimate = sample.Weighted is { } weighted
             ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample)
             : Compute(sample);
+        return AllowForUnobservedPaths(estimate, sample);
     }
+
+    /// <summary>Returns an estimate with the wider interval that one of several tests of a limit must use.</summary>
+    public virtual Estimate WidenForRepeatedTest(Estimate estimate) => estimate.WidenForRepeatedTest();
 
     /// <summary>
     /// True if the confidence interval allows for events that were not observed on any path. For other statistics, an
-    /// unobserved event gives an interval of zero width.
+    /// unobserved event gives an interval of zero width, unless the sample has a <see cref="WorstPath"/>.
     /// </summary>
     public virtual bool BoundsUnobservedEvents => false;
 
@@ -56,6 +60,9 @@ public abstract class Statistic(string name)
 
     /// <summary>Computes the statistic of an unweighted sample with at least one path.</summary>
     protected abstract Estimate Compute(Sample sample);
+
+    /// <summary>Extends the interval of an estimate towards the sample's worst paths.</summary>
+    private protected virtual Estimate AllowForUnobservedPaths(Estimate estimate, Sample sample) => estimate;
 }
 
 /// <summary>A statistic that can be estimated from the weighted paths of importance splitting.</summary>

@@ -136,6 +136,32 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
     }
 
     /// <summary>
+    /// Returns the share of the total weight that one path has, averaged by the paths' contributions to the mean of a
+    /// non-negative function. If no path contributes, returns the largest share.
+    /// </summary>
+    internal double GetTypicalShare(Func<double, double> function)
+    {
+        var total = 0.0;
+        var largest = 0.0;
+        var contributions = 0.0;
+        var weightedContributions = 0.0;
+        for (var path = 0; path < values.Length; path++)
+        {
+            if (!double.IsNaN(values.Span[path]))
+            {
+                var weight = weights.Span[path];
+                var contribution = weight * function(values.Span[path]);
+                total += weight;
+                largest = Math.Max(largest, weight);
+                contributions += contribution;
+                weightedContributions += weight * contribution;
+            }
+        }
+
+        return (contributions > 0 ? weightedContributions / contributions : largest) / total;
+    }
+
+    /// <summary>
     /// Sorts the values and returns, for each one, the share of the total weight that ranks above it.
     /// </summary>
     private static (double[] Values, double[] TailShares) Sort(

@@ -53,6 +53,19 @@ public abstract class Component
     /// </remarks>
     public virtual double GetResponseTime(double blockSeconds) => 0;
 
+    /// <summary>
+    /// Returns the amount in USD that one path can lose, such as the debt or the value locked. A limit on the mean or
+    /// the expected shortfall of a loss allows for an unobserved path that loses this amount.
+    /// </summary>
+    /// <param name="loss">The lane of the loss, or null for the component as a whole.</param>
+    /// <param name="horizon">The length of a path, in seconds.</param>
+    /// <returns>The amount, or null if it is the exposure of the instances that are connected to this one.</returns>
+    /// <remarks>
+    /// The engine calls this method after <see cref="Start(in Tick)"/>, so it may read the first path's inputs. The
+    /// exposure of an attack is added to that of its targets.
+    /// </remarks>
+    public virtual double? GetExposure(Lane? loss, double horizon) => null;
+
     /// <summary>Advances every path of the block by one tick.</summary>
     /// <remarks>
     /// <para>An override must not allocate, and one path must never read the values of another.</para>

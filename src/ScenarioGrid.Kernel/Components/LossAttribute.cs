@@ -2,7 +2,7 @@ namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>
 /// Marks a port as money that was lost or forcibly given up. The event timeline of a path reports its amount and
-/// timing.
+/// timing. The component states the amount at risk in <see cref="Component.GetExposure"/>.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class LossAttribute : Attribute

@@ -68,6 +68,9 @@ public sealed record PortInfo(
     /// <summary>True if the port is a loss that no other port of the instance includes.</summary>
     public bool IsLoss { get; } = PropertyChain[^1].GetCustomAttribute<LossAttribute>() is { CountsAsLoss: true };
 
+    /// <summary>True if <see cref="Component.GetExposure"/> applies to the port.</summary>
+    public bool HasExposure => IsLossOrForcedTransfer || Property.IsDefined(typeof(HasExposureAttribute));
+
     /// <summary>
     /// True if the port is a reserve that is depleted under stress. See <see cref="ReserveAttribute"/>.
     /// </summary>

@@ -122,7 +122,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attack began.</summary>
-    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>
     private double FundedDuration => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;

@@ -172,7 +172,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attacker's first claim.</summary>
-    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Returns the probability that a committee of 16 has an honest member, who puts the challenge on an inclusion

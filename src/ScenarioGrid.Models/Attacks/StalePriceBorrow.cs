@@ -157,7 +157,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Amount borrowed in excess of the collateral's fair value.</summary>
-    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => Math.Min(p.For, ResolvedSeconds);

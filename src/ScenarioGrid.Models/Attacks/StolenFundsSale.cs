@@ -143,7 +143,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// Money that buyers and the lender paid for stolen tokens. It overlaps with the theft itself, which the attack
     /// that caused it reports.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) =>

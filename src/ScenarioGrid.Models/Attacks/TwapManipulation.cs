@@ -293,7 +293,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Loans in excess of the collateral's fair value, plus the gains paid on positions.</summary>
-    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Gain minus cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -327,6 +327,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// It is larger than in the equation above if the venue's refillTime exceeds a block.
     /// </summary>
     public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Exposure * MarketPrice[0][0];
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart()

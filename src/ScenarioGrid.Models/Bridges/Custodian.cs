@@ -98,11 +98,11 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> SafeFunds { get; } = Lane.State<Usd>();
 
     /// <summary>Current value of the misappropriated funds.</summary>
-    [Bounds(0)] public Lane<Usd> Misappropriated { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+    [HasExposure] [Bounds(0)] public Lane<Usd> Misappropriated { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Liabilities minus assets, whether or not the shortfall has been detected.</summary>
     [DisplayName("customers' money missing")]
-    [Bounds(0)] public Lane<Usd> ReserveShortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> ReserveShortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Probability that the next proof reveals the shortfall.</summary>
     [DisplayName("probability that a proof reveals the shortfall")]
@@ -125,6 +125,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     /// <summary>Cost of the proofs.</summary>
     [DisplayName("cost of proofs")]
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Liabilities.Value;
 
     protected override void Start(in Tick tick, int i)
     {

@@ -202,6 +202,9 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
     public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.DepositLimit.Value;
+
     protected override void Step(in Tick tick, int i)
     {
         var scenarioLoss = ApplyReorg(tick, i);

@@ -81,6 +81,9 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>True once corrupt validators have stolen from the bridge.</summary>
     public FlagLane IsExploitedByValidators { get; } = FlagLane.State();
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
+
     protected override void Start(in Tick tick, int i)
     {
         Escrow.Start(i);

@@ -147,6 +147,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     [DisplayName("cost of waiting capital")]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Liquidity.Value;
+
     protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;
 
     protected override void BeginTick(in Tick tick) =>

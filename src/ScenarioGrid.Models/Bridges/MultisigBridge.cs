@@ -67,6 +67,9 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
     /// <summary>Locked value and transfers.</summary>
     public Escrow Escrow { get; } = new(p.Escrow);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
+
     protected override void Start(in Tick tick, int i)
     {
         Escrow.Start(i);

@@ -81,6 +81,9 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// </summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
+
     protected override void Start(in Tick tick, int i)
     {
         Escrow.Start(i);

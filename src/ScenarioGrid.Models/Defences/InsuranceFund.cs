@@ -114,14 +114,14 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
     /// <summary>Claims paid.</summary>
     [DisplayName("claims paid")] [Outflow("usd")] [Bounds(0)]
-    public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [HasExposure] public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Claims paid so far to users of each protocol.</summary>
     [Bounds(0)] public LaneList<Usd> PaidTo { get; } = Lane.Outputs<Usd>("covered", Aggregation.Final);
 
     /// <summary>Users' remaining shortfall after the fund has paid.</summary>
     [DisplayName("loss that users bear")] [Bounds(0)]
-    public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Return that capital providers require on the remaining capital.</summary>
     [DisplayName("cost of capital")] [Bounds(0)]
@@ -174,6 +174,10 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     [DisplayName("closed-form unpaid claims per year")] [Bounds(0)]
     public Lane<Usd> AnnualExpectedDeficit { get; } = Lane.Output<Usd>(
         Math.Max(AnnualClaims(p).ExpectedExcess(AnnualResources(p)), 0), Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) =>
+        loss == Unpaid ? null : p.Capital + _annualPremium * horizon / Tick.SecondsPerYear;
 
     protected override void Start(in Tick tick, int i)
     {

@@ -103,6 +103,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Time for which the remaining funds cover the expenses, capped at ten years.</summary>
     [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Aggregation.Min);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
+
     protected override void Start(in Tick tick, int i)
     {
         Funds[i] = p.Value;

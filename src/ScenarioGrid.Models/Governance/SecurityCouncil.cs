@@ -115,7 +115,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 
     /// <summary>Value secured by the council at the time of each successful hostile upgrade.</summary>
     [DisplayName("value taken by hostile upgrades")] [Bounds(0)]
-    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Hostile upgrades that were stopped.</summary>
     [Bounds(0)] public Lane<Count> Stops { get; } = Lane.Output<Count>(0, Aggregation.Total);

@@ -220,6 +220,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     [Bounds(0)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Treasury.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
     [
         new(Math.Max(_executionDelay / 50, blockSeconds), "a proposal is open for a whole number of ticks")

@@ -400,6 +400,9 @@ public sealed class CdpLending : Component, IPositionHolder
     [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => _p.Loans.Borrowers.Debt.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     /// <inheritdoc/>

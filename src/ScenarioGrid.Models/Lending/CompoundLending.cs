@@ -280,6 +280,9 @@ public sealed class CompoundLending : Component, IPositionHolder
     [Bounds(0)] public Lane<Usd> Credited { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => _p.Loans.Borrowers.Debt.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     /// <inheritdoc/>

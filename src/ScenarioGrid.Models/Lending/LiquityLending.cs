@@ -287,10 +287,13 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     /// <summary>
     /// Cumulative debt redistributed to other positions instead of being offset by the stability pool.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>True while the system is in recovery mode.</summary>
     public FlagLane RecoveryMode { get; } = FlagLane.Output(false, Aggregation.Mean);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Loans.Borrowers.Debt.Value;
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();

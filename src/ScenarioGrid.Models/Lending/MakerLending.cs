@@ -149,6 +149,9 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     [Bounds(0)] public Lane<Token> Returned { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Loans.Borrowers.Debt.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     /// <inheritdoc/>

@@ -53,6 +53,9 @@ internal sealed class MultiAssetCdpLending : Component, IPositionHolder
 
     public GracePeriods GracePeriods { get; }
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => _p.Loans.Borrowers.Debt.Value;
+
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>

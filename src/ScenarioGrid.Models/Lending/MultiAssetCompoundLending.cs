@@ -70,6 +70,9 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
 
     private PriceFactors Factors => MultiAssetLoans.PriceFactors;
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => _p.Loans.Borrowers.Debt.Value;
+
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>

@@ -359,7 +359,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+    [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Balance of the insurance fund.</summary>
     [Reserve] [Balance("usd")] [Bounds(0)]
@@ -370,6 +370,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
 
     /// <summary>Funding rate that longs pay shorts.</summary>
     public Lane<PerYear> FundingRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) =>
+        Math.Max(_book.LongInterest, _book.ShortInterest);
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() =>

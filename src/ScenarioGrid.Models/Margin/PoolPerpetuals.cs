@@ -219,7 +219,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// a negative value is a gain.
     /// </summary>
     [DisplayName("liquidity providers' loss")]
-    public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    [HasExposure] public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of the positions that traders requested to open.</summary>
     [Bounds(0)] public Lane<Usd> RequestedVolume { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -245,7 +245,10 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [Loss] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Unpaid profits divided by the sum of the initial pool and the unpaid profits.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+    [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Pool.Value;
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() =>

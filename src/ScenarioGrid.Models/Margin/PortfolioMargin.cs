@@ -174,13 +174,16 @@ public sealed class PortfolioMargin : Component, IPositionHolder
 
     /// <summary>Share of their initial equity that market makers have lost. A negative value is a profit.</summary>
     [DisplayName("loss of makers")]
-    public Lane<Fraction> MakersLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    [HasExposure] public Lane<Fraction> MakersLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Uninsured bad debt as a share of the initial collateral plus insurance fund.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+    [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Net value bought or sold as a hedge.</summary>
     [Bounds(0)] public Lane<Usd> HedgeFlow { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => _p.Traders.OpenInterest.Value;
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>

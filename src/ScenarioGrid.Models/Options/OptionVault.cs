@@ -194,6 +194,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     public FlagLane IsRuined { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Capital.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [Book.TickLimit];
 
     protected override void Start(in Tick tick, int i)

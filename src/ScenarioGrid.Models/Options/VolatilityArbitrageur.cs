@@ -157,6 +157,9 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Depth * horizon;
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [new(p.Interval, "it looks for stale quotes once per interval")];
 

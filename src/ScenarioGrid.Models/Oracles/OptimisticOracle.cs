@@ -126,7 +126,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// lenders.
     /// </summary>
     [DisplayName("value exposed by false prices")] [Bounds(0)]
-    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Number of disputed assertions.</summary>
     [Bounds(0)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Aggregation.Total);

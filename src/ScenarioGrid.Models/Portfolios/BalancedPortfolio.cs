@@ -147,6 +147,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.longRunVariance", fallback: 0.64);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [p.TargetVolatility.IsNone ? Rebalancer.TickLimit : ReturnSampler.TickLimit];
 

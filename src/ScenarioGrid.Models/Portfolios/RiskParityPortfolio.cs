@@ -144,6 +144,9 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [ReturnSampler.TickLimit];
 
     protected override void Start(in Tick tick, int i)

@@ -96,6 +96,9 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     [Loss] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Position.Value;
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [new(p.Period, "it compares the loss with the reserve once per period")];
 

@@ -112,6 +112,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Value of dollars and ether, excluding native tokens.</summary>
     [Bounds(0)] public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Expenses * horizon;
+
     protected override void Start(in Tick tick, int i)
     {
         Cash[i] = p.Dollars;

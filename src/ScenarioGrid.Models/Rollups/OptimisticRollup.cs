@@ -81,6 +81,9 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     public RollupTrustAssumptions RollupTrustAssumptions { get; } = new();
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Exits.Tvl.Value;
+
+    /// <inheritdoc/>
     public override double? BlockSeconds => p.Sequencer.BlockTime;
 
     protected override void Start(in Tick tick, int i)

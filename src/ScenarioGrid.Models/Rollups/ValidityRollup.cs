@@ -75,6 +75,9 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Exits.Tvl.Value;
+
+    /// <inheritdoc/>
     public override double? BlockSeconds => p.Sequencer.BlockTime;
 
     protected override void Start(in Tick tick, int i)

@@ -143,6 +143,9 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     [Loss] [DisplayName("value taken in cascades")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
+
     protected override void Start(in Tick tick, int i) => Publish(i, years: 0, stolen: 0);
 
     protected override void BeginTick(in Tick tick) =>

@@ -298,6 +298,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private double HurdleYield =>
         p.RequiredYield + p.DiscountRate * (p.UnbondingTime / Tick.SecondsPerYear) + p.FaultRate * _faultLoss;
 
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) =>
+        loss == Slashed || loss == Leaked ? Staked[0][0] * MarketPrice[0][0] : AtStake[0][0];
+
     protected override void Start(in Tick tick, int i)
     {
         var required = Vec.Max(HurdleYield - ServiceReward[i], 1e-4);

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -12,7 +13,12 @@ internal sealed class Criterion
     /// <summary>The digits of an estimate that are free of the rounding errors of recovering it.</summary>
     private const int RecoveredDigits = 13;
 
+    /// <summary>The relative standard error of a mean that rests on about six equal losses.</summary>
+    private const double RoughError = 0.4;
+
     private readonly double[] _limitValues;
+    private readonly bool _isApproximate;
+    private readonly bool _isLoss;
 
     private Criterion(Campaign campaign, int measure, string statistic, int position)
     {
@@ -25,6 +31,9 @@ internal sealed class Criterion
         StatisticLabel = GetStatisticLabel(campaign);
         Label = $"{Prose.Capitalise(noun)}, {StatisticLabel}";
         _limitValues = Figures.GetLimits(campaign, measure, statistic);
+        _isApproximate = StatisticCatalog.Find(statistic) is TailMean
+            && !campaign.Limits.Any(limit => limit.Measure == measure && CaseExposure.AppliesTo(campaign, limit));
+        _isLoss = campaign.Measures[measure].GetMeasuredTerms(measure).Any(m => campaign.Measures[m].Port.HasExposure);
     }
 
     /// <summary>The index of the measure in the campaign.</summary>
@@ -90,7 +99,16 @@ internal sealed class Criterion
         : Figures.Format(value, Unit, _limitValues);
 
     /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
-    public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues);
+    public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues)
+        + (_isApproximate && estimate.StandardError is > 0 and < double.PositiveInfinity ? " (approx.)" : "");
+
+    /// <summary>Formats an estimate, and marks an objective that rests on a handful of losses.</summary>
+    public string FormatEstimate(Estimate estimate)
+    {
+        var isRough = Limit is null && _isLoss && StatisticCatalog.Find(Statistic) is TailMean
+            && estimate.Value > 0 && estimate.StandardError > RoughError * estimate.Value;
+        return Format(estimate.Value) + (isRough ? " (rough)" : "");
+    }
 
     /// <summary>Returns the estimate in a stress case, or NaN if there is no data.</summary>
     public double GetValue(StressCaseResult result) =>

@@ -85,7 +85,7 @@ internal sealed class ImpactBlock(MemoContext context)
                 $"{context.GetRole(cell)}: {FormatInterval(limit, context.GetEstimate(cell, limit))}.");
             var isOpen = context.GetEstimate(_cells[^1], limit) is { HasData: true } estimate
                 && double.IsInfinity(limit.IsHigherBetter ? estimate.Low : estimate.High);
-            var reason = isOpen ? " The paths are too few to bound it." : "";
+            var reason = isOpen && !limit.Limit!.CoversEveryPath() ? " The paths are too few to bound it." : "";
             yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}{reason}");
         }
     }
@@ -170,7 +170,7 @@ internal sealed class ImpactBlock(MemoContext context)
 
     private string FormatValue(EvaluatedCell cell, Row row) => GetEstimate(cell, row) switch
     {
-        { } estimate => row.Criterion.Format(estimate.Value),
+        { } estimate => row.Criterion.FormatEstimate(estimate),
         null => context.HasTacticSearch(cell) ? "no attack" : "",
     };
 

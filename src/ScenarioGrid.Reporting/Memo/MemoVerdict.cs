@@ -266,9 +266,12 @@ internal sealed class MemoVerdict(MemoContext context)
     }
 
     /// <summary>Returns the reason why more paths cannot decide a configuration, or null if they can.</summary>
-    private static string? FindObstacle(EvaluatedCell cell) => cell switch
+    private string? FindObstacle(EvaluatedCell cell) => cell switch
     {
         _ when cell.Limits.Any(limit => !limit.HasData) => "The measured event did not occur on any path.",
+        _ when cell.Limits.Zip(context.Campaign.Limits).Any(
+            limit => limit.First.Verdict == Verdict.Undecided && limit.Second.CoversEveryPath()) =>
+            "No number of paths can confirm a maximum or a minimum. Limit a percentile instead.",
         { LacksTacticSearch: true } => "The search of attackers' tactics reached its limit of rounds.",
         _ when cell.AttackCases.Any(attack => attack.Error is not null) => "An attack could not be simulated.",
         _ => null,

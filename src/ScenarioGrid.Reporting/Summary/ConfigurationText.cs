@@ -76,9 +76,12 @@ public static class ConfigurationText
         var statistic = worst.UsesMedian ? StressCase.ToMedian(limit.Statistic) : limit.Statistic;
         var result = $"{MeasureLabels.Get(campaign, limit.Measure, statistic)} is {value}";
         var side = isUpperLimit ? "above" : "below";
+        var doubt = limit.CoversEveryPath()
+            ? "another path could breach it"
+            : "there are too few paths to confirm this at 95 % confidence";
         return worst.Margin < 0
             ? $"{result}, {side} the limit of {bound}"
-            : $"{result}, within the limit of {bound}, but there are too few paths to confirm this at 95 % confidence";
+            : $"{result}, within the limit of {bound}, but {doubt}";
     }
 
     /// <summary>Describes a parameter, as in "the window of twap".</summary>

@@ -7,6 +7,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Memo;
@@ -97,8 +98,10 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
     public void SuggestEnoughPaths(ParseResult parsed, Campaign campaign)
     {
         if (campaign.Warnings.Any(warning => warning.Code == "PATHS")
-            && campaign.Limits.Max(limit => limit.GetFewestPathsToPass()) is { } paths)
+            && campaign.Limits.Max(limit => PathCountChecks.GetFewestPaths(campaign, limit))
+                is <= RequiredSampleSize.MaxPaths and var fewest)
         {
+            var paths = (int)fewest;
             Terminal.WriteError($"run it with the fewest paths that can pass: {FormatCommand("run", parsed, paths)}");
         }
     }

@@ -206,6 +206,13 @@ public sealed class Escrow(EscrowParameters p) : Part
     [DisplayName("cost of running the bridge")]
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <summary>Returns the value locked with its expected growth, or for reorgs one double spend.</summary>
+    public double GetExposure(Lane? loss, double horizon)
+    {
+        var locked = p.Tvl + Math.Max(0, p.Inflow - p.Outflow) * horizon;
+        return loss == Confirmations.ReorgLoss ? Math.Min(locked, p.Confirmations.DoubleSpendAmount) : locked;
+    }
+
     /// <summary>Sets the initial locked and minted value.</summary>
     public void Start(int i)
     {

@@ -275,7 +275,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public Lane<Fraction> ZeroBidShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Cumulative value of collateral sold for a zero bid, at the venue's spot price.</summary>
-    [Bounds(0)] public Lane<Usd> ZeroBidCollateral { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> ZeroBidCollateral { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Usual duration of an auction in seconds. For a clip auction, it is the time until the price is 10 % below the

@@ -30,19 +30,19 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
     /// at the end of the run.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
     /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Peak bad debt: the maximum over time of realised bad debt plus all debt in excess of the market value of its
     /// collateral. Unlike badDebt, it is not erased by a later recovery of prices. It is never less than badDebt.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> PeakBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> PeakBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -67,7 +67,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+    [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
     /// Duration of a cascade: a series of liquidations that are less than 10 minutes apart. The resolution is one tick.

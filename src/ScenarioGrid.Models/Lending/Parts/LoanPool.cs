@@ -101,7 +101,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     [Bounds(0)] public Lane<PerYear> SupplyRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Bad debt of liquidated positions, before reserve and insurance.</summary>
-    [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Combined balance of the reserve and the insurance fund.</summary>
     [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -110,10 +110,10 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Cumulative losses covered by minting governance tokens.</summary>
-    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Share of deposits lost after reserve and insurance.</summary>
-    [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// True until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to

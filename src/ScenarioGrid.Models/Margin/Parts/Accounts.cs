@@ -102,11 +102,11 @@ public sealed class Accounts(int longRows, int shortRows) : Part
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
     /// liquidated positions.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>
     [DisplayName("positions deleveraged")]
-    [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [HasExposure] [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of long positions closed by liquidation or auto-deleveraging.</summary>
     [DisplayName("share of long positions closed")]
@@ -117,7 +117,7 @@ public sealed class Accounts(int longRows, int shortRows) : Part
     [Bounds(0, 1)] public Lane<Fraction> ShortsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of traders' equity lost to uninsured bad debt.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+    [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Smallest relative price move that makes a position liquidatable, or 1 if there is none.</summary>
     [Bounds(0, 1)] public Lane<Fraction> NearestLiquidation { get; } = Lane.Output<Fraction>(1, Aggregation.Min);

@@ -18,7 +18,7 @@ public sealed class ForcedClosures : Part
 
     /// <summary>Equity that traders lost to liquidations, at the market price and including fees.</summary>
     [DisplayName("equity lost to liquidations")]
-    [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [HasExposure] [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Resets both measures at the start of a tick.</summary>
     public void Reset(int i)

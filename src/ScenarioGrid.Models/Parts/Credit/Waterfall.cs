@@ -16,7 +16,7 @@ public sealed class Waterfall : Part
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt paid by the reserve and the insurance funds.</summary>
-    [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [HasExposure] [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Pays a loss from the reserve and then from the fund, and leaves the unpaid remainder in <paramref name="loss"/>.

@@ -12,7 +12,7 @@ public sealed class Performance(double initialValue) : Part
 
     /// <summary>Loss as a share of the initial value. A negative value is a gain.</summary>
     [DisplayName("loss of the portfolio")]
-    public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    [HasExposure] public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Maximum drawdown from the peak value.</summary>
     [DisplayName("drawdown of the portfolio")]

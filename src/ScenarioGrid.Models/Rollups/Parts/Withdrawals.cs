@@ -120,7 +120,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Share of each user's balance that has been stolen.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+    [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>
     /// True once a fraudulent state root has been accepted. Its mean over the paths is the probability of fraud.

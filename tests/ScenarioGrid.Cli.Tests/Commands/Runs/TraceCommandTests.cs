@@ -70,7 +70,9 @@ public class TraceCommandTests(SmallRun run)
         double[][] values = [.. plan.Campaign.Measures.Select((_, m) => paths.Select(p => p[m]).ToArray())];
 
         var again = CellStatistics.Compute(
-            7, values.Select((_, m) => plan.CreateSample(m, values, plan.Campaign.Paths)),
+            7,
+            values.Select((_, m) =>
+                plan.CreateSample(m, values, plan.Campaign.Paths, new CaseExposure(plan, plan.Cells.Settings(7)))),
             CellStatistics.FromNames(plan.Campaign.Statistics));
         var kept = folder.Results.Single(r => r.Cell == 7) with { Residuals = [] };
         Assert.Equal(kept.ToBytes(), again.ToBytes());

@@ -1,0 +1,98 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The check for limits that cannot pass with the paths of the sweep, even if no path has a loss.</summary>
+/// <remarks>Exposures are those of the current configuration, or else the first one, in the base case.</remarks>
+public static class PathCountChecks
+{
+    /// <summary>Returns the fewest paths with which a limit can pass, or infinity if no number is enough.</summary>
+    public static double GetFewestPaths(Campaign campaign, LimitSpec limit) =>
+        GetFewestPaths(campaign, limit, FindWorstPath(campaign, limit));
+
+    internal static void Warn(Campaign campaign, SpecList? nodes, DiagnosticBag problems)
+    {
+        foreach (var (index, limit) in campaign.Limits.Index().Where(_ => campaign.RareEvent is null))
+        {
+            if (FindProblem(campaign, limit) is { } problem)
+            {
+                problems.Warn(nodes!.Items[index], "PATHS", $"{limit.Text} {problem}");
+            }
+        }
+    }
+
+    private static string? FindProblem(Campaign campaign, LimitSpec limit)
+    {
+        var worst = FindWorstPath(campaign, limit);
+        var needed = GetFewestPaths(campaign, limit, worst);
+        if (needed <= campaign.Paths)
+        {
+            return null;
+        }
+
+        var alternative = limit.Sign[0] == '<' ? "limit p99 or prob instead" : "limit p1 instead";
+        if (double.IsInfinity(needed))
+        {
+            return worst switch
+            {
+                { Value: var value } when double.IsInfinity(value) =>
+                    $"can fail but cannot pass, because the component declares no exposure; {alternative}",
+                null when !limit.CoversEveryPath() => null,
+                _ => $"can fail but cannot pass, because a path that was not simulated can breach it; {alternative}",
+            };
+        }
+
+        var remedy = worst is null
+            ? "or the verdict depends on the further paths that extraPaths allows"
+            : $"{alternative}, or use rareEvent (the test allows for a total loss that no path showed)";
+        return FormattableString.Invariant(
+            $"needs {needed} paths to pass, but the sweep has {campaign.Paths}; set paths to {needed} or more, ")
+            + remedy;
+    }
+
+    private static double GetFewestPaths(Campaign campaign, LimitSpec limit, WorstPath? worst)
+    {
+        var (lowest, highest) = campaign.GetBounds(limit.Measure);
+        var sign = limit.Sign[0] == '<' ? 1 : -1;
+        var (best, bound) = sign > 0 ? (lowest, highest) : (highest, lowest);
+        var extreme = Estimate.Exact(worst is { IsIncrement: false } total ? total.Value : bound, 1);
+        var atExtreme = LimitVerdict.Evaluate("", extreme, StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit);
+        if (atExtreme.Verdict == Verdict.Pass && (worst is not null || limit.CoversEveryPath()))
+        {
+            return 1;
+        }
+
+        // A measure that can be a gain has no best value, and its paths are taken to break even.
+        var ordinary = double.IsFinite(best) ? best : 0;
+        var headroom = sign * (limit.Limit - ordinary);
+        var hasHeadroom = headroom > 0 || (headroom == 0 && double.IsFinite(best));
+        return worst is { } path && hasHeadroom && StatisticCatalog.Find(limit.Statistic) is TailMean statistic
+            ? statistic.GetFewestPaths(sign * (path.GetValue(ordinary) - ordinary), headroom)
+            : limit.GetFewestPathsToPass() ?? double.PositiveInfinity;
+    }
+
+    private static WorstPath? FindWorstPath(Campaign campaign, LimitSpec limit)
+    {
+        if (!CaseExposure.AppliesTo(campaign, limit))
+        {
+            return null;
+        }
+
+        var plan = new ScenarioPlan(campaign);
+        var settings = plan.Cells.Settings(campaign.Current ?? 0);
+        try
+        {
+            ScenarioFactory.CheckRules(plan, settings);
+            return new CaseExposure(plan, settings).FindWorstPath(limit.Measure, limit.Sign[0] == '<' ? 1 : -1);
+        }
+        catch (ScenarioFaultException)
+        {
+            // The run reports the fault as the result of this configuration.
+            return null;
+        }
+    }
+}

@@ -1,0 +1,123 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The amounts at risk in one case (see <see cref="Component.GetExposure"/>).</summary>
+/// <remarks>The exposure of a flag or a share is its range. The instances are started only when needed.</remarks>
+/// <param name="plan">The plan of the campaign.</param>
+/// <param name="settings">The settings of the case.</param>
+public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
+{
+    /// <summary>The largest upper bound of a port that is a share. It includes a tolerance for rounding.</summary>
+    private const double MaxShare = 1.001;
+
+    private readonly Lazy<Instance[]> _instances = new(() => Start(plan.Campaign, settings));
+
+    /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
+    public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
+        (limit.CoversEveryPath() || StatisticCatalog.Find(limit.Statistic) is TailMean)
+        && GetTerms(campaign, limit.Measure).Any(term => IsExposed(term.Measure.Port, GetSign(limit) * term.Factor));
+
+    /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
+    public double GetLargest(IEnumerable<int> instances) =>
+        instances.Max(instance => GetDeclared(instance, loss: null)) ?? 0;
+
+    /// <summary>Returns the path that the limits on one side of a measure must allow for, or null.</summary>
+    /// <param name="measure">The index of the measure.</param>
+    /// <param name="sign">1 for upper limits, and -1 for lower limits.</param>
+    public WorstPath? FindWorstPath(int measure, int sign)
+    {
+        var campaign = plan.Campaign;
+        if (!campaign.Limits.Any(l => l.Measure == measure && GetSign(l) == sign && AppliesTo(campaign, l)))
+        {
+            return null;
+        }
+
+        var extreme = plan.GetFixedAmount(campaign.Measures[measure], settings);
+        var increment = 0.0;
+        var isComplete = true;
+        foreach (var (term, factor) in GetTerms(campaign, measure))
+        {
+            if (!IsExposed(term.Port, sign * factor))
+            {
+                isComplete = false;
+                continue;
+            }
+
+            var amount = GetAmount(term);
+            extreme += sign * factor > 0 ? factor * amount : 0;
+            increment += sign * Math.Abs(factor) * amount;
+        }
+
+        return isComplete ? new WorstPath(extreme) : new WorstPath(increment, IsIncrement: true);
+    }
+
+    private static int GetSign(LimitSpec limit) => limit.Sign[0] == '<' ? 1 : -1;
+
+    private static bool IsShare(PortInfo port) => (port.IsFlag || port.IsEvent || port.Unit == Fraction.Info)
+        && port is { High: > 0 and <= MaxShare, Aggregation: not Aggregation.Total };
+
+    private static bool IsExposed(PortInfo port, double direction) =>
+        direction > 0 ? IsShare(port) || port.HasExposure : IsShare(port) && port.Low == 0;
+
+    private static IEnumerable<(MeasureSpec Measure, double Factor)> GetTerms(Campaign campaign, int measure) =>
+        campaign.Measures[measure] is { IsSum: true } sum
+            ? sum.Terms.Select(term => campaign.Measures[term]).Zip(sum.Factors).Where(term => term.Second != 0)
+            : [(campaign.Measures[measure], 1)];
+
+    private static Instance[] Start(Campaign campaign, double[] settings)
+    {
+        var small = new ScenarioPlan(campaign with { RareEvent = null }, Vec.MaxWidth);
+        var instances = ScenarioFactory.CreateInstances(small);
+        ScenarioFactory.StartBlock(small, settings, instances, blockIndex: 0, last: null);
+        return instances;
+    }
+
+    /// <summary>Returns the exposure of a measured port, or infinity if no instance declares it.</summary>
+    private double GetAmount(MeasureSpec measure)
+    {
+        if (IsShare(measure.Port) || measure.Port.Unit == Fraction.Info)
+        {
+            return Math.Min(measure.Port.High, 1);
+        }
+
+        var (instance, item) = plan.WiringVariants.ResolveMeasure(measure, settings);
+        var lane = _instances.Value[instance].Port(measure.Port.Name)[item];
+        return FindAmount(instance, lane, [instance]) ?? double.PositiveInfinity;
+    }
+
+    private double? GetDeclared(int instance, Lane? loss) =>
+        _instances.Value[instance].Component.GetExposure(loss, plan.Campaign.Grid.Horizon);
+
+    private double? FindAmount(int instance, Lane? loss, HashSet<int> visited)
+    {
+        var specs = plan.WiringVariants.ResolveSlots(settings);
+        var amount = GetDeclared(instance, loss);
+        if (amount is not null && !specs[instance].Kind.IsAttack)
+        {
+            return amount;
+        }
+
+        foreach (var (index, other) in specs.Index())
+        {
+            var canLose = !other.Kind.IsAttack && other.Kind.Ports.Any(port => port.HasExposure);
+            var isConnected = RefersTo(specs[instance], other) || RefersTo(other, specs[instance]);
+            if (canLose && isConnected && visited.Add(index) && FindAmount(index, null, visited) is { } connected)
+            {
+                amount = (amount ?? 0) + connected;
+            }
+        }
+
+        return amount;
+    }
+
+    /// <summary>Returns true if one instance has another in a slot, other than as the chain that it runs on.</summary>
+    private bool RefersTo(InstanceSpec source, InstanceSpec target) => source.Slots
+        .Where(slot => slot.Key != WellKnownNames.Slots.Chain)
+        .SelectMany(slot => slot.Value)
+        .Any(name => plan.WiringVariants.ResolveInstance(name, settings) == target.Name);
+}

@@ -1,0 +1,150 @@
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Statistics;
+
+/// <summary>The mean of the highest share of the paths, with a bound that allows for an unobserved loss.</summary>
+/// <remarks>
+/// <para>
+/// The bound adapts the gamma interval of Fay and Feuer (Statistics in Medicine 16, 1997). It adds one path that loses
+/// the exposure E to the n paths of the sample. The tail share a is 1 for the mean.
+/// </para>
+/// <code>
+/// q    = sample quantile at 1 - a      y = max(0, value - q)      w = max(E, largest value) - q
+/// T    = sum(y) + w                    V = n * variance(y) + w^2
+/// high = q + GammaQuantile(0.975, shape T^2 / V, scale V / T) / (n * a)
+/// </code>
+/// <para>
+/// With importance splitting, the interval of the groups covers losses up to the largest one observed. The rest of the
+/// exposure is added for 3.7 paths, at the typical weight of the paths that carry the estimate.
+/// </para>
+/// <para>The estimate and its standard error do not change, and so neither do comparisons between cells.</para>
+/// </remarks>
+/// <param name="name">The name of the statistic.</param>
+/// <param name="tail">The tail share.</param>
+public abstract class TailMean(string name, double tail) : Statistic(name)
+{
+    /// <summary>The upper bound on the expected count of an event that was not observed, -ln(0.025).</summary>
+    private const double UnobservedCount = 3.6888794541139363;
+
+    /// <summary>
+    /// The largest factor by which the <see cref="GetAllowance"/> grows at <see cref="Estimate.RepeatedTestLevel"/>.
+    /// </summary>
+    /// <remarks>It is 1.74 without any loss, and tends to (2 + 2.94^2) / (2 + 1.96^2) with many.</remarks>
+    private const double AllowanceWideningFactor = 1.83;
+
+    /// <summary>The shape above which the Wilson-Hilferty approximation of a gamma quantile is used.</summary>
+    private const double LargeShape = 1000;
+
+    /// <summary>The share of the paths that is averaged.</summary>
+    protected double Tail { get; } = tail;
+
+    /// <summary>Returns the distance by which a bound lies beyond that of a normal interval.</summary>
+    /// <remarks>It falls in proportion to the number of paths, whereas the rest falls with its square root.</remarks>
+    public static double GetAllowance(Estimate estimate, double bound)
+    {
+        var allowance = Math.Abs(bound - estimate.Value) - Estimate.Z * estimate.StandardError;
+        return allowance > 0 ? allowance : 0;
+    }
+
+    /// <inheritdoc/>
+    public override Estimate WidenForRepeatedTest(Estimate estimate)
+    {
+        const double Extra = AllowanceWideningFactor - Estimate.InterimWideningFactor;
+        var widened = estimate.WidenForRepeatedTest();
+        return widened with
+        {
+            Low = widened.Low - Extra * GetAllowance(estimate, estimate.Low),
+            High = widened.High + Extra * GetAllowance(estimate, estimate.High),
+        };
+    }
+
+    /// <summary>Returns the number of paths that a limit needs if none of them has a loss.</summary>
+    /// <param name="exposure">The distance from the best value to the worst.</param>
+    /// <param name="headroom">The distance from the best value to the limit.</param>
+    internal double GetFewestPaths(double exposure, double headroom) =>
+        headroom > 0 ? Math.Ceiling(UnobservedCount * exposure / (Tail * headroom)) : double.PositiveInfinity;
+
+    private protected override Estimate AllowForUnobservedPaths(Estimate estimate, Sample sample)
+    {
+        if (sample is { IsFinite: true, Highest: { } highest })
+        {
+            estimate = estimate with { High = ComputeBound(sample, 1, highest, estimate.High) };
+        }
+
+        // An unobserved low value does not affect the upper tail.
+        if (Tail == 1 && sample is { IsFinite: true, Lowest: { } lowest })
+        {
+            estimate = estimate with { Low = -ComputeBound(sample, -1, lowest.Negate(), -estimate.Low) };
+        }
+
+        return estimate.ClampTo(sample);
+    }
+
+    /// <summary>Returns the upper bound for the measure times a sign.</summary>
+    private double ComputeBound(Sample sample, int sign, WorstPath worst, double approximateBound)
+    {
+        if (double.IsInfinity(worst.Value))
+        {
+            return double.PositiveInfinity;
+        }
+
+        var (origin, largest) = sign > 0 ? (sample.Min, sample.Max) : (-sample.Max, -sample.Min);
+        if (Tail < 1)
+        {
+            origin = sample.Weighted?.UpperQuantile(Tail).Value ?? sample.Quantile(1 - Tail);
+        }
+
+        double GetExcess(double value) => Math.Max(0, sign * value - origin);
+        var extreme = Math.Max(worst.GetValue(origin), largest);
+        var bound = sample.Weighted is { } weighted
+            ? approximateBound + UnobservedCount * (extreme - largest) * weighted.GetTypicalShare(GetExcess) / Tail
+            : origin + BoundTotal(sample, GetExcess, extreme - origin) / (sample.Paths * Tail);
+        return Math.Min(Math.Max(bound, approximateBound), worst.GetCeiling(largest));
+    }
+
+    /// <summary>Returns the upper bound on the expected sum of the excesses.</summary>
+    private static double BoundTotal(Sample sample, Func<double, double> getExcess, double unobserved)
+    {
+        if (unobserved == 0)
+        {
+            return 0;
+        }
+
+        // The excesses are in units of the unobserved one, so the shape is at least 1.
+        var sum = 0.0;
+        var squares = 0.0;
+        foreach (var value in sample.Sorted)
+        {
+            var excess = getExcess(value) / unobserved;
+            sum += excess;
+            squares += excess * excess;
+        }
+
+        var total = sum + 1;
+        var variance = Math.Max(0, squares - sum * sum / sample.Paths) + 1;
+        return unobserved * GetGammaQuantile(total * total / variance) * variance / total;
+    }
+
+    /// <summary>Returns the quantile at 0.975 of a gamma distribution of scale 1 and a shape of at least 1.</summary>
+    private static double GetGammaQuantile(double shape)
+    {
+        const int Bisections = 32;
+        var root = 1 - 1 / (9 * shape) + Estimate.Z / (3 * Math.Sqrt(shape));
+        var approximation = shape * root * root * root;
+        if (shape > LargeShape)
+        {
+            return approximation;
+        }
+
+        var low = 0.99 * approximation;
+        var high = 1.01 * approximation;
+        for (var step = 0; step < Bisections; step++)
+        {
+            var middle = (low + high) / 2;
+            var isBelow = IncompleteGamma.Lower(shape, middle) < Estimate.OneSidedLevel;
+            (low, high) = isBelow ? (middle, high) : (low, middle);
+        }
+
+        return high;
+    }
+}
