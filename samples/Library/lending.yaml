@@ -2,7 +2,7 @@ version: 1
 campaign: lending
 description: How high can the liquidation threshold of a lending market be if the collateral loses 30 % in an hour?
 seed: 1
-paths: 256
+paths: 2560
 scenario:
   horizon: 6h
   tick: 1m

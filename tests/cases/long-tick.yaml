@@ -2,7 +2,7 @@
 version: 1
 campaign: long-tick
 seed: 1
-paths: 256
+paths: 1024
 scenario:
   horizon: 1d
   tick: 1d

@@ -27,10 +27,10 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     private const double UnobservedCount = 3.6888794541139363;
 
     /// <summary>
-    /// The largest factor by which the <see cref="GetAllowance"/> grows at <see cref="Estimate.RepeatedTestLevel"/>.
+    /// A bound on the factor by which the <see cref="GetAllowance"/> grows at <see cref="Estimate.RepeatedTestLevel"/>.
     /// </summary>
-    /// <remarks>It is 1.74 without any loss, and tends to (2 + 2.94^2) / (2 + 1.96^2) with many.</remarks>
-    private const double AllowanceWideningFactor = 1.83;
+    /// <remarks>The exact factor is 1.74 without any loss, and about 1.83 with some.</remarks>
+    private const double AllowanceWideningFactor = 1.85;
 
     /// <summary>The shape above which the Wilson-Hilferty approximation of a gamma quantile is used.</summary>
     private const double LargeShape = 1000;

@@ -37,7 +37,7 @@ public sealed class DecisionServiceTests
         objectives:
           loss: minimise vaults.badDebt.mean
         limits:
-          - vaults.badDebt.mean < 1M USD
+          - vaults.badDebt.p75 < 1M USD
         uncertainties: {}
         """;
 

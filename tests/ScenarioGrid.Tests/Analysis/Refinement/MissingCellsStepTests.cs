@@ -13,7 +13,7 @@ public sealed class MissingCellsStepTests
     private const string Safe =
         "presets: {safe: {vaults.liquidationThreshold: 70 %, vaults.liquidationBonus: 30 %}}\n" + Current;
 
-    private const string Limit = "limits: [vaults.capitalEfficiency.mean < 79 %]\n";
+    private const string Limit = "limits: [vaults.capitalEfficiency.p50 < 79 %]\n";
 
     [Theory]
     [InlineData("")]
@@ -52,7 +52,7 @@ public sealed class MissingCellsStepTests
     {
         var campaign = Create("sweep: {vaults.liquidationThreshold: [70 %, 83 %]}\n"
             + "current: {vaults.liquidationThreshold: 83 %}\nchange: {vaults.liquidationThreshold: {step: 3 points}}\n"
-            + "limits: [vaults.capitalEfficiency.mean < 70 %]");
+            + "limits: [vaults.capitalEfficiency.p50 < 70 %]");
 
         var state = new StepRig(campaign).Apply(new MissingCellsStep(), new ChangeCostStep());
 

@@ -35,7 +35,7 @@ public sealed class LosingAttackStepTests
           lag: minimise twap.lag.mean
         limits:
           - guard.pauses.mean < 0.5
-          - lender.attackBadDebt.mean < 100k USD
+          - lender.attackBadDebt.p75 < 100k USD
         """;
 
     private const string Harmless = "pump.targetMultiple=1.01";

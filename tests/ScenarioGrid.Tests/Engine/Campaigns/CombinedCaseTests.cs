@@ -65,7 +65,7 @@ public class CombinedCaseTests
     private static double[] Combine(Campaign campaign, double loss)
     {
         Estimate[] Around(double value) => [.. campaign.CriterionStatistics().Select(
-            _ => Estimate.Unbounded(value, 384) with { Low = value - 50_000, High = value + 50_000 })];
+            _ => new Estimate(value, value - 50_000, value + 50_000, 50_000 / Estimate.Z, 384))];
         return StressCaseSettings.Get(campaign, 2, Around(500_000), [Around(490_000), Around(loss)]);
     }
 }

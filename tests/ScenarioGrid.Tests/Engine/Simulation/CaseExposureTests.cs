@@ -68,7 +68,8 @@ public sealed class CaseExposureTests
     [Fact]
     public void Every_kind_with_a_loss_declares_its_exposure()
     {
-        var kinds = BuiltInComponents.Catalog.Kinds.SelectMany(kind => new[] { kind, kind.WithPlaceholderBook() })
+        var kinds = BuiltInComponents.Catalog.Components.Values
+            .SelectMany(kind => new[] { kind, kind.WithPlaceholderBook() })
             .OfType<ComponentKind>().Where(kind => kind.Ports.Any(port => port.IsLossOrForcedTransfer));
 
         Assert.All(kinds, kind =>

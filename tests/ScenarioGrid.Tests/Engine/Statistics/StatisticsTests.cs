@@ -76,7 +76,7 @@ public class StatisticsTests
     public void Constant_values_give_intervals_of_zero_width()
     {
         var sample = new Sample(Enumerable.Repeat(7.25, 4000).ToArray());
-        foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p99", "es95", "es99" })
+        foreach (var name in new[] { "mean", "p5", "p50", "p99", "es95", "es99" })
         {
             Assert.Equal(new Estimate(7.25, 7.25, 7.25, 0, 4000), StatisticCatalog.Find(name)!.Evaluate(sample));
         }
@@ -93,7 +93,7 @@ public class StatisticsTests
             Assert.Equal(Estimate.Unbounded(3, 1), StatisticCatalog.Find(name)!.Evaluate(sample));
         }
 
-        Assert.Equal(Estimate.Exact(3, 1), StatisticCatalog.Find("max")!.Evaluate(sample));
+        Assert.Equal(new Estimate(3, 3, double.PositiveInfinity, 0, 1), StatisticCatalog.Find("max")!.Evaluate(sample));
         var probability = StatisticCatalog.Find("prob")!.Evaluate(sample);
         Assert.Equal((1, 0.025, 1), (probability.Value, Math.Round(probability.Low, 12), probability.High));
     }

@@ -24,7 +24,7 @@ public sealed class TailMeanTests(ITestOutputHelper output)
 
         Assert.Equal(count, mean.High * PopulationSize / Exposure, tolerance: 0.002);
         Assert.Equal(100 * mean.High, Evaluate("es99", values).High, tolerance: 0.01);
-        Assert.InRange(IncompleteGamma.Lower(losses + 1, repeatedCount), Estimate.RepeatedTestLevel, 0.999);
+        Assert.InRange(IncompleteGamma.Lower(losses + 1, repeatedCount), Estimate.RepeatedTestLevel, 0.9995);
         Assert.Equal(new Mean().Evaluate(new Sample(values, 0)), mean with { High = GetPlainBound(values) });
     }
 
