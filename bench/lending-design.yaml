@@ -46,4 +46,4 @@ objectives:
   ltv: {maximise: vaults.capitalEfficiency.mean, worth: 100k USD per point}
   loss: minimise vaults.badDebt.mean
 limits:
-  - vaults.badDebt.mean < 1M USD
+  - vaults.badDebt.p90 < 1M USD

@@ -6,7 +6,7 @@ description: >-
   steal keys? A low signature threshold makes theft likely, and a high outflow limit makes it large. A high threshold
   halts the bridge when signers are offline, and a low limit delays customers.
 seed: 20220329
-paths: 2048
+paths: 4096
 scenario:
   horizon: 180d
   tick: 2h

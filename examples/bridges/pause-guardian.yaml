@@ -6,7 +6,7 @@ description: >-
   when its outflow is abnormally high. A low alarm threshold stops attackers early but often blocks customers. Guardians
   in a single time zone are cheaper, but attackers can act while they are asleep.
 seed: 20220323
-paths: 512
+paths: 2048
 scenario:
   horizon: 180d
   tick: 1h

@@ -7,7 +7,7 @@ description: >-
   A longer window raises the bribes, but locks capital and delays withdrawals. The defenders have 1M USD for priority
   fees.
 seed: 20240601
-paths: 512
+paths: 6144
 scenario:
   horizon: 30d
   tick: 30m

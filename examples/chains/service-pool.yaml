@@ -43,7 +43,7 @@ objectives:
   cost: minimise gateway.serverCost.mean
   loss: {report: book.makerLoss.mean}
 limits:
-  - gateway.availability.mean > 98 %
+  - gateway.availability.p10 > 98 %
   - gateway.criticalP99.mean < 1500ms
 labels:
   gateway.policy: Load-balancing policy

@@ -6,7 +6,7 @@ description: >-
   four downward jumps a year with a mean size of 5 %. In the stress cases the mean size is 10 % or 17 %, or prices are
   resampled from historical hourly returns. The threshold should not depend on a single price model.
 seed: 20210519
-paths: 1024
+paths: 2048
 extraPaths: 32k # Large jumps are rare, so VaR 99 needs many paths in that stress case.
 scenario:
   horizon: 14d

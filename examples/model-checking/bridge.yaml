@@ -51,4 +51,4 @@ replay:
         eth: {kind: gbm-market}
         ethereum: {kind: proof-of-stake-chain, market: eth}
         rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 1000M USD, window: 5d, watchers: 3}
-    limits: [rollup.stolen.mean < 1M USD]
+    limits: [rollup.stolen.p90 < 1M USD]

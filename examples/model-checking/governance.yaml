@@ -61,4 +61,4 @@ replay:
         chain: {kind: proof-of-stake-chain}
         exchange: {kind: constant-product-venue, chain: chain, market: token, liquidity: 60M USD, liquiditySpeed: 0 /yr}
         dao: {kind: token-governance, votingDelay: 0s, votingPeriod: 1h, timelock: 0s, meanVotingTime: 1d, treasury: 24M USD}
-    limits: [dao.stolen.mean < 1M USD]
+    limits: [dao.stolen.p90 < 1M USD]

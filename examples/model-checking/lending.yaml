@@ -42,4 +42,4 @@ replay:
         pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 100M USD}
         feed: {kind: push-feed, chain: ethereum, market: eth, deviation: 10 %}
         vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 50M USD, liquidationThreshold: 75 %}
-    limits: [vaults.badDebt.mean < 1M USD]
+    limits: [vaults.badDebt.p90 < 1M USD]

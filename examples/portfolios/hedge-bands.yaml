@@ -6,7 +6,7 @@ description: >-
   often, and on which chain? Trades on Ethereum cost more gas, while the rollup's pool is thinner and charges a higher
   fee.
 seed: 19970101
-paths: 512
+paths: 2048
 scenario:
   horizon: 28d
   tick: 1h

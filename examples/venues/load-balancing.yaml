@@ -43,6 +43,6 @@ objectives:
   execution: minimise routingCost.mean
   loss: {report: vaults.badDebt.es95}
 limits:
-  - vaults.badDebt.mean < 250k USD
+  - vaults.badDebt.p95 < 250k USD
   - router.regretLoss.mean < 50k USD
   - router.waitingTime.mean < 5m

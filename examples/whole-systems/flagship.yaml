@@ -100,4 +100,4 @@ objectives:
 limits:
   # This is 0.1 % per day of the 2 billion USD at stake.
   - totalCost.mean < 20M USD
-  - vaults.haircut.mean < 1 %
+  - vaults.haircut.p95 < 1 %
