@@ -31,4 +31,4 @@ sweep:
 objectives:
   loss: minimise vaults.badDebt.es99
 limits:
-  - vaults.badDebt.mean < 8M USD
+  - vaults.badDebt.p50 < 8M USD

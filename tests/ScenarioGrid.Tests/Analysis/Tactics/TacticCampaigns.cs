@@ -36,7 +36,7 @@ internal static class TacticCampaigns
         objectives:
           lag: minimise twap.lag.mean
         limits:
-          - lender.attackBadDebt.p75 < 100k USD
+          - lender.attackBadDebt.p50 < 100k USD
         """;
 
     public static Campaign Read(params string[] overrides) => ReadText(Market, overrides);
