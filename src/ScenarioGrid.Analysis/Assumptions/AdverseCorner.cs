@@ -48,7 +48,8 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
         return Simulate(worst, varied.Stated.Paths).FindAll(corner => !VariedCase.ViolatesConstraint(corner.Result));
     }
 
-    private IEnumerable<double[]> FindWorst(List<(double[] Values, CellResult Result)> pilot, int limit, bool isComplete)
+    private IEnumerable<double[]> FindWorst(
+        List<(double[] Values, CellResult Result)> pilot, int limit, bool isComplete)
     {
         var samples = pilot.ConvertAll(c => (c.Values, Sample: new LimitSample(varied.Campaign, limit, c.Result)));
         var ties = samples.GroupBy(corner => corner.Sample.Harm, corner => corner.Values).MaxBy(group => group.Key)!;

@@ -132,7 +132,8 @@ internal sealed class Assumption
     /// <summary>Returns true for the size of a mild fall that triggers no liquidation, however deep it is.</summary>
     private static bool IsDepegAtFixedOracle(Campaign campaign, CampaignInput input)
     {
-        var isMildFall = input is { Parameter.Name: WellKnownNames.Parameters.Size, Value: < 0 and > -FailedPegDiscount }
+        var isMildFall = input.Parameter.Name == WellKnownNames.Parameters.Size
+            && input.Value is < 0 and > -FailedPegDiscount
             && input.Kind.Shock?.StressInput == WellKnownNames.Ports.LogShift
             && campaign.Sweep.Axes.All(axis => axis.Name != input.Key);
         var oracles = campaign.Instances.Where(spec => spec.Kind.Name == WellKnownNames.Kinds.FixedPriceOracle);

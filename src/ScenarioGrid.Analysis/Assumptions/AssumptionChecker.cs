@@ -76,7 +76,8 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
                 var (worst, sample) = samples.Index().MaxBy(entry => (!entry.Item.Holds, entry.Item.Harm));
                 if (!sample.Holds)
                 {
-                    return draws.Describe(cell.Index, worst, sample) with { ListedValues = [.. draws.Case.Set(values)] };
+                    var check = draws.Describe(cell.Index, worst, sample);
+                    return check with { ListedValues = [.. draws.Case.Set(values)] };
                 }
             }
         }
@@ -98,12 +99,16 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     {
         var plan = new ScenarioPlan(_campaign);
         var result = state.Results.First(result => result.Cell == cell.Index);
-        var paths = _campaign.Limits.Max(limit => Math.Max(_campaign.InitialPaths, limit.GetFewestPathsToPass() ?? 0));
+        var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.InitialPaths, limit.GetFewestPathsToPass() ?? 0));
         RequiredCase Create(int? index)
         {
             var address = new CaseAddress(cell.Index, index);
             var stress = index is { } position ? _campaign.StressCases.All[position] : null;
-            var varied = new VariedCase(plan, stress?.Name, address.CreateRequest(_campaign, state.Grid, result, paths));
+
+            // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
+            var paths = Math.Max(fewest, address.CountPaths(_campaign, result) / 4);
+            var request = address.CreateRequest(_campaign, state.Grid, result, paths);
+            var varied = new VariedCase(plan, stress?.Name, request);
             var limits = StressCaseVerdict.Evaluate(_campaign, address.GetCriteria(_campaign, result));
             return new RequiredCase(new JointDraws(varied), limits)
             {

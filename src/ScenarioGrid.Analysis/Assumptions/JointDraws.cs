@@ -33,7 +33,7 @@ internal sealed class JointDraws(VariedCase varied)
     private int FullDraws =>
         Math.Clamp(varied.Stated.Paths / (UsesSplitting ? RareEventSpec.GroupSize : 1), MinDraws, MaxDraws);
 
-    /// <summary>The paths of a draw. A far tail needs more, so all draws have at least twice the stated paths.</summary>
+    /// <summary>The paths of a draw. Together, the draws have at least twice the stated paths.</summary>
     private int PathsPerDraw => UsesSplitting
         ? RareEventSpec.GroupSize
         : MinPathsPerDraw * (int)Math.Ceiling(2.0 * varied.Stated.Paths / (FullDraws * MinPathsPerDraw));

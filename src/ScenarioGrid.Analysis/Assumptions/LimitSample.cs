@@ -46,7 +46,7 @@ internal sealed class LimitSample
             ? _sample.Sorted.ToArray().Count(value => !Meets(value)) / (double)_sample.Paths
             : null;
 
-    /// <summary>Returns true if a confidence interval confirms the estimate, so that no more paths are needed.</summary>
+    /// <summary>Returns true if a confidence interval confirms the estimate.</summary>
     /// <param name="designEffect">The number of correlated paths that count as one independent path.</param>
     public bool IsClear(int designEffect)
     {

@@ -36,7 +36,8 @@ internal static partial class AssumptionsBlock
         table.AddFigures("Rank correlation", range => drivers.Find(driver => driver.Input.Key == range.Key)
             ?.Correlation.ToString("+0.00;-0.00", CultureInfo.InvariantCulture) ?? "");
 
-        List<MemoNote> notes = [.. cells.Select(cell => Describe(context, cell)), new("Inputs", DescribeOrigins(inputs))];
+        List<MemoNote> notes = [.. cells.Select(cell => Describe(context, cell))];
+        notes.Add(new MemoNote("Inputs", DescribeOrigins(inputs)));
         notes.AddRange(DataNotes.Create(context.Campaign));
         notes.AddRange(ShockSummary.GetNotes(context.Campaign));
         notes.AddRange(DescribeAdaptation(context.Campaign));

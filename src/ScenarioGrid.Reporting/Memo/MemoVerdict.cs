@@ -82,7 +82,8 @@ internal sealed class MemoVerdict(MemoContext context)
         if (context is { Status: RunStatus.Fail, Proposed: { IsConditional: true } proposed })
         {
             // The condition comes early, so that it fits into the headline.
-            return [$"{Prose.Capitalise(context.Name(first))} fails.", Describe(proposed), DescribeDecisiveFigure(first)];
+            var failure = $"{Prose.Capitalise(context.Name(first))} fails.";
+            return [failure, Describe(proposed), DescribeDecisiveFigure(first)];
         }
 
         string?[] sentences = context.Limits.Count == 0
@@ -269,10 +270,13 @@ internal sealed class MemoVerdict(MemoContext context)
     }
 
     /// <summary>Returns the reason why more paths cannot decide a configuration, or null if they can.</summary>
-    private static string? FindObstacle(EvaluatedCell cell) => cell switch
+    private string? FindObstacle(EvaluatedCell cell) => cell switch
     {
         _ when cell.Limits.Any(limit => !limit.HasData) => "The measured event did not occur on any path.",
         { LacksConfirmation: true } => "One of many alternatives can pass by chance.",
+        _ when cell.Limits.Zip(context.Campaign.Limits).Any(
+            limit => limit.First.Verdict == Verdict.Undecided && limit.Second.CoversEveryPath()) =>
+            "No number of paths can confirm a maximum or a minimum. Limit a percentile instead.",
         { LacksTacticSearch: true } => "The search of attackers' tactics reached its limit of rounds.",
         _ when cell.AttackCases.Any(attack => attack.Error is not null) => "An attack could not be simulated.",
         _ => null,

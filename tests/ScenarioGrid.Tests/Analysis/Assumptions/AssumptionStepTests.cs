@@ -165,7 +165,8 @@ public class AssumptionStepTests
         var varied = new VariedCase(plan, null, new CaseRequest(plan.Cells.Settings(0), 8) { KeepsTimeGrid = true });
         for (var draw = 0; draw < 64; draw++)
         {
-            var changed = CaseSimulator.CreateCampaign(campaign, varied.CreateRequest(varied.Set(varied.Draw(draw)), 8));
+            var request = varied.CreateRequest(varied.Set(varied.Draw(draw)), 8);
+            var changed = CaseSimulator.CreateCampaign(campaign, request);
             Assert.Empty(changed.Instances.SelectMany(instance => instance.Kind.Check(instance.Values)));
         }
     }

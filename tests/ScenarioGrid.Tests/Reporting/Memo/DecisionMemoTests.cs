@@ -81,7 +81,7 @@ public class DecisionMemoTests
     public void The_headline_of_a_conditional_run_gives_the_break_even_value()
     {
         var condition = new PassCondition(new AssumedRange(["pool"], "refillTime", 60, 20, 150), BreakEven: 103);
-        var check = new AssumptionCheck(2, Holds: false) { Inputs = 20, Draws = 32, Value = 9e6, Condition = condition };
+        var check = new AssumptionCheck(2, Holds: false) { Inputs = 20, Value = 9e6, Condition = condition };
 
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: new DecisionEvidence { AssumptionChecks = [check] }));
 
