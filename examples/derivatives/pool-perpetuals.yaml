@@ -34,7 +34,7 @@ objectives:
 limits:
   - perpetuals.manipulated.p95 < 10k USD
   # A longer window lags more, and the fee must cover what the pool then loses to arbitrage.
-  - perpetuals.providerLoss.p50 < 0 %
+  - perpetuals.providerLoss.p75 < 0 %
 labels:
   perpetuals.tradeFee: Trading fee
   oracle.window: Oracle window

@@ -35,7 +35,7 @@ objectives:
   cost: minimise cost.mean
   tail: {report: cost.es95}
 limits:
-  - cost.p50 < 130k USD
+  - cost.p75 < 130k USD
 labels:
   quotes.interval: Update interval
   quotes.curvature: Curvature of the smile

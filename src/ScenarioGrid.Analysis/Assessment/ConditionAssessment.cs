@@ -28,9 +28,9 @@ internal static class ConditionAssessment
 
         // A team cannot choose among circumstances, such as the sizes of a shock, so the mildest cannot supply a pass.
         if (context is { Current: null, Frontier.Recommendation: null, Reported.Passes: true }
-            && context.Frontier.Cells.Any(cell => cell.Verdict == Verdict.Fail))
+            && context.Frontier.Cells.Any(cell => !cell.Passes || !cell.IsTested || cell.IsConditional))
         {
-            findings.Insert(0, new Finding(FindingCode.HoldsOnlyWhile, FindingSeverity.Warning));
+            findings.Add(new Finding(FindingCode.HoldsOnlyWhile, FindingSeverity.Warning));
         }
 
         return context.Campaign.IsDraft ? [.. findings, new(FindingCode.Draft, FindingSeverity.Warning)] : findings;

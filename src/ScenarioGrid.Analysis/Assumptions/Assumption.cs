@@ -47,28 +47,36 @@ internal sealed class Assumption
     public static Assumption[] FindAll(ScenarioPlan plan, double[] settings)
     {
         var campaign = plan.Campaign;
-        var inputs = new CampaignInputs(campaign);
-        var listed = campaign.Assumptions.Select(axis => new Assumption(
-            [inputs.Find(axis.Owner, axis.Field)!], Enumerable.Range(0, axis.Levels).Select(axis.Value))
-        {
-            IsListed = true,
-        });
-
+        var found = new List<Assumption>();
         var defaults = new List<(CampaignInput Input, double[] Ends)>();
-        foreach (var input in inputs.All.Where(input => campaign.Assumptions.All(axis => axis.Name != input.Key)))
+        foreach (var input in new CampaignInputs(campaign).All)
         {
+            var listed = campaign.Assumptions.FirstOrDefault(axis => axis.Name == input.Key);
+            var alternatives = listed is null
+                ? GetAlternatives(campaign, input)
+                : Enumerable.Range(0, listed.Levels).Select(listed.Value);
+            double[] ends = [.. alternatives.Append(input.Value).Order()];
+
             // A stress case that sets a mild value must not switch the check off, and a harsh one must stay harsh.
             var value = GetValues(plan, input.Owner, settings).Values[input.Kind.IndexOf(input.Parameter.Name)];
-            double[] ends = [.. GetAlternatives(campaign, input).Append(input.Value).Order()];
-            if (ends.Length > 1 && (value == input.Value || (ends[0] < value && value < ends[^1])))
+            if (ends.Length == 1 || (value != input.Value && (value <= ends[0] || value >= ends[^1])))
+            {
+                continue;
+            }
+
+            if (listed is null)
             {
                 defaults.Add((input with { Value = value }, ends));
+            }
+            else
+            {
+                found.Add(new Assumption([input with { Value = value }], ends) { IsListed = true });
             }
         }
 
         var shared = defaults.GroupBy(
             entry => (entry.Input.Kind.Name, entry.Input.Parameter.Name, entry.Input.Value, entry.Ends[0]));
-        return [.. listed, .. shared.Select(all => new Assumption([.. all.Select(e => e.Input)], all.First().Ends))];
+        return [.. found, .. shared.Select(all => new Assumption([.. all.Select(e => e.Input)], all.First().Ends))];
     }
 
     /// <summary>Returns the kind of an instance, attack or shock, and a copy of its values in one case.</summary>

@@ -15,13 +15,15 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     private const double SimilarMargin = 0.25;
 
     private readonly Campaign _campaign = state.Campaign;
+    private readonly ScenarioPlan _plan = new(state.Campaign);
+    private readonly CellResult _result = state.Results.First(result => result.Cell == cell.Index);
 
     /// <summary>Tests each limit in its tightest case, and stops at the first that does not hold.</summary>
     public AssumptionCheck Run()
     {
         var required = ListRequiredCases();
         var candidates = _campaign.Limits.Select((_, limit) => FindCandidates(required, limit)).ToList();
-        List<JointDraws> all = [.. candidates.SelectMany(draws => draws).Distinct()];
+        List<JointDraws> all = [.. candidates.SelectMany(tests => tests).Select(test => test.Draws).Distinct()];
         if (all.TrueForAll(draws => draws.Case.Assumptions.Length == 0))
         {
             return new AssumptionCheck(cell.Index, Holds: true);
@@ -34,8 +36,9 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
             return failed;
         }
 
-        var tests = candidates
-            .Select((cases, limit) => new Test(cases.MaxBy(draws => draws.GetSample(limit).Harm)!, limit)).ToList();
+        // These few draws can add a case, but cannot excuse one that is tighter at the stated values.
+        var tests = candidates.Select(cases => cases.MaxBy(test => (-test.StatedMargin, test.Sample.Harm))!)
+            .Union(candidates.Select(cases => cases.MaxBy(test => (test.Sample.Harm, -test.StatedMargin))!)).ToList();
         var refutation = FindBreach(tests) ?? CheckListedValues(tests);
         while (refutation is null && tests.FindAll(test => !test.IsDecided) is { Count: > 0 } open)
         {
@@ -72,8 +75,8 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
                     return DescribeError(draws, result.Error);
                 }
 
-                var samples = _campaign.Limits.Select((_, limit) => new LimitSample(_campaign, limit, result));
-                var (worst, sample) = samples.Index().MaxBy(entry => (!entry.Item.Holds, entry.Item.Harm));
+                var samples = limits.Select(limit => (limit, Sample: new LimitSample(_campaign, limit, result)));
+                var (worst, sample) = samples.MaxBy(entry => (!entry.Sample.Holds, entry.Sample.Harm));
                 if (!sample.Holds)
                 {
                     var check = draws.Describe(cell.Index, worst, sample);
@@ -86,19 +89,41 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     }
 
     /// <summary>Returns the cases that may be the tightest for a limit.</summary>
-    private static List<JointDraws> FindCandidates(List<RequiredCase> cases, int limit)
+    private List<Test> FindCandidates(List<RequiredCase> cases, int limit)
     {
-        var tightest = cases.MinBy(entry => (entry.Limits[limit].Margin, !entry.IsCombined))!;
-        var similar = cases.FindAll(e => e.Limits[limit].Margin <= tightest.Limits[limit].Margin + SimilarMargin);
-        var hasCombined = similar.Exists(entry => entry.IsCombined);
-        return [.. similar.Where(e => e == tightest || !(hasCombined && e.IsPartOfCombined)).Select(e => e.Draws)];
+        double GetMargin(RequiredCase entry) => entry.Limits[limit].Margin;
+        var smallest = cases.Min(GetMargin);
+        var similar = cases.FindAll(entry => GetMargin(entry) <= smallest + SimilarMargin);
+        var distinct = similar.Where(
+            entry => !similar.Exists(other => other.Includes(entry) && GetMargin(other) <= GetMargin(entry)));
+        return [.. distinct.SelectMany(entry => ListDraws(entry, limit), (e, d) => new Test(d, limit, GetMargin(e)))];
+    }
+
+    /// <summary>Returns the draws that test a limit. The horizon must not hide their losses.</summary>
+    private JointDraws[] ListDraws(RequiredCase entry, int limit)
+    {
+        var measure = _campaign.Limits[limit].Measure;
+        var terms = _campaign.Measures[measure].GetMeasuredTerms(measure).ToList();
+        var pending = terms.Count((entry.Continued?.Case.Stated.Continuation!.Losses ?? []).Contains);
+        if (pending == 0)
+        {
+            return [entry.Draws];
+        }
+
+        // A continuation omits the terms of a sum that merely grow with time.
+        return pending == terms.Count ? [entry.Continued!] : [entry.Draws, entry.Continued!];
+    }
+
+    private RequiredCase CreateCase(string? name, CaseRequest request, LimitVerdict[] limits)
+    {
+        JointDraws Vary(CaseRequest stated) => new(new VariedCase(_plan, name, stated));
+        var continued = PendingLosses.FinishShocks(_campaign, _result, request);
+        return new RequiredCase(Vary(request), continued is null ? null : Vary(continued), limits);
     }
 
     /// <summary>Lists the cases on which the pass rests, and the attackers' best tactics in them.</summary>
     private List<RequiredCase> ListRequiredCases()
     {
-        var plan = new ScenarioPlan(_campaign);
-        var result = state.Results.First(result => result.Cell == cell.Index);
         var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.InitialPaths, limit.GetFewestPathsToPass() ?? 0));
         RequiredCase Create(int? index)
         {
@@ -106,14 +131,15 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
             var stress = index is { } position ? _campaign.StressCases.All[position] : null;
 
             // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
-            var paths = Math.Max(fewest, address.CountPaths(_campaign, result) / 4);
-            var request = address.CreateRequest(_campaign, state.Grid, result, paths);
-            var varied = new VariedCase(plan, stress?.Name, request);
-            var limits = StressCaseVerdict.Evaluate(_campaign, address.GetCriteria(_campaign, result));
-            return new RequiredCase(new JointDraws(varied), limits)
+            var paths = Math.Max(fewest, address.CountPaths(_campaign, _result) / 4);
+            var request = address.CreateRequest(_campaign, state.Grid, _result, paths);
+            var limits = StressCaseVerdict.Evaluate(_campaign, address.GetCriteria(_campaign, _result));
+            var stresses = _campaign.StressCases;
+            var levels = stress is null ? [.. stresses.BaseValues] : address.GetUncertainties(_campaign, _result);
+            var changes = levels.Index().Where(level => level.Item != stresses.BaseValues[level.Index]);
+            return CreateCase(stress?.Name, request, limits) with
             {
-                IsCombined = stress is { Settings: null },
-                IsPartOfCombined = stress is null or { Uncertainty: >= 0 },
+                AdverseLevels = StressCaseSettings.HasKnownDirections(stresses, levels) ? [.. changes] : null,
             };
         }
 
@@ -122,11 +148,11 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         var stressed = cell.StressCases.Index().Where(stress => stress.Item is { IsAccepted: true, UsesMedians: false })
             .OrderBy(stress => (stress.Item.Limits.Min(limit => limit.Margin), -stress.Index));
         List<RequiredCase> cases = [.. stressed.Skip(excused).Select(stress => Create(stress.Index)), Create(null)];
-        return [.. cases, .. cases.SelectMany(entry => ListTactics(plan, entry))];
+        return [.. cases, .. cases.SelectMany(ListTactics)];
     }
 
     /// <summary>Returns the case under each searched tactic that leaves less headroom than the file's.</summary>
-    private IEnumerable<RequiredCase> ListTactics(ScenarioPlan plan, RequiredCase original)
+    private IEnumerable<RequiredCase> ListTactics(RequiredCase original)
     {
         var varied = original.Draws.Case;
         var searches = state.Evidence.TacticSearches.Where(s => s.Cell == cell.Index && s.StressCase == varied.Name);
@@ -137,23 +163,24 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
                 && limits.Zip(original.Limits).Any(pair => pair.First.Margin < pair.Second.Margin))
             {
                 var request = varied.Stated with { Overrides = best.Tactic, SeedOffset = best.SeedOffset };
-                yield return new RequiredCase(new JointDraws(new VariedCase(plan, varied.Name, request)), limits);
+                yield return CreateCase(varied.Name, request, limits);
             }
         }
     }
 
-    /// <summary>A case with its verdicts at the stated values.</summary>
-    private sealed record RequiredCase(JointDraws Draws, LimitVerdict[] Limits)
+    /// <summary>A case, the same with its shocks run to their end, and its verdicts at the stated values.</summary>
+    private sealed record RequiredCase(JointDraws Draws, JointDraws? Continued, LimitVerdict[] Limits)
     {
-        /// <summary>True if every uncertainty has its worst level.</summary>
-        public bool IsCombined { get; init; }
+        /// <summary>The departures from the base case, or null unless all are known to be adverse.</summary>
+        public HashSet<(int Uncertainty, double Level)>? AdverseLevels { get; init; }
 
-        /// <summary>True if at most one uncertainty departs from the base case.</summary>
-        public bool IsPartOfCombined { get; init; }
+        /// <summary>Returns true if this case has all the stresses of another, and more.</summary>
+        public bool Includes(RequiredCase other) =>
+            other.AdverseLevels is { } fewer && AdverseLevels?.IsProperSupersetOf(fewer) == true;
     }
 
-    /// <summary>One limit in its tightest case.</summary>
-    private sealed record Test(JointDraws Draws, int Limit)
+    /// <summary>One limit in one case.</summary>
+    private sealed record Test(JointDraws Draws, int Limit, double StatedMargin)
     {
         public LimitSample Sample => Draws.GetSample(Limit);
 

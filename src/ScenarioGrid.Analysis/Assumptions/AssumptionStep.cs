@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Analysis.Assumptions;
@@ -11,6 +12,9 @@ internal sealed class AssumptionStep : IDecisionStep
 {
     /// <summary>The number of checked cells at which the search for an alternative ends (assumed).</summary>
     private const int MaxChecks = 6;
+
+    /// <summary>The number of cells that are checked in a sweep of circumstances (assumed).</summary>
+    private const int MaxCircumstances = 16;
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
@@ -31,7 +35,12 @@ internal sealed class AssumptionStep : IDecisionStep
     {
         var cells = state.Frontier.Cells;
         var remaining = MaxChecks - state.Evidence.AssumptionChecks.Count;
-        if (state.Frontier.Recommendation is not { } recommendation || !cells.Any(cell => cell.IsConditional))
+        if (state.Frontier.Recommendation is not { } recommendation)
+        {
+            return state.Campaign is { Current: null, Limits.Count: > 0 } ? FindCircumstance(state) : null;
+        }
+
+        if (!cells.Any(cell => cell.IsConditional))
         {
             return null;
         }
@@ -46,6 +55,21 @@ internal sealed class AssumptionStep : IDecisionStep
         var isOpen = remaining > 0 && recommendation.Cell.Assumptions!.Error is null
             && !cells.Any(cell => cell.HoldsAcrossRanges);
         return isOpen ? FindAlternative(state, recommendation, remaining) : null;
+    }
+
+    /// <summary>Returns the tightest unchecked cell of a sweep of circumstances, all of which must hold.</summary>
+    private static EvaluatedCell? FindCircumstance(DecisionState state)
+    {
+        var cells = state.Frontier.Cells;
+        if (state.Evidence.AssumptionChecks.Count >= MaxCircumstances || cells.Any(c => !c.Passes || c.IsConditional))
+        {
+            return null;
+        }
+
+        // Where no cell shows a loss, the harshest is probably at an end of the ranges.
+        bool IsAtEnd(Axis axis, double value) => axis.Bounds is var (low, high) && (value == low || value == high);
+        int CountEnds(EvaluatedCell cell) => state.Grid.Axes.Zip(cell.Settings, IsAtEnd).Count(isAtEnd => isAtEnd);
+        return cells.Where(LacksCheck).MinBy(cell => (cell.Margin, -CountEnds(cell), -cell.Index));
     }
 
     /// <summary>Returns the rule's choice among the cells that are at least as safe as the last one checked.</summary>

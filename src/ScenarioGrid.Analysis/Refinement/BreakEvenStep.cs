@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
@@ -11,7 +12,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Refinement;
 
-/// <summary>The search for the break-even values of the reported configuration. It never affects a verdict.</summary>
+/// <summary>The search for the break-even values of the advised or proposed change. It affects no verdict.</summary>
 internal sealed class BreakEvenStep : IDecisionStep
 {
     private const int MaxQuantities = 2;
@@ -22,7 +23,9 @@ internal sealed class BreakEvenStep : IDecisionStep
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;
-        if (state.Frontier.FindReported(campaign.Current) is not { Limits.Length: > 0 } cell
+        var isChanged = state.Frontier.Recommendation?.Action == RecommendedAction.Change;
+        var proposal = isChanged ? null : state.Frontier.FindProposal(campaign);
+        if ((proposal ?? state.Frontier.FindReported(campaign.Current)) is not { Limits.Length: > 0 } cell
             || state.Evidence.BreakEven?.Cell == cell.Index)
         {
             return null;
@@ -31,11 +34,20 @@ internal sealed class BreakEvenStep : IDecisionStep
         var result = state.Results.First(other => other.Cell == cell.Index);
         var start = FindStart(campaign, cell);
         var address = new CaseAddress(cell.Index, start.Index);
-        var paths = ChoosePaths(state, address.GetCriteria(campaign, result));
+
+        // Without a verdict at the stated values, fewer paths would only suggest headroom that may not exist.
+        var isDecided = cell is { Verdict: Verdict.Fail } or { Passes: true, IsTested: true };
+        var paths = isDecided ? ChoosePaths(state, address.GetCriteria(campaign, result)) : 0;
         var request = address.CreateRequest(campaign, state.Grid, result, paths) with
         {
             Overrides = start.Attack?.Tactic ?? [], KeepsTimeGrid = true, MeasuresOnlyCriteria = true,
         };
+        if (PendingLosses.FinishShocks(campaign, result, request) is { Continuation.Losses: var losses } continued
+            && campaign.Limits.All(limit => losses.Contains(limit.Measure)))
+        {
+            request = continued;
+        }
+
         var groups = FindGroups(campaign, request);
         var holds = BreakEvenSearch.Holds(start.Limits);
         var searches = groups.ConvertAll(group => new BreakEvenSearch(1, holds, group.GetEnd(holds), group.Scale));
@@ -119,7 +131,7 @@ internal sealed class BreakEvenStep : IDecisionStep
             .Where(shock => shock is { StressInput: WellKnownNames.Ports.LogShift, Timing.Severity: > 0 }).ToList();
         double GetShift(double time) => shocks.Where(s => time >= s.Timing.Onset).Sum(s => s.At(time - s.Timing.Onset));
         var times = shocks.SelectMany(s => s.Shock.GetBreakpoints(s.Timing.Severity).Append(0)
-            .Select(time => Math.Min(campaign.Grid.Horizon, s.Timing.Onset + time * s.Timing.Scale)));
+            .Select(time => Math.Min(plan.Campaign.Grid.Horizon, s.Timing.Onset + time * s.Timing.Scale)));
         return shocks.DistinctBy(shock => shock.Target).Count() == 1
             ? LaneMath.Exp(times.Select(GetShift).MaxBy(Math.Abs)) - 1
             : null;

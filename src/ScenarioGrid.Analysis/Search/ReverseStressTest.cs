@@ -1,7 +1,14 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 
@@ -49,7 +56,7 @@ public sealed class ReverseStressTest
     }
 
     /// <summary>
-    /// Finds the breaking points, and also evaluates the stress cases and checks the time step, so that
+    /// Finds the breaking points, and also evaluates the stress cases and challenges a pass, so that
     /// the configuration gets the status that a run would give it. The search alone omits cases that cannot be scaled,
     /// such as another model.
     /// </summary>
@@ -68,7 +75,18 @@ public sealed class ReverseStressTest
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
         var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results))
             .Run(new ParallelOptions());
-        var assessment = Assess(evaluated, results[0]).Given(evaluated with { Current = null }, check);
+        var state = new DecisionState(evaluated with { Current = results[0].Cell }, results, DecisionEvidence.None);
+        var assessment = Assess(evaluated, results[0]);
+        if (assessment.Status == RunStatus.Pass)
+        {
+            var runner = new LocalCaseRunner(evaluated, new ParallelOptions());
+            state = DecisionProcess.Apply(
+                [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, CancellationToken.None);
+            assessment = Assess(evaluated, results[0], state.Frontier.Cells[0]);
+        }
+
+        assessment = assessment.Given(evaluated with { Current = null }, check);
+        assessment = ConditionAssessment.Apply(assessment, new AssessmentContext(state));
         if (assessment.Status == RunStatus.Undecided
             && Frontier.EvaluateCell(evaluated, grid, results[0]) is { Verdict: Verdict.Undecided } open)
         {
@@ -88,11 +106,11 @@ public sealed class ReverseStressTest
             .Select(same => new AxisValue(same.First().Axis, same.First().BaseValue + same.Sum(move => move.Change)));
     }
 
-    private static RunAssessment Assess(Campaign campaign, CellResult result)
+    private static RunAssessment Assess(Campaign campaign, CellResult result, EvaluatedCell? challenged = null)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var assessor = new RunAssessor(
-            cellCount: 1, currentCell: null, cell => Frontier.EvaluateCell(campaign, grid, cell));
+            cellCount: 1, currentCell: null, cell => challenged ?? Frontier.EvaluateCell(campaign, grid, cell));
         assessor.Add(result);
         return assessor.Assess(isFinished: true, disputedCells: 0);
     }

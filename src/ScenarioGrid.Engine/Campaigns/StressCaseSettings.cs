@@ -72,7 +72,7 @@ public static class StressCaseSettings
     }
 
     /// <summary>Returns true if every level that differs from its base value is known to be more adverse.</summary>
-    internal static bool HasKnownDirections(StressCaseSet cases, double[] levels) => cases.Axes.Index().All(axis =>
+    public static bool HasKnownDirections(StressCaseSet cases, double[] levels) => cases.Axes.Index().All(axis =>
         levels[axis.Index] == cases.BaseValues[axis.Index]
         || IsMilder(axis.Item, cases.BaseValues[axis.Index], levels[axis.Index]));
 

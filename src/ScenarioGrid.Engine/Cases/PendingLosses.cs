@@ -38,4 +38,11 @@ public static class PendingLosses
             !measure.IsSum && (IsCreditLoss(measure) || (endsInPause && measure.Port.IsLoss));
         return [.. Enumerable.Range(0, campaign.Measures.Count).Where(index => IsPending(campaign.Measures[index]))];
     }
+
+    /// <summary>Returns the request continued to the end of its shocks, or null if that adds no losses.</summary>
+    public static CaseRequest? FinishShocks(Campaign campaign, CellResult result, CaseRequest request) =>
+        Find(campaign, result) is [_, ..] losses
+        && Continuation.Create(campaign, request.Settings, losses) is { HasUnfinishedShock: true } continuation
+            ? request with { Continuation = continuation }
+            : null;
 }

@@ -38,12 +38,20 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
             return [];
         }
 
-        // Cases that are judged by medians apply only at the stated values, so they do not replace an assumption.
-        bool IsStressed(int axis) => stressCases.All.Any(stressCase =>
-            stressCase is { UsesMedians: false, Settings: { } levels } && levels[axis] != stressCases.BaseValues[axis]);
-        var varied = sweep.Axes.Concat(stressCases.Axes.Where((_, a) => IsStressed(a)))
-            .SelectMany(axis => CampaignInputs.GetKeys(system.Instances, sweep, axis));
-        return axes.FindAll(axis => IsUsable(map.Entries.First(entry => entry.Key == axis.Name).Value, axis, varied));
+        IEnumerable<string> GetKeys(Axis axis) => CampaignInputs.GetKeys(system.Instances, sweep, axis);
+        SpecNode Locate(Axis axis) => map.Entries.First(entry => entry.Key == axis.Name).Value;
+
+        // A level that is set through a slot would replace the assumption in every stress case.
+        foreach (var stressed in stressCases.Axes.Where(axis => axis.Target == AxisTarget.SlotParameter))
+        {
+            foreach (var axis in axes.IntersectBy(GetKeys(stressed), axis => axis.Name))
+            {
+                keys.Problems.Add(Locate(axis), "CHOICE", $"{axis.Name} is also set by {stressed.Name} under "
+                    + $"uncertainties; write {axis.Name} in both sections");
+            }
+        }
+
+        return axes.FindAll(axis => IsUsable(Locate(axis), axis, sweep.Axes.SelectMany(GetKeys)));
     }
 
     private bool IsUsable(SpecNode node, Axis axis, IEnumerable<string> varied)
@@ -58,8 +66,8 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
         // These are not errors, so that a command can vary or set the input without editing the section.
         if (varied.Contains(axis.Name))
         {
-            keys.Problems.Warn(node, "NO_EFFECT", $"{axis.Name} is already varied by the sweep, the presets or the "
-                + "uncertainties, so this entry has no effect; remove it");
+            keys.Problems.Warn(node, "NO_EFFECT", $"{axis.Name} is already varied by the sweep or the presets, "
+                + "so this entry has no effect; remove it");
             return false;
         }
 

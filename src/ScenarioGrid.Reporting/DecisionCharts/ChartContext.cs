@@ -180,7 +180,7 @@ internal sealed class ChartContext
     {
         if (cell.IsConditional)
         {
-            return new VerdictLabel(Verdict.Undecided) { Word = "conditional" };
+            return VerdictLabel.Conditional;
         }
 
         var label = new VerdictLabel(cell.Verdict);

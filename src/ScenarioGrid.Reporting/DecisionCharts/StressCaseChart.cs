@@ -62,7 +62,7 @@ internal static class StressCaseChart
 
     private static Bar CreateBaseBar(ChartContext context, EvaluatedCell cell)
     {
-        var label = Judge(context, cell.Limits);
+        var label = cell.IsConditional ? VerdictLabel.Conditional : Judge(context, cell.Limits);
         var isUntested = !cell.IsTested && label?.Verdict == Verdict.Pass;
         return new Bar("", context.Figure.GetEstimate(cell), isUntested ? VerdictLabel.NotTested : label);
     }

@@ -13,6 +13,9 @@ internal sealed record VerdictLabel(Verdict Verdict)
     /// <summary>The label of a pass in a configuration in which an attack cannot take effect.</summary>
     public static VerdictLabel NotTested { get; } = new(Verdict.Undecided) { Word = "not tested" };
 
+    /// <summary>The label of a pass that does not hold when the assumed inputs vary.</summary>
+    public static VerdictLabel Conditional { get; } = new(Verdict.Undecided) { Word = "conditional" };
+
     public string Word { get; init; } = Verdict.ToString().ToLowerInvariant();
 
     /// <summary>An explanation whose first character is the mark that follows the word, or null.</summary>

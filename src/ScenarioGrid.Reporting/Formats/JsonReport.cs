@@ -150,7 +150,7 @@ internal sealed class JsonReport : ReportFormat
         node["objectives"] = ToArray(cell.Objectives.Select(ConvertEstimate));
         node["limits"] = ToArray(cell.Limits.Select(limit => ToCode(limit.Verdict)));
         node["passes"] = cell.Passes;
-        node["verdict"] = ToCode(cell.Verdict);
+        node["verdict"] = cell.IsConditional ? RunStatus.Conditional.ToCode() : ToCode(cell.Verdict);
         node["stoppedEarly"] = cell.IsStopped;
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
         node["frontierProbability"] = ToNumber(data.GetFrontierProbability(result.Cell));

@@ -36,7 +36,7 @@ internal static partial class AssumptionsBlock
         table.AddFigures("Rank correlation", range => drivers.Find(driver => driver.Input.Key == range.Key)
             ?.Correlation.ToString("+0.00;-0.00", CultureInfo.InvariantCulture) ?? "");
 
-        List<MemoNote> notes = [.. cells.Select(cell => Describe(context, cell))];
+        List<MemoNote> notes = [.. cells.Reverse().Select(cell => Describe(context, cell))];
         notes.Add(new MemoNote("Inputs", DescribeOrigins(inputs)));
         notes.AddRange(DataNotes.Create(context.Campaign));
         notes.AddRange(ShockSummary.GetNotes(context.Campaign));
@@ -51,7 +51,8 @@ internal static partial class AssumptionsBlock
         var inputs = check.ListedValues.Count > 0
             ? $"{Prose.Count(check.ListedValues.Count, "listed value")} tried"
             : $"{Prose.Count(check.Inputs, "input")} drawn {check.Draws} times";
-        var scope = $"{inputs} for {context.Name(cell)} in {context.NameCase(check.StressCase)}.";
+        var end = check.Case?.Continuation is null ? "" : ", with shocks completed";
+        var scope = $"{inputs} for {context.Name(cell)} in {context.NameCase(check.StressCase)}{end}.";
         var text = check switch
         {
             { Error: not null } => ConditionalVerdict.DescribeResult(context, check),

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -12,9 +13,14 @@ internal static class BreakEvenNote
     public static MemoNote? Create(MemoContext context)
     {
         if (context.Data.Outcome.Evidence.BreakEven is not { } found
-            || context.Cells.FirstOrDefault(shown => shown.Index == found.Cell) is not { } cell)
+            || context.Data.FindCell(found.Cell) is not { } cell)
         {
             return null;
+        }
+
+        if (cell is { Verdict: Verdict.Undecided } or { Passes: true, IsTested: false })
+        {
+            return new MemoNote(Label, "No headroom is shown. A limit may already break at the stated values.");
         }
 
         if (found.Values.Count == 0)

@@ -13,7 +13,8 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The title and the explanation of a run whose status is conditional.</summary>
 internal sealed class ConditionalVerdict(MemoContext context)
 {
-    private const int MaxErrorWords = 22;
+    private const int MaxErrorWords = 20;
+    private const double MostPaths = 0.5;
 
     private readonly Finding _reason = FindReason(context)!;
 
@@ -28,12 +29,11 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     public string GetTitle()
     {
-        var counts = context.Data.Assessment.Counts;
         if (Cell is not { } cell)
         {
             return _reason.Code == FindingCode.Draft
                 ? $"{Subject} for this draft's placeholder values"
-                : $"{Subject} in only {counts.Passing} of {counts.Total} circumstances";
+                : $"{Subject} in only some of the {context.Data.Assessment.Counts.Total} circumstances";
         }
 
         var isObvious = context.Campaign.Proposal is null && context.GetRole(cell) is "Current" or "Scenario";
@@ -48,9 +48,9 @@ internal sealed class ConditionalVerdict(MemoContext context)
         (FindingCode.Draft, _) =>
             ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."],
         (FindingCode.PeakExceedsLimit, _) => [.. FindingText.GetSentences(context.Data, [_reason])],
-        (_, null) => ["The sweep varies circumstances rather than decisions, and a limit fails in some of them."],
+        (_, null) => ["The sweep varies circumstances rather than decisions.", .. DescribeWorstCircumstance()],
         (_, { Error: not null } check) => [DescribeResult(context, check)],
-        (_, var check) => [DescribeResult(context, check), DescribeRemedy()],
+        (_, var check) => [DescribeResult(context, check), DescribeRemedy(check)],
     };
 
     /// <summary>States the result for the tightest limit when the assumed inputs vary.</summary>
@@ -64,7 +64,9 @@ internal sealed class ConditionalVerdict(MemoContext context)
         var limit = context.Limits[check.Limit];
         var inputs = check.ListedValues.Count > 0 ? "At the worst listed assumptions" : "When assumptions vary";
         var place = check.StressCase is null ? "" : " under stress";
-        if (check.BreachShare is not { } share)
+
+        // A percentile from few paths is rough, so the share of breaches is preferred unless most paths breach.
+        if (check.BreachShare is not ({ } share and < MostPaths))
         {
             var statistic = MeasureLabels.Get(context.Campaign, limit.Measure, limit.Statistic);
             return $"{inputs}{place}, {statistic} is {limit.Format(check.Value)} (limit {limit.LimitText}).";
@@ -79,7 +81,18 @@ internal sealed class ConditionalVerdict(MemoContext context)
             + $"({Figures.FormatExact(allowed, Fraction.Info)} allowed).";
     }
 
-    private string DescribeRemedy()
+    private IEnumerable<string> DescribeWorstCircumstance()
+    {
+        var worst = context.Data.Cells.Where(cell => !cell.Passes || !cell.IsTested || cell.IsConditional)
+            .MinBy(cell => (MemoContext.Rank(cell.Verdict), cell.Margin))!;
+        var settings = MemoContext.Shorten(context.DescribeDifferences(worst, context.Cells[0]), maxWords: 16);
+        yield return $"{settings}: {MemoContext.FormatVerdict(worst).Text}.";
+        yield return worst.IsConditional
+            ? DescribeResult(context, worst.Assumptions!)
+            : $"{context.DescribeTightestLimit(worst.Limits)}.";
+    }
+
+    private string DescribeRemedy(AssumptionCheck check)
     {
         if (ProposalSummary.AppendToCells(context).FirstOrDefault(cell => cell.HoldsAcrossRanges) is { } other)
         {
@@ -88,7 +101,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
         var option = context.Data.Recommendation?.Options.FirstOrDefault(o => o.Kind == OptionKind.Unconditional);
         return option is null
-            ? "Measurements can narrow the ranges."
+            ? $"Measure {check.Condition?.Input.Key} first."
             : $"{context.DescribeDifferences(option.Cell, context.Data.Recommendation!.Cell)} holds throughout.";
     }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -122,7 +124,7 @@ public sealed record DecisionMemo
     /// <remarks>The title and the first sentence are shortened if necessary. Other sentences move as a whole.</remarks>
     internal DecisionMemo FitHeadline()
     {
-        var title = Prose.Shorten(Title, MaxHeadlineWords / 2);
+        var title = Prose.Shorten(Title, MaxHeadlineWords * 3 / 5);
         var room = MaxHeadlineWords - Prose.GetWords($"{VerdictText.Label(Status)} {title}").Length;
         List<string> kept = [];
         foreach (var sentence in Verdict.Where(text => kept.Count == 0 || Prose.GetWords(text).Length <= room))
@@ -138,10 +140,12 @@ public sealed record DecisionMemo
     /// <summary>Describes the largest uncovered loss of each of the two parties that lose most.</summary>
     private static MemoNote? DescribeUncoveredLosses(MemoContext context)
     {
+        string GetLabel(UncoveredLoss loss) =>
+            MeasureLabels.Get(context.Campaign, context.Campaign.IndexOfMeasure(loss.Measure.Name));
         var losses = context.Data.UncoveredLosses.DistinctBy(loss => loss.Bearer).Take(2).Select(loss =>
-            $"{Figures.FormatDollars(loss.ExpectedShortfall)} for {loss.Bearer} ({loss.Measure.Name})").ToList();
+            $"{Figures.FormatDollars(loss.ExpectedShortfall)} for {loss.Bearer} ({GetLabel(loss)})").ToList();
         var owner = context.Cells is [_, var reported] ? $" of {context.Name(reported)}" : "";
-        var text = $"{Prose.List(losses)}. Basis: ES 99 in the base case{owner}.";
+        var text = $"{Prose.List(losses)}. This is the mean of the worst 1 % of paths in the base case{owner}.";
         return losses.Count == 0 ? null : new MemoNote("No limit covers", text);
     }
 }

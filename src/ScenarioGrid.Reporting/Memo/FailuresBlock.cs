@@ -108,7 +108,7 @@ internal sealed class FailuresBlock(MemoContext context)
         if (unstressed.Count > 0)
         {
             var hasOthers = unstressed.Count < context.Cells.Count;
-            items.Add(hasOthers ? $"Stress cases for {context.Name(unstressed[0])}." : "Stress cases.");
+            items.Add($"Stress beyond the base case{(hasOthers ? $" for {context.Name(unstressed[0])}" : "")}.");
         }
 
         items.AddRange(attacks.GetUntested());

@@ -254,6 +254,8 @@ internal sealed class ImpactBlock(MemoContext context)
             Verdict.Pass when failsUnderStress => new MemoValue("fails stress", Verdict.Undecided),
             Verdict.Pass when stressVerdicts.Count == 0 && context.Campaign.StressCases.All.Count > 0 && !cell.Passes =>
                 new MemoValue("undecided (stress)", Verdict.Undecided),
+            Verdict.Pass when cell is { Passes: true, IsTested: false } => MemoContext.FormatVerdict(cell),
+            Verdict.Pass when cell.IsConditional => new MemoValue("pass at stated values", Verdict.Undecided),
             _ => MemoContext.FormatVerdict(verdict),
         };
     }

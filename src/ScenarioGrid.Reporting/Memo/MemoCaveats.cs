@@ -110,7 +110,7 @@ internal static class MemoCaveats
     private static IEnumerable<string> DescribeWorstCircumstance(MemoContext context)
     {
         var failed = context.Data.Cells.Where(cell => cell.Limits.Any(limit => limit.Verdict == Verdict.Fail));
-        if (context is { Data.Recommendation: null, Cells: [{ Passes: true } shown, ..] }
+        if (context is { Data.Recommendation: null, Current: not null, Cells: [{ Passes: true } shown, ..] }
             && failed.MinBy(cell => cell.Limits.Min(limit => limit.Margin)) is { } worst)
         {
             var settings = MemoContext.Shorten(context.DescribeDifferences(worst, shown), maxWords: 16);

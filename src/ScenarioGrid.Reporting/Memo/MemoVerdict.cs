@@ -41,16 +41,14 @@ internal sealed class MemoVerdict(MemoContext context)
             "The current configuration breaches a limit, and the proposal is not shown to fix it",
         RunStatus.Fail when context.Proposed?.Verdict == Verdict.Undecided => "No configuration is shown to pass yet",
         RunStatus.Fail => "No tested configuration can be recommended",
-        RunStatus.Pass when context.Cells is [var only] && Counts.Total == 1 =>
-            "The scenario meets its limits" + (only.StressCases.Any(c => c.Fails) ? " in the base case" : ""),
+        RunStatus.Pass when Counts.Total == 1 => "The scenario meets its limits",
         RunStatus.Pass when context.GetFindings(FindingCode.ProposalNotSupported).Count > 0 =>
-            "The proposal meets the limits in the base case, but does not pass every stress case",
+            "The proposal meets the limits in the required share of the stress cases",
         RunStatus.Pass when context.Campaign.Proposal is not null && context.Current is not null =>
-            "No change required. The proposal also meets the limits",
+            "The proposal meets the limits, as does the current configuration",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
-        RunStatus.Pass when context.Data.Recommendation is null && Counts.Passing < Counts.Total =>
-            $"The limits hold in only {Counts.Passing} of {Counts.Total} configurations",
+        RunStatus.Pass when context.Current is null => "The limits hold in every circumstance",
         _ => "No recommendation",
     };
 
@@ -86,9 +84,12 @@ internal sealed class MemoVerdict(MemoContext context)
             return [failure, Describe(proposed), DescribeDecisiveFigure(first)];
         }
 
+        var subject = context is { Status: RunStatus.Pass, Cells: [_] }
+            ? ProposalSummary.Find(context) ?? first
+            : first;
         string?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
-            : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
+            : [DescribeStatus(subject), DescribeDecisiveFigure(subject), DescribeConsequence()];
         return [.. sentences.OfType<string>()];
     }
 
@@ -253,7 +254,8 @@ internal sealed class MemoVerdict(MemoContext context)
 
         if (context.Cells[0] is { Verdict: Verdict.Undecided } or { NeededHorizon: not null })
         {
-            return FindObstacle(context.Cells[0]);
+            var showsNoLoss = context.Cells[0].Limits.Any(limit => limit is { Verdict: Verdict.Undecided, Margin: 1 });
+            return FindObstacle(context.Cells[0]) ?? (showsNoLoss ? "The paths cannot rule out a rare loss." : null);
         }
 
         var verb = Counts.Passing == 1 ? "passes" : "pass";

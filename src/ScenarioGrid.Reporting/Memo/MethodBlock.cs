@@ -103,7 +103,8 @@ internal static class MethodBlock
         };
         return campaign.Limits.Count == 0
             ? "No limits are set."
-            : $"A limit passes if its whole 95 % confidence interval meets it. {stress}";
+            : "A limit passes if its whole 95 % confidence interval meets it, and it holds when assumptions vary. "
+                + stress;
     }
 
     private static string FormatHorizon(Campaign campaign) => Prose.Duration(campaign.Grid.Horizon);

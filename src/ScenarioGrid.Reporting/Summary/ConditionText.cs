@@ -29,7 +29,7 @@ public static class ConditionText
         var bound = FormatBreakEven(campaign, check.Condition);
         if (check.Condition.Partner is { } partner)
         {
-            return $"until {label} is {bound} and {Name(campaign, partner.Input)} {FormatBreakEven(campaign, partner)}";
+            return $"unless both {DescribeBreach(campaign, check.Condition)} and {DescribeBreach(campaign, partner)}";
         }
 
         var assumed = $"(assumed: {Format(campaign, input, input.Value)})";
@@ -48,6 +48,13 @@ public static class ConditionText
 
     internal static ParameterInfo FindParameter(Campaign campaign, AssumedRange input) =>
         new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
+
+    private static string DescribeBreach(Campaign campaign, PassCondition condition)
+    {
+        var direction = condition.BreakEven > condition.Input.Value ? "exceeds" : "is below";
+        var verb = IsDiscrete(campaign, condition.Input) ? "is" : direction;
+        return $"{Name(campaign, condition.Input)} {verb} {FormatBreakEven(campaign, condition)}";
+    }
 
     private static string Name(Campaign campaign, AssumedRange input) =>
         SettingLabels.ToLowerCase(GetLabel(campaign, input));

@@ -41,8 +41,18 @@ public static class ReverseStressSummary
         var label = VerdictText.Label(assessment.Status);
         if (assessment.Status == RunStatus.Fail && !result.BaseCase.ViolatesLimit)
         {
-            yield return $"{label}: the configuration exceeds a limit in a stress case under 'uncertainties'. "
+            yield return $"{label}: the configuration exceeds a limit in a stress case or under attack. "
                 + "'scenariogrid run' names it.";
+        }
+
+        if (assessment.Status == RunStatus.Conditional)
+        {
+            yield return $"{label}: the pass rests on assumptions or placeholders. 'scenariogrid run' names them.";
+        }
+
+        if (VerdictText.FindNeededHorizon(assessment) is { } horizon)
+        {
+            yield return $"{label}: losses follow the end of the scenario. Use a horizon of {horizon}.";
         }
 
         if (assessment.Status == RunStatus.Undecided)

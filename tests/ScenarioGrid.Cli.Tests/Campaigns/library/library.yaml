@@ -16,6 +16,6 @@ scenario:
   stress:
     - {at: 10m, shock: price-jump, market: eth, size: -35 %, fall: 1h, recovery: 30d}
 limits:
-  - lending.badDebt.p90 < 60k USD
+  - lending.badDebt.p90 < 115k USD
 assumptions:
   lending.responsiveShare: [0 %]

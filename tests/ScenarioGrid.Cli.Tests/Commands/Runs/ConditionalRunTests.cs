@@ -16,6 +16,7 @@ public sealed class ConditionalRunTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_library_a_local_run_and_a_cluster_give_equal_findings()
     {
         var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "library", "library.yaml");

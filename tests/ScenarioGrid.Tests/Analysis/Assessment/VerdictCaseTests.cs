@@ -26,4 +26,17 @@ public class VerdictCaseTests
 
         Assert.Equal(expected, result.Assessment.Status);
     }
+
+    [Theory]
+    [InlineData("horizon: 4h", "horizon: 1h")]
+    [InlineData("seed: 1", "sweep: {crash.size: [-5 %, -35 %]}")]
+    [InlineData("seed: 1", "uncertainties: {crash.size: [-5 %], eth.volatility: [40 %/yr]}")]
+    [InlineData("seed: 1", "uncertainties: {pool.refillTime: [61s]}")]
+    public async Task A_short_horizon_or_a_milder_case_does_not_clear_a_condition(string line, string replacement)
+    {
+        var text = TestCampaigns.ReadCase("verdict/listed-assumption-fails");
+        var campaign = TestCampaigns.Parse(text.Replace(line, replacement, StringComparison.Ordinal));
+
+        Assert.Equal(RunStatus.Conditional, (await CampaignRunner.RunAsync(campaign)).Assessment.Status);
+    }
 }

@@ -64,6 +64,8 @@ public class AssumptionStepTests
     [InlineData(0.8, "assumptions: {pool.liquidity: [90M USD]}", RunStatus.Pass)]
     [InlineData(0.8, "assumptions: {pool.liquidity: [79M USD, 1B USD]}", RunStatus.Conditional)]
     [InlineData(0.8, "uncertainties: {pool.liquidity: [99M USD]}", RunStatus.Conditional)]
+    [InlineData(0.4, "uncertainties: {pool.liquidity: [99M USD]}\nassumptions: {pool.liquidity: [30M USD]}",
+        RunStatus.Conditional)]
     public void The_status_follows_from_the_ranges_in_the_file(double limit, string more, RunStatus expected) =>
         Assert.Equal(expected, GetStatus(Check(CreateCampaign(DepthAbove(limit), more: more))));
 
@@ -148,8 +150,7 @@ public class AssumptionStepTests
 
     [Theory]
     [InlineData("assumptions: {pool.liquidity: [100M USD]}")]
-    [InlineData("assumptions: {pool.fee: [1 %]}\nuncertainties: {pool.fee: [2 %]}")]
-    [InlineData("assumptions: {eth.volatility: [20 %/yr]}\nuncertainties: {pool.market.volatility: [30 %/yr]}")]
+    [InlineData("assumptions: {pool.fee: [1 %]}\nsweep: {pool.fee: [2 %]}")]
     public void An_assumption_without_an_effect_gets_a_warning(string section)
     {
         var campaign = CreateCampaign(DepthAbove(0.75), more: section);
