@@ -2,7 +2,7 @@ version: 1
 campaign: lending
 description: How high can the liquidation threshold of a lending market be if the collateral loses 30 % in an hour?
 seed: 1
-paths: 2560
+paths: 256
 scenario:
   horizon: 6h
   tick: 1m
@@ -22,4 +22,4 @@ objectives:
   robustness: minimise loans.badDebt.mean
   efficiency: maximise loans.capitalEfficiency.mean
 limits:
-  - loans.badDebt.mean < 100k USD
+  - loans.badDebt.p95 < 100k USD

@@ -24,8 +24,8 @@ input=${DEMO_CHAIN[1]}
 node_id=$DEMO_CHAIN_PID
 exec {input}>&-
 wait "$node_id"
-"$root/scenariogrid" run "$folder/aave/campaign.yaml" --runs "$folder/runs" --id demo
+"$root/scenariogrid" run "$folder/aave/campaign.yaml" --runs "$folder/runs" --id demo || [ $? -eq 98 ]
 
-# The exit code of `run` shows that the limits are met. This confirms that the report also recommends an action.
+# A starter is a draft, so meeting its limits gives the status conditional.
 "$root/scenariogrid" report demo --runs "$folder/runs" --format json --out - |
-  jq -e '.recommendation.action | . == "keep" or . == "change"' >/dev/null
+  jq -e '.status == "conditional" and .recommendation.action == "keep"' >/dev/null

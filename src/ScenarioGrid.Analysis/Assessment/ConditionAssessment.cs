@@ -20,7 +20,7 @@ internal static class ConditionAssessment
     }
 
     /// <summary>Returns the conditions, with the one that matters most to the reader first.</summary>
-    private static IEnumerable<Finding> FindConditions(AssessmentContext context)
+    private static List<Finding> FindConditions(AssessmentContext context)
     {
         var conditional = context.AssessedCells.Reverse().Where(cell => cell.IsConditional);
         List<Finding> findings = [.. conditional.Select(cell => Describe(context, cell.Assumptions!))];

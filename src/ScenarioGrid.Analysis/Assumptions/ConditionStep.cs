@@ -22,12 +22,20 @@ internal sealed class ConditionStep : IDecisionStep
         }
 
         var varied = new VariedCase(new ScenarioPlan(state.Campaign), open.StressCase, open.Case!);
-        var explained = open with { Condition = FindCondition(varied, open, runner) };
+        var explained = MeasureInFull(varied, open, runner) with { Condition = FindCondition(varied, open, runner) };
         return state.Evidence with
         {
             AssumptionChecks = [.. state.Evidence.AssumptionChecks.Select(c => c.Cell == open.Cell ? explained : c)],
         };
     }
+
+    /// <summary>Repeats listed values on all paths, because the check stops as soon as a breach is obvious.</summary>
+    private static AssumptionCheck MeasureInFull(VariedCase varied, AssumptionCheck check, ICaseRunner runner) =>
+        check.ListedValues.Count > 0
+        && runner.Run([varied.CreateRequest(check.ListedValues, varied.Stated.Paths)]) is [{ Error: null } result]
+        && new LimitSample(varied.Campaign, check.Limit, result) is { Holds: false } sample
+            ? check with { Value = sample.Value, BreachShare = sample.BreachShare }
+            : check;
 
     private static PassCondition FindCondition(VariedCase varied, AssumptionCheck check, ICaseRunner runner)
     {

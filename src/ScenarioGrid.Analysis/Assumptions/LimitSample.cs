@@ -34,8 +34,7 @@ internal sealed class LimitSample
     public bool IsClearBreach => !Holds && _sample.Weighted is null && IsClear(designEffect: 1);
 
     /// <summary>The mean of the measure, with the sign that makes higher values worse.</summary>
-    public double MeanHarm =>
-        _sample.Paths == 0 ? 0 : new Mean().Evaluate(_sample).Value * (_limit.Sign[0] == '<' ? 1 : -1);
+    public double MeanHarm => _sample.Paths == 0 ? 0 : Sign * new Mean().Evaluate(_sample).Value;
 
     /// <summary>A key that is larger for a worse sample. The mean separates percentiles that are all 0.</summary>
     public (double Excess, double Mean) Harm => (-Judge(Estimate.Exact(Value, _sample.Paths)).Margin, MeanHarm);
@@ -45,6 +44,8 @@ internal sealed class LimitSample
         _limit.Statistic is ['p', >= '0' and <= '9', ..] && _sample is { Weighted: null, Paths: > 0 }
             ? _sample.Sorted.ToArray().Count(value => !Meets(value)) / (double)_sample.Paths
             : null;
+
+    private int Sign => _limit.Sign[0] == '<' ? 1 : -1;
 
     /// <summary>Returns true if a confidence interval confirms the estimate.</summary>
     /// <param name="designEffect">The number of correlated paths that count as one independent path.</param>

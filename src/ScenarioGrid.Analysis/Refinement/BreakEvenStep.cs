@@ -130,7 +130,7 @@ internal sealed class BreakEvenStep : IDecisionStep
         var shocks = plan.GetShocks(plan.Cells.Settings(0))
             .Where(shock => shock is { StressInput: WellKnownNames.Ports.LogShift, Timing.Severity: > 0 }).ToList();
         double GetShift(double time) => shocks.Where(s => time >= s.Timing.Onset).Sum(s => s.At(time - s.Timing.Onset));
-        var times = shocks.SelectMany(s => s.Shock.GetBreakpoints(s.Timing.Severity).Append(0)
+        var times = shocks.SelectMany(s => (s.Shock.GetBreakpoints(s.Timing.Severity) ?? []).Append(0)
             .Select(time => Math.Min(plan.Campaign.Grid.Horizon, s.Timing.Onset + time * s.Timing.Scale)));
         return shocks.DistinctBy(shock => shock.Target).Count() == 1
             ? LaneMath.Exp(times.Select(GetShift).MaxBy(Math.Abs)) - 1

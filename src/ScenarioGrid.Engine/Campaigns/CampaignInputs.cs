@@ -62,10 +62,7 @@ public sealed class CampaignInputs
             var isDefaultAnInput = !parameter.IsNumericalSetting && !overridden.Contains(parameter.Name);
             if (parameter.ExclusionReason is null && (isChosen || isDefaultAnInput))
             {
-                yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source)
-                {
-                    IsStressed = _stressedKeys.Contains($"{owner.Name}.{parameter.Name}"),
-                };
+                yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source);
             }
         }
     }

@@ -39,7 +39,8 @@ internal sealed class ExpectedShortfall(string name, decimal percent)
         var quantile = weighted.UpperQuantile(TailShare).Value;
         var (value, low, high, error, paths) = weighted.Mean(path => Math.Max(0, path - quantile));
         return new Estimate(
-            quantile + value / TailShare, quantile + low / TailShare, quantile + high / TailShare, error / TailShare, paths);
+            quantile + value / TailShare, quantile + low / TailShare, quantile + high / TailShare, error / TailShare,
+            paths);
     }
 
     protected override Estimate Compute(Sample sample)

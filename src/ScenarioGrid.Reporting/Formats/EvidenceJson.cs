@@ -93,7 +93,7 @@ internal static class EvidenceJson
         var drivers = check.Drivers.Where(driver => driver.IsSignificant)
             .Select(driver => ConvertRange(driver.Input, "rankCorrelation", _ => driver.Correlation));
         var conditions = new[] { check.Condition, check.Condition?.Partner }.OfType<PassCondition>()
-            .Select(c => ConvertRange(c.Input, "breakEven", parameter => ConvertBreakEven(parameter, c.BreakEven)));
+            .Select(c => ConvertRange(c.Input, "breakEven", parameter => ConvertIfKnown(parameter, c.BreakEven)));
         return new JsonObject
         {
             ["cell"] = check.Cell,
@@ -111,6 +111,6 @@ internal static class EvidenceJson
         };
     }
 
-    private static JsonNode? ConvertBreakEven(ParameterInfo parameter, double? value) =>
+    private static JsonValue? ConvertIfKnown(ParameterInfo parameter, double? value) =>
         value is { } known ? ConvertParameter(parameter, known) : null;
 }

@@ -20,4 +20,4 @@ current: {lending.assets.WETH.thresholdCut: 0 %}
 objectives:
   loss: minimise lending.badDebt.mean
 limits:
-  - lending.badDebt.mean < 100k USD
+  - lending.badDebt.p90 < 100k USD

@@ -295,7 +295,7 @@ public sealed class TacticStepTests
     [Theory]
     [InlineData("pool.liquidity=2M USD", true)]
     [InlineData(DeepPool, false)]
-    public void A_found_tactic_that_breaches_a_limit_at_a_shorter_tick_gives_a_warning(string pool, bool warns)
+    public void A_found_tactic_that_breaches_a_limit_at_a_shorter_tick_withholds_the_pass(string pool, bool breaches)
     {
         var swept = Sweep(Read(pool, "paths=8"));
 
@@ -312,8 +312,8 @@ public sealed class TacticStepTests
 
         var assessment = Assess(state.With(state.Evidence with { TimeStep = check }));
         Assert.Equal("pump", check!.Tactic!.Attack);
-        Assert.Equal(RunStatus.Pass, assessment.Status);
-        Assert.Equal(warns, assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic));
+        Assert.Equal(breaches ? RunStatus.Undecided : RunStatus.Pass, assessment.Status);
+        Assert.Equal(breaches, assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic));
     }
 
     [Fact]
