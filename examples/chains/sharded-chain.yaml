@@ -9,7 +9,7 @@ seed: 20220430
 paths: 512
 scenario:
   horizon: 12h
-  tick: 1m
+  tick: 12s  # Longer ticks overstate the bad debt.
   instances:
     eth: {kind: merton-jump-market, spot: 2800 USD, volatility: 69 %/yr}
     shards: {kind: sharded-chain, market: eth, zipfExponent: 0.5, divisible: 80 %}

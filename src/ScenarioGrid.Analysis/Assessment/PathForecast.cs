@@ -26,7 +26,7 @@ public static class PathForecast
             return null;
         }
 
-        var cases = GetCases(campaign, cell, result).Select(c => Forecast(campaign, c.Criteria, c.Paths));
+        var cases = GetCases(campaign, cell, result).Select(criteria => Forecast(campaign, criteria));
         var needsAll = campaign.StressCases.MaxFailures > 0;
         if (Combine([.. cases.OfType<Need>()], needsAll) is not { IsHopeless: false } need)
         {
@@ -60,28 +60,25 @@ public static class PathForecast
         return (int)BitOperations.RoundUpToPowerOf2((uint)double.MinNumber(paths, MaxPaths));
     }
 
-    /// <summary>Returns the estimates of the cases that matter, with the paths that each had in the sweep.</summary>
-    private static IEnumerable<(Estimate[] Criteria, int Paths)> GetCases(
-        Campaign campaign, EvaluatedCell cell, CellResult result)
+    /// <summary>Returns the estimates of the cases that matter.</summary>
+    private static IEnumerable<Estimate[]> GetCases(Campaign campaign, EvaluatedCell cell, CellResult result)
     {
-        var baseCase = campaign.CriterionStatistics()
-            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count));
-        yield return ([.. baseCase], campaign.Paths);
+        yield return result.GetBaseCriteria(campaign);
         foreach (var attack in cell.AttackCases.Where(a => a is { StressCase: null, Verdict: Verdict.Undecided }))
         {
-            yield return (attack.Criteria, campaign.Paths);
+            yield return attack.Criteria;
         }
 
         if (!cell.PassesRequiredCases)
         {
             foreach (var (stressCase, criteria) in cell.StressCases.Zip(result.StressCases))
             {
-                yield return (stressCase.Attack?.Criteria ?? criteria, campaign.Paths);
+                yield return stressCase.Attack?.Criteria ?? criteria;
             }
         }
     }
 
-    private static Need? Forecast(Campaign campaign, Estimate[] criteria, int sweptPaths)
+    private static Need? Forecast(Campaign campaign, Estimate[] criteria)
     {
         var verdicts = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
         if (verdicts.Any(limit => limit.Verdict == Verdict.Fail || !limit.HasData))
@@ -90,8 +87,8 @@ public static class PathForecast
         }
 
         // The interval of a case that received extra paths is widened, which already doubles the forecast.
-        var paths = Math.Max(sweptPaths, Estimate.CountPaths(criteria));
-        var safetyFactor = paths > sweptPaths ? 2 : 4;
+        var paths = Math.Max(campaign.Paths, Estimate.CountPaths(criteria));
+        var safetyFactor = paths > campaign.Paths ? 2 : 4;
         var needs = new List<Need>();
         foreach (var (index, verdict) in verdicts.Index().Where(limit => limit.Item.Verdict == Verdict.Undecided))
         {

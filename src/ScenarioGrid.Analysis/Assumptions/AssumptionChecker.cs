@@ -16,7 +16,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
 
     private readonly Campaign _campaign = state.Campaign;
     private readonly ScenarioPlan _plan = new(state.Campaign);
-    private readonly CellResult _result = state.Results.First(result => result.Cell == cell.Index);
+    private readonly CellResult _result = state.GetResult(cell.Index);
 
     /// <summary>Tests each limit in its tightest case, and stops at the first that does not hold.</summary>
     public AssumptionCheck Run()
@@ -159,7 +159,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         foreach (var best in searches.Select(search => search.Best).Where(best => best is { Criteria.Length: > 0 }))
         {
             var limits = StressCaseVerdict.Evaluate(_campaign, best!.Criteria);
-            if (limits.All(limit => limit.Verdict == Verdict.Pass)
+            if (StressCaseVerdict.Passes(limits)
                 && limits.Zip(original.Limits).Any(pair => pair.First.Margin < pair.Second.Margin))
             {
                 var request = varied.Stated with { Overrides = best.Tactic, SeedOffset = best.SeedOffset };

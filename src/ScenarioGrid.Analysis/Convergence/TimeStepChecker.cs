@@ -31,8 +31,6 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// <summary>The largest factor by which a grid that exceeds the budget may multiply the number of ticks.</summary>
     private const int MaxFactorOverBudget = 64;
 
-    private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria = campaign.CriterionStatistics();
-
     /// <summary>The attacks without which the limits of a case were tested.</summary>
     internal IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
 
@@ -41,7 +39,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
     public TimeStepCheck? Run(ParallelOptions options)
     {
-        if (_criteria.Count == 0 || frontier.Cells.Count == 0)
+        if (campaign.CriterionStatistics().Count == 0 || frontier.Cells.Count == 0)
         {
             return null;
         }
@@ -165,27 +163,22 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         return new CheckedCase(selected.Cell, selected.Name, [.. means], [.. limits], Error: null);
     }
 
-    private IEnumerable<Candidate> SelectCells()
+    private IEnumerable<EvaluatedCell> SelectCells()
     {
         var proposal = frontier.FindPassingProposal(campaign);
         long?[] numbers = [campaign.Current, frontier.FindReported(campaign.Current)!.Index, proposal?.Index];
-        foreach (var cell in numbers.Distinct().SelectMany(n => frontier.Cells.Where(cell => cell.Index == n)))
-        {
-            var result = results.First(candidate => candidate.Cell == cell.Index);
-            var statistics = campaign.Statistics.Count;
-            Estimate[] baseCase = [.. _criteria.Select(c => result.At(c.Measure, c.Statistic, statistics))];
-            yield return new Candidate(cell, baseCase, result.StressCases);
-        }
+        return numbers.Distinct().SelectMany(n => frontier.Cells.Where(cell => cell.Index == n));
     }
 
     /// <summary>
     /// Returns the base case and the stress case that decides the cell's verdict. That is the worst case
     /// that the cell is not allowed to fail. Of equally bad cases, the last one counts as the worst.
     /// </summary>
-    private IEnumerable<Case> SelectCases(Candidate candidate)
+    private IEnumerable<Case> SelectCases(EvaluatedCell cell)
     {
-        var cell = candidate.Cell;
-        yield return new Case(cell.Index, Name: null, cell.Settings, candidate.BaseCase);
+        var result = results.First(candidate => candidate.Cell == cell.Index);
+        var baseCase = result.GetBaseCriteria(campaign);
+        yield return new Case(cell.Index, Name: null, cell.Settings, baseCase);
         if (campaign.Limits.Count == 0)
         {
             yield break;
@@ -198,9 +191,9 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             c.Item.Limits.Min(limit => limit.Margin)));
         foreach (var (index, stressCase) in worstFirst.Skip(campaign.StressCases.MaxFailures).Take(1))
         {
-            var values = StressCaseSettings.Get(campaign, index, candidate.BaseCase, candidate.StressCases);
+            var values = StressCaseSettings.Get(campaign, index, baseCase, result.StressCases);
             yield return new Case(
-                cell.Index, stressCase.Name, [.. cell.Settings, .. values], candidate.StressCases[index]);
+                cell.Index, stressCase.Name, [.. cell.Settings, .. values], result.StressCases[index]);
         }
     }
 
@@ -227,9 +220,6 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         var coarsest = FineGrids.FindCoarsest(campaign);
         return coarsest?.Count <= (long)MaxFactorOverBudget * campaign.Ticks ? (coarsest, paths) : null;
     }
-
-    /// <summary>A cell with the estimates of its objectives and limits in every case.</summary>
-    private sealed record Candidate(EvaluatedCell Cell, Estimate[] BaseCase, IReadOnlyList<Estimate[]> StressCases);
 
     /// <summary>One case of a cell with the run's estimates of the objectives and limits.</summary>
     private sealed record Case(long Cell, string? Name, double[] Settings, Estimate[] Criteria)

@@ -45,6 +45,9 @@ public sealed class DecisionState
         internal init;
     }
 
+    /// <summary>Returns the best available result of a cell.</summary>
+    internal CellResult GetResult(long cell) => Results.First(result => result.Cell == cell);
+
     /// <summary>Returns the state with other evidence.</summary>
     public DecisionState With(DecisionEvidence evidence) => new(_sweptCampaign, SweepResults, evidence);
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
-using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -76,7 +76,7 @@ public sealed record RunForecast(
                 return (0, 0);
             }
 
-            var baseCase = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result));
+            var baseCase = result.EvaluateBaseLimits(campaign);
             var breachesBaseCase = baseCase.Any(limit => limit.Margin < 0);
             var limits = breachesBaseCase
                 ? baseCase

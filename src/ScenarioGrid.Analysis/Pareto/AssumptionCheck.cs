@@ -68,6 +68,6 @@ public sealed record AssumptionDriver(AssumedRange Input, double Correlation, bo
 /// </param>
 public sealed record PassCondition(AssumedRange Input, double? BreakEven)
 {
-    /// <summary>A second input that must reach its own break-even value too, or null.</summary>
+    /// <summary>A second input that was moved together with this one, or null.</summary>
     public PassCondition? Partner { get; init; }
 }

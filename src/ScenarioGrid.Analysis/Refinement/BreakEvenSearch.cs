@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
@@ -41,9 +42,7 @@ internal sealed class BreakEvenSearch(
             var results = open.Count == 0 ? [] : runner.Run([.. open.Select(search => search.CreateRequest())]);
             foreach (var (search, result) in open.Zip(results))
             {
-                search.Record(result.Error is null
-                    ? Holds(StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result)))
-                    : null);
+                search.Record(result.Error is null ? Holds(result.EvaluateBaseLimits(campaign)) : null);
             }
         }
     }

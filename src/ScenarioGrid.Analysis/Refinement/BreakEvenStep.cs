@@ -31,7 +31,7 @@ internal sealed class BreakEvenStep : IDecisionStep
             return null;
         }
 
-        var result = state.Results.First(other => other.Cell == cell.Index);
+        var result = state.GetResult(cell.Index);
         var start = FindStart(campaign, cell);
         var address = new CaseAddress(cell.Index, start.Index);
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
@@ -9,14 +10,10 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// <param name="StressCase">The position of the stress case in the campaign, or null for the base case.</param>
 internal readonly record struct CaseAddress(long Cell, int? StressCase)
 {
-    /// <summary>Returns the base case estimates of the objectives, followed by those of the limits.</summary>
-    public static Estimate[] GetBaseCriteria(Campaign campaign, CellResult result) =>
-        [.. campaign.CriterionStatistics().Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
-
     /// <summary>Returns the estimates of the objectives and limits in this case, or none if it was skipped.</summary>
     public Estimate[] GetCriteria(Campaign campaign, CellResult result) => StressCase is { } index
         ? result.StressCases.ElementAtOrDefault(index) ?? []
-        : GetBaseCriteria(campaign, result);
+        : result.GetBaseCriteria(campaign);
 
     /// <summary>Returns the base case and the stress cases that a result contains.</summary>
     public static IEnumerable<CaseAddress> FindAll(CellResult result) => result.StressCases
@@ -29,7 +26,7 @@ internal readonly record struct CaseAddress(long Cell, int? StressCase)
 
     /// <summary>Returns the values of the uncertainties in this case. It is empty for the base case.</summary>
     public double[] GetUncertainties(Campaign campaign, CellResult result) => StressCase is { } index
-        ? StressCaseSettings.Get(campaign, index, GetBaseCriteria(campaign, result), result.StressCases)
+        ? StressCaseSettings.Get(campaign, index, result.GetBaseCriteria(campaign), result.StressCases)
         : [];
 
     /// <summary>Creates the request that simulates this case with the random numbers of the sweep.</summary>

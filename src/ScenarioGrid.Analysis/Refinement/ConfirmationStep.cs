@@ -31,7 +31,7 @@ internal sealed class ConfirmationStep : IDecisionStep
             return null;
         }
 
-        var cases = PassedCase.FindAll(state, state.Results.First(result => result.Cell == cell.Index));
+        var cases = PassedCase.FindAll(state, state.GetResult(cell.Index));
         var tests = cases.Select(c => new Test(c, FindDoubtful(campaign, c, cases, alternatives), c.Request.Paths));
         var holds = Confirm(campaign, cell, [.. tests.Where(test => test.Limits.Length > 0)], runner);
         return state.Evidence with { Confirmations = [.. checks, new CellCheck(cell.Index, holds)] };
@@ -73,7 +73,7 @@ internal sealed class ConfirmationStep : IDecisionStep
             return Verdict.Fail;
         }
 
-        var verdicts = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result));
+        var verdicts = result.EvaluateBaseLimits(campaign);
         var open = test.Limits.Select(limit => verdicts[limit]).Where(limit => limit.Verdict != Verdict.Pass).ToList();
         if (open.Count == 0)
         {

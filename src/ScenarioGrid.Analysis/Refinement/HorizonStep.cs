@@ -45,7 +45,7 @@ internal sealed class HorizonStep : IDecisionStep
     private static double? FindNeededHorizon(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
     {
         var campaign = state.Campaign;
-        var result = state.Results.First(candidate => candidate.Cell == cell.Index);
+        var result = state.GetResult(cell.Index);
         var losses = PendingLosses.Find(campaign, result);
         bool IsLoss(int measure) => campaign.Measures[measure].GetMeasuredTerms(measure).Intersect(losses).Any();
         int[] limits = [.. Enumerable.Range(0, campaign.Limits.Count).Where(i => IsLoss(campaign.Limits[i].Measure))];
@@ -91,8 +91,8 @@ internal sealed class HorizonStep : IDecisionStep
                 return double.PositiveInfinity;
             }
 
-            var before = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, pair[0]));
-            var after = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, pair[1]));
+            var before = pair[0].EvaluateBaseLimits(campaign);
+            var after = pair[1].EvaluateBaseLimits(campaign);
             return limits.Max(i => (before[i].Margin - after[i].Margin) / trial.Case.Limits[i].Margin);
         }
 

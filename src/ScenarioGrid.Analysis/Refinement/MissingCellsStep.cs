@@ -58,7 +58,7 @@ internal sealed class MissingCellsStep : IDecisionStep
 
         // With a range of paths, the cells get as many as the recommendation with which they are compared.
         var campaign = DecisionState.AddCells(state.Campaign, cells);
-        var recommended = state.Results.First(result => result.Cell == state.Frontier.Recommendation!.Cell.Index);
+        var recommended = state.GetResult(state.Frontier.Recommendation!.Cell.Index);
         var paths = Math.Clamp(recommended.Paths, campaign.InitialPaths, campaign.Paths);
         var results = runner.Run([.. cells.Select(settings => new CaseRequest(settings, paths))])
             .Select((result, index) => result with { Cell = state.Grid.Count + index });

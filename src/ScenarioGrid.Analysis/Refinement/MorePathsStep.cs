@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
@@ -192,7 +193,7 @@ internal sealed class MorePathsStep : IDecisionStep
             return widened with { Cell = result.Cell, StressCases = result.StressCases };
         }
 
-        var criteria = CaseAddress.GetBaseCriteria(campaign, widened);
+        var criteria = widened.GetBaseCriteria(campaign);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
     }
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
@@ -30,8 +30,8 @@ internal sealed class NeighbourPathsStep : IDecisionStep
             .Select(result => result.Cell);
 
         // A cell that fails the base case has no stress cases in any run, so its evaluation is now complete.
-        bool FailsBaseCase(CellResult result) => result.Error is null && StressCaseVerdict
-            .Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result)).Any(l => l.Verdict == Verdict.Fail);
+        bool FailsBaseCase(CellResult result) =>
+            result.Error is null && result.EvaluateBaseLimits(campaign).Any(l => l.Verdict == Verdict.Fail);
         var results = StoppedCellsStep.RunBaseCases(state, cells, runner)
             .Select(result => FailsBaseCase(result) ? result with { StressCases = [], IsStopped = false } : result)
             .ToList();

@@ -28,7 +28,7 @@ internal sealed record PassedCase(bool IsBase, CaseRequest Request, Estimate[] C
         }
 
         var cases = CaseAddress.FindAll(result).Select(Create);
-        return [.. cases.Where(passed => passed.Limits.All(limit => limit.Verdict == Verdict.Pass))];
+        return [.. cases.Where(passed => StressCaseVerdict.Passes(passed.Limits))];
     }
 
     /// <summary>Returns true if a cell no longer passes once it has lost some of its cases.</summary>

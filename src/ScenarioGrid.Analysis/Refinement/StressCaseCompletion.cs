@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -17,7 +18,7 @@ internal static class StressCaseCompletion
             return false;
         }
 
-        var limits = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result));
+        var limits = result.EvaluateBaseLimits(campaign);
         return result.StressCases.Count > 0 || limits.All(limit => limit.Verdict != Verdict.Fail);
     }
 
@@ -83,7 +84,7 @@ internal static class StressCaseCompletion
             return simulated with { Cell = result.Cell };
         }
 
-        var criteria = CaseAddress.GetBaseCriteria(campaign, simulated);
+        var criteria = simulated.GetBaseCriteria(campaign);
         return result with { StressCases = [.. result.StressCases, criteria] };
     }
 }

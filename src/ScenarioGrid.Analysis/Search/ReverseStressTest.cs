@@ -115,17 +115,8 @@ public sealed class ReverseStressTest
         return assessor.Assess(isFinished: true, disputedCells: 0);
     }
 
-    private static LimitVerdict[] EvaluateLimits(Campaign round, CellResult result)
-    {
-        if (result.Error is not null)
-        {
-            return [];
-        }
-
-        var estimates = round.CriterionStatistics()
-            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, round.Statistics.Count));
-        return StressCaseVerdict.Evaluate(round, [.. estimates]);
-    }
+    private static LimitVerdict[] EvaluateLimits(Campaign round, CellResult result) =>
+        result.Error is null ? result.EvaluateBaseLimits(round) : [];
 
     private async Task<ReverseStressResult> SearchAsync(Action<ReverseStressProgress>? progress)
     {

@@ -164,8 +164,7 @@ public sealed record Frontier(
     /// <summary>Evaluates a cell's result against the objectives and limits of the campaign.</summary>
     public static EvaluatedCell EvaluateCell(Campaign campaign, CellGrid grid, CellResult result)
     {
-        Estimate[] criteria = [.. campaign.CriterionStatistics()
-            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        var criteria = result.GetBaseCriteria(campaign);
         var cases = new List<StressCaseResult>();
         foreach (var (stressCase, estimates) in campaign.StressCases.All.Zip(result.StressCases))
         {

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -91,8 +92,7 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
     {
         var campaign = state.Campaign;
         var cell = state.Grid.Settings(result.Cell);
-        Estimate[] baseCase = [.. campaign.CriterionStatistics()
-            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        var baseCase = result.GetBaseCriteria(campaign);
         var targets = new List<AttackTarget>();
         foreach (var (index, estimates) in result.StressCases.Index())
         {

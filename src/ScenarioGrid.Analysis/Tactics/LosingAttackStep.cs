@@ -145,7 +145,7 @@ internal sealed class LosingAttackStep : IDecisionStep
     private static IEnumerable<OpenCase> GetOpenCases(DecisionState state, CellResult result, bool isAdvised)
     {
         var campaign = state.Campaign;
-        var baseCase = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result));
+        var baseCase = result.EvaluateBaseLimits(campaign);
         var stressCases = baseCase.Any(limit => limit.Verdict == Verdict.Fail) ? 0 : result.StressCases.Count;
         for (var index = -1; index < stressCases; index++)
         {
@@ -264,7 +264,7 @@ internal sealed class LosingAttackStep : IDecisionStep
         var gainOfOthers = campaign.Instances.Where(spec => spec.Kind.IsAttack).Sum(s => Math.Max(0, GetGain(s.Name)));
         var open = losing.Case;
         var before = StressCaseVerdict.Evaluate(campaign, open.Address.GetCriteria(campaign, open.CellResult));
-        var after = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, without));
+        var after = without.EvaluateBaseLimits(campaign);
         static int Rank(LimitVerdict limit) => limit.Verdict switch
         {
             Verdict.Pass => 0,
@@ -288,7 +288,7 @@ internal sealed class LosingAttackStep : IDecisionStep
         }
 
         var replaced = ExcludingRunner.ReplaceLimits(campaign, losing.WithAttacks, source, losing.Attacks);
-        var criteria = CaseAddress.GetBaseCriteria(campaign, replaced);
+        var criteria = replaced.GetBaseCriteria(campaign);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
     }
 

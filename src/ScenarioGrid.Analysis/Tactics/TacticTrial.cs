@@ -24,8 +24,7 @@ internal sealed class TacticTrial
         if (result.Error is null)
         {
             var campaign = target.Campaign;
-            _criteria = [.. campaign.CriterionStatistics()
-                .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+            _criteria = result.GetBaseCriteria(campaign);
             Limits = StressCaseVerdict.Evaluate(campaign, _criteria);
         }
 

@@ -12,9 +12,6 @@ namespace ScenarioGrid.Engine.Campaigns;
 public sealed record CampaignInput(
     string Owner, ComponentKind Kind, ParameterInfo Parameter, double Value, InputOrigin Origin, string? Source = null)
 {
-    /// <summary>True if a stress case varies the input.</summary>
-    public bool IsStressed { get; init; }
-
     /// <summary>The name that campaign files and <c>--set</c> use, such as "vaults.debt".</summary>
     public string Key => $"{Owner}.{Parameter.Name}";
 }

@@ -30,10 +30,10 @@ internal static class BreakEvenNote
 
         var clauses = found.Values.GroupBy(value => value.IsFound).OrderByDescending(group => group.Key).Select(
             group => $"{GetVerb(found.Holds, group.Key)} at {string.Join(" or ", group.Select(Describe))}");
-        var place = found.StressCase is { } name ? context.NameCase(name) : "the base case";
-        var opening = cell.StressCases.Count > 0 ? $"in {place}, " : "";
+        var opening = cell.StressCases.Count > 0 ? $"in {context.NameCase(found.StressCase)}, " : "";
         var tactics = cell.AttackCases.Count > 0 ? "with unchanged tactics, " : "";
-        var text = $"{opening}{tactics}{context.Name(cell)} {string.Join(", and ", clauses)}.";
+        var inputs = cell.IsConditional ? "at the stated values, " : "";
+        var text = $"{inputs}{opening}{tactics}{context.Name(cell)} {string.Join(", and ", clauses)}.";
         return new MemoNote(Label, $"{Prose.Capitalise(text)} Estimated on {Prose.Count(found.Paths, "path")}.");
     }
 

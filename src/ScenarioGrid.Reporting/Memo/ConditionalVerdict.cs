@@ -101,7 +101,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
         var option = context.Data.Recommendation?.Options.FirstOrDefault(o => o.Kind == OptionKind.Unconditional);
         return option is null
-            ? $"Measure {check.Condition?.Input.Key} first."
+            ? $"Measure {check.Condition?.Input.Key}, or sweep safer settings."
             : $"{context.DescribeDifferences(option.Cell, context.Data.Recommendation!.Cell)} holds throughout.";
     }
 }

@@ -19,23 +19,15 @@ public static class ConditionText
             return "at the stated values only";
         }
 
-        var label = Name(campaign, input);
-        if (breakEven is not { } value)
+        if (breakEven is null)
         {
-            return $"unless {label} and other assumptions are worse together";
+            return $"unless {Name(campaign, input)} and other assumptions are worse together";
         }
 
-        var bound = FormatBreakEven(campaign, check.Condition);
-        if (check.Condition.Partner is { } partner)
-        {
-            return $"unless both {DescribeBreach(campaign, check.Condition)} and {DescribeBreach(campaign, partner)}";
-        }
-
-        var assumed = $"(assumed: {Format(campaign, input, input.Value)})";
-        var side = value > input.Value ? "below" : "above";
-        return IsDiscrete(campaign, input)
-            ? $"unless {label} is {bound} {assumed}"
-            : $"while {label} is {side} {bound} {assumed}";
+        var rest = check.Condition.Partner is { } partner
+            ? $"and {DescribeSafeSide(campaign, partner)}"
+            : $"(assumed: {Format(campaign, input, input.Value)})";
+        return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
     }
 
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>
@@ -48,31 +40,22 @@ public static class ConditionText
     internal static ParameterInfo FindParameter(Campaign campaign, AssumedRange input) =>
         new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
 
-    private static string DescribeBreach(Campaign campaign, PassCondition condition)
-    {
-        var direction = condition.BreakEven > condition.Input.Value ? "exceeds" : "is below";
-        var verb = IsDiscrete(campaign, condition.Input) ? "is" : direction;
-        return $"{Name(campaign, condition.Input)} {verb} {FormatBreakEven(campaign, condition)}";
-    }
-
     private static string Name(Campaign campaign, AssumedRange input) =>
         SettingLabels.ToLowerCase(GetLabel(campaign, input));
 
-    private static bool IsDiscrete(Campaign campaign, AssumedRange input) =>
-        FindParameter(campaign, input).Unit is null || !double.IsFinite(input.High);
-
-    private static string FormatBreakEven(Campaign campaign, PassCondition condition)
+    private static string DescribeSafeSide(Campaign campaign, PassCondition condition)
     {
         var input = condition.Input;
         var value = condition.BreakEven!.Value;
-        if (IsDiscrete(campaign, input))
+        if (FindParameter(campaign, input).Unit is null || !double.IsFinite(input.High))
         {
-            return Format(campaign, input, value);
+            return $"{Name(campaign, input)} is not {Format(campaign, input, value)}";
         }
 
         // Rounding must not move the value far towards the stated one, or past it.
         var rounded = Enumerable.Range(Digits, 3).Select(digits => QuantityFormat.Rounded(value, digits))
             .FirstOrDefault(near => Math.Abs(near - value) < Math.Abs(input.Value - value) / 4, value);
-        return $"about {Format(campaign, input, rounded)}";
+        var side = value > input.Value ? "below" : "above";
+        return $"{Name(campaign, input)} is {side} about {Format(campaign, input, rounded)}";
     }
 }

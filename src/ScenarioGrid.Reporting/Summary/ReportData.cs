@@ -110,7 +110,7 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>Returns the label of the cell that a recommendation chose.</summary>
     public static string GetChoiceName(Recommendation? choice) =>
-        choice is { Passes: false } ? "nearest to passing" : "recommended";
+        choice is { Passes: false } or { Reason: DecisionReason.Untested } ? "nearest to passing" : "recommended";
 
     /// <summary>
     /// Returns "recommended", "frontier", "dominated" or "stopped early", followed by the name of the cell if it has

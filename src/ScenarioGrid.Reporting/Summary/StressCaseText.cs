@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
@@ -44,8 +45,7 @@ public static class StressCaseText
             return null;
         }
 
-        Estimate[] baseCase = [.. campaign.CriterionStatistics()
-            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        var baseCase = result.GetBaseCriteria(campaign);
         var settings = StressCaseSettings.Get(campaign, cases.Count - 1, baseCase, result.StressCases);
         return [.. FindChanges(campaign.StressCases, settings).Select(change => Describe(campaign, change))];
     }

@@ -94,7 +94,7 @@ public sealed class ConfigurationView
         field ??= [.. _model.GetNeighbours(_cell).Select(CreateNeighbourRow)];
 
     private BadgeView? CreateVerdict(EvaluatedCell cell) =>
-        _data.Campaign.Limits.Count == 0 ? null : BadgeView.FromVerdict(cell.Verdict);
+        _data.Campaign.Limits.Count == 0 ? null : BadgeView.FromCell(cell);
 
     private SettingRow CreateSettingRow(Axis axis, int index)
     {

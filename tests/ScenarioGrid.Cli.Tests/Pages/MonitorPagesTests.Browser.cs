@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using ScenarioGrid.Client.Monitoring;
 using static Microsoft.Playwright.Assertions;
@@ -27,7 +28,7 @@ public sealed partial class MonitorPagesTests
         await page.Locator("#status .pages a").ClickAsync();
         await Expect(page.Locator("#differences li")).ToContainTextAsync("from 47M USD to 48M USD");
         await page.GetByRole(AriaRole.Link, new() { Name = "Older snapshots" }).ClickAsync();
-        await page.WaitForURLAsync("**/*before=21*");
+        await Expect(page).ToHaveURLAsync(new Regex("before=21"));
         await page.SelectOptionAsync("[name=from]", "2");
         await page.GetByRole(AriaRole.Button, new() { Name = "Compare" }).ClickAsync();
         await Expect(page.Locator("#differences li")).ToContainTextAsync("from 2M USD to 48M USD");

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -25,7 +26,12 @@ internal static class SyntheticRun
             id, Encoding.UTF8.GetBytes(Text(levels, limit)), BuiltInComponents.Catalog, problems);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         using var run = RunFolder.Create(root, id, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
-        run.Add([.. Enumerable.Range(0, (int)run.Grid.Count).Select(c => CreateResult(campaign, run.Grid, c))]);
+        var results = Enumerable.Range(0, (int)run.Grid.Count).Select(c => CreateResult(campaign, run.Grid, c))
+            .ToList();
+        run.Add(results);
+
+        // Real simulations after the sweep would refute these results.
+        StoredDecision.Save(run, DecisionFormat.Write(DecisionEvidence.None, CellResult.Hash(results)));
         run.End("completed", 1);
     }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 
@@ -11,6 +12,14 @@ public sealed record BadgeView(string Text, string Style = "plain")
     /// <summary>Returns the badge of a verdict.</summary>
     public static BadgeView FromVerdict(Verdict verdict) =>
         new(ReportData.FormatVerdict(verdict), verdict.ToString().ToLowerInvariant());
+
+    /// <summary>Returns the badge of a configuration, including the checks that can withhold its pass.</summary>
+    public static BadgeView FromCell(EvaluatedCell cell) => cell switch
+    {
+        { IsConditional: true } => new("? conditional", "undecided"),
+        { Passes: true, IsTested: false } => new("? not tested", "undecided"),
+        _ => FromVerdict(cell.Verdict),
+    };
 
     /// <summary>Returns the badge that marks a configuration as recommended, on the frontier or dominated.</summary>
     public static BadgeView FromStatus(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell

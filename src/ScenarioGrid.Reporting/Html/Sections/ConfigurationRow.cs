@@ -48,7 +48,7 @@ public sealed record ConfigurationRow(
 
     private static BadgeView CreateVerdict(EvaluatedCell cell)
     {
-        var badge = BadgeView.FromVerdict(cell.Verdict);
+        var badge = BadgeView.FromCell(cell);
         if (cell.Passes)
         {
             return badge;

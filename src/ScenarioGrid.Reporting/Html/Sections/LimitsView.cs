@@ -25,7 +25,7 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
             DefinitionsView.LinkTo(data.Campaign, limit.Measure, limit.Statistic),
             line.Text,
             new EstimateView(line.Value, line.Interval),
-            BadgeView.FromVerdict(line.Verdict),
+            cell.Passes ? BadgeView.FromCell(cell) : BadgeView.FromVerdict(line.Verdict),
             $"{line.Passing} of {total}"));
         return new Table($"In {cell.Title}: {data.FormatSettings(cell.Settings)}.", [.. rows]);
     }

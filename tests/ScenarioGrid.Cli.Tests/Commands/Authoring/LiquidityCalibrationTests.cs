@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
@@ -161,9 +163,10 @@ public sealed class LiquidityCalibrationTests : IDisposable
         fit.Expect(ExitCode.Ok);
 
         var report = await RunCampaignAsync("include: [recovery.yaml]");
+        var campaign = CampaignLoader.Load(_folder["campaign.yaml"], BuiltInComponents.Catalog);
 
         Assert.InRange(GetLoss(report), 1.01 * GetLoss(await RunCampaignAsync("")) + 1, double.MaxValue);
-        Assert.Contains(parameter, report["assumptions"]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.Contains(campaign.Assumptions, assumption => assumption.Name == parameter);
     }
 
     [Fact]

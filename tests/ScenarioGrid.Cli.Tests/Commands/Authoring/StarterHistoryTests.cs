@@ -54,6 +54,16 @@ public sealed class StarterHistoryTests : IDisposable
         (await RunAsync(WithoutSweep)).Expect(ExitCode.Ok);
     }
 
+    [SkippableFact]
+    public async Task The_sdeUSD_market_with_its_fixed_oracle_is_conditional()
+    {
+        await InitAsync("morpho", "episodes/morpho-sdeusd-2025-11", "--oracle", "SDEUSD=fixed");
+
+        var run = await RunAsync([.. WithoutSweep, "assumptions={}"]);
+
+        Assert.Contains("Conditional", run.Expect(ExitCode.Undecided).Out, StringComparison.Ordinal);
+    }
+
     private async Task InitAsync(string template, string book, params string[] options)
     {
         string[] files =
@@ -66,7 +76,7 @@ public sealed class StarterHistoryTests : IDisposable
 
     private Task<CliResult> RunAsync(params string[] settings)
     {
-        var options = settings.SelectMany(setting => new[] { "--set", setting });
+        var options = settings.Append("draft=false").SelectMany(setting => new[] { "--set", setting });
         return ConsoleRun.RunAsync(["run", _folder["campaign.yaml"], "--runs", _folder["runs"], .. options]);
     }
 }

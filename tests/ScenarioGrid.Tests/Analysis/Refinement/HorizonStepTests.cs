@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -77,7 +78,7 @@ public sealed class HorizonStepTests
         rig.Apply(new HorizonStep());
 
         var continued = rig.Run([rig.Requests[^1]])[0];
-        Assert.Equal(0, CaseAddress.GetBaseCriteria(rig.Swept.Campaign, continued)[0].Value);
+        Assert.Equal(0, continued.GetBaseCriteria(rig.Swept.Campaign)[0].Value);
     }
 
     private static DecisionState Apply(Campaign campaign) => new StepRig(campaign).Apply(new HorizonStep());

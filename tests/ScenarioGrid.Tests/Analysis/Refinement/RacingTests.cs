@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -233,7 +234,7 @@ public sealed class RacingTests
         const int Seeds = 300;
         var campaign = Create("uncertainties: {}", statistic: statistic, levels: "3 USD, 20 USD");
         var precise = campaign with { Paths = 100_000, InitialPaths = 100_000, Seed = 0, IsExhaustive = true };
-        var truth = CaseAddress.GetBaseCriteria(campaign, CellRunner.Run(new ScenarioPlan(precise), [0])[0])[^1].Value;
+        var truth = CellRunner.Run(new ScenarioPlan(precise), [0])[0].GetBaseCriteria(campaign)[^1].Value;
         campaign = campaign with { Limits = [campaign.Limits[0] with { Limit = truth }] };
         var changed = 0;
         for (var seed = 1UL; seed <= Seeds; seed++)
