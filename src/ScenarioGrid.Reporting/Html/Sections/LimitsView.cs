@@ -19,13 +19,15 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
 
     private Table CreateTable(EvaluatedCell cell)
     {
+        BadgeView GetBadge(LimitRow line) =>
+            cell.Passes ? BadgeView.FromCell(cell) : BadgeView.FromVerdict(line.Verdict);
         var limitRows = VerdictText.GetLimitRows(data, cell);
         var total = data.Cells.Count;
         var rows = limitRows.Zip(data.Campaign.Limits, (line, limit) => new Row(
             DefinitionsView.LinkTo(data.Campaign, limit.Measure, limit.Statistic),
             line.Text,
             new EstimateView(line.Value, line.Interval),
-            cell.Passes ? BadgeView.FromCell(cell) : BadgeView.FromVerdict(line.Verdict),
+            GetBadge(line),
             $"{line.Passing} of {total}"));
         return new Table($"In {cell.Title}: {data.FormatSettings(cell.Settings)}.", [.. rows]);
     }
