@@ -192,7 +192,15 @@ internal sealed class ChartContext
         if (cell.Passes)
         {
             const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
-            var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : null;
+            const string Unvaried = "# At the stated values. The assumed inputs were not varied.";
+            if (Data.PassesOnlyAtStatedValues(cell))
+            {
+                // A green pass would look safer than a conditional neighbour, although it is only less tested.
+                var isDoubtful = Data.Outcome.Evidence.AssumptionChecks.Any(check => !check.Holds);
+                label = label with { Verdict = isDoubtful ? Verdict.Undecided : Verdict.Pass, Footnote = Unvaried };
+            }
+
+            var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : label.Footnote;
             return cell.BrokenCases.Any() ? FailsStress : label with { Footnote = footnote };
         }
 
