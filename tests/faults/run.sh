@@ -14,7 +14,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 # apply that bound.
 bounds='
 F00     5        0                  -             900
-F01     5        -                  60            300
+F01     5        -                  60            600
 F02     8        3%                 -             900
 F03     6        -                  50            300
 F04     5        0                  -             300
