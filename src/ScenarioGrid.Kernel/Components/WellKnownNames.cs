@@ -83,9 +83,6 @@ public static class WellKnownNames
         /// <summary>Net orders at a venue, as a multiple of its initial depth at 2 %.</summary>
         public const string FlowToDepth = "flowToDepth";
 
-        /// <summary>The same multiple in the worst hour.</summary>
-        public const string HourlyFlowToDepth = "hourlyFlowToDepth";
-
         /// <summary>Gain of an attack if it succeeds.</summary>
         public const string PotentialGain = "potentialGain";
 
