@@ -2,9 +2,11 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Analysis.Refinement;
 
@@ -46,17 +48,14 @@ internal sealed class ChangeCostStep : IDecisionStep
             return [];
         }
 
-        var plan = new ScenarioPlan(campaign with { RareEvent = null }, Vec.MaxWidth);
+        var plan = new ScenarioPlan(campaign.WithoutFilledCaps() with { RareEvent = null }, Vec.MaxWidth);
         var present = Start(plan, current);
-        if (!present.Any(instance => instance.Component is IPositionHolder))
-        {
-            return [];
-        }
-
+        var hasHolders = present.Any(instance => instance.Component is IPositionHolder);
         var costs = new List<ChangeCost>();
         foreach (var cell in cells)
         {
-            foreach (var (before, after) in present.Zip(Start(plan, cell)))
+            costs.AddRange(CompareBooks(plan, current, cell));
+            foreach (var (before, after) in present.Zip(hasHolders ? Start(plan, cell) : []))
             {
                 if (after.Component is IPositionHolder holder
                     && holder.GetNewlyLiquidatable(before.Component) is (var liquidatable, > 0 and var total))
@@ -67,6 +66,23 @@ internal sealed class ChangeCostStep : IDecisionStep
         }
 
         return costs;
+    }
+
+    /// <summary>Computes the costs for lenders with several assets, account by account.</summary>
+    private static IEnumerable<ChangeCost> CompareBooks(ScenarioPlan plan, long current, long cell)
+    {
+        foreach (var (index, lender) in plan.Campaign.Instances.Index())
+        {
+            PositionBook? GetBook(long of) =>
+                lender.Kind.GetBook(plan.GetParameterValues(index, plan.Cells.Settings(of)));
+
+            if (GetBook(current) is { Pricing: not null } book)
+            {
+                var total = BookReserves.Get(book).All.Sum(reserve => reserve.ListedDebt * reserve.Asset.Price);
+                var forced = ForcedLiquidations.Compute(book, GetBook(cell)!);
+                yield return new ChangeCost(cell, lender.Name, Math.Min(forced.Debt, total), total);
+            }
+        }
     }
 
     private static Instance[] Start(ScenarioPlan plan, long cell)

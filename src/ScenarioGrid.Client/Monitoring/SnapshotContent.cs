@@ -9,8 +9,6 @@ namespace ScenarioGrid.Client.Monitoring;
 /// <param name="Description">The source of the data, in at most 4,000 characters.</param>
 /// <param name="Warnings">Properties of the data that make results less reliable: at most 100, of 2,000 characters
 /// each.</param>
-/// <param name="FullBook">The hash of a table with all accounts of a lender, if the definition's table merges them into
-/// fewer rows. The exposure is computed from it. The table is then discarded.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.SnapshotContent")]
 [Immutable]
@@ -19,8 +17,7 @@ public sealed record SnapshotContent(
     [property: Id(1)] DateTimeOffset DataTime,
     [property: Id(2)] SnapshotBlock? Block = null,
     [property: Id(3)] string? Description = null,
-    [property: Id(4)] string[]? Warnings = null,
-    [property: Id(5)] string? FullBook = null);
+    [property: Id(4)] string[]? Warnings = null);
 
 /// <summary>The block at which a snapshot was read.</summary>
 /// <param name="ChainId">The id of the chain, such as 1 for Ethereum.</param>

@@ -56,10 +56,8 @@ public static class SnapshotFiles
             ? null
             : new SnapshotBlock(provenance.ChainId, provenance.BlockNumber, provenance.BlockHash!);
         string[] warnings = [.. instance.Warnings, .. FindEdits(file, provenance)];
-        var content = new SnapshotContent(
-            instance.Definition, time, block, instance.Description, warnings, instance.FullBook?.Hash);
-        var tables = instance.FullBook is null ? instance.Tables : new([.. instance.Tables.All, instance.FullBook]);
-        return new PreparedSnapshot(content, tables);
+        var content = new SnapshotContent(instance.Definition, time, block, instance.Description, warnings);
+        return new PreparedSnapshot(content, instance.Tables);
     }
 
     private static string GetFile(string path) => Directory.Exists(path) ? Path.Combine(path, InstancesFile) : path;

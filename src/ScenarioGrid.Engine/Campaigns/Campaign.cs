@@ -192,6 +192,23 @@ public sealed record Campaign
     public bool UsesMedians(double[] settings) => StressCases.BaseUsesMedians || StressCases.All.Any(stressCase =>
         stressCase.UsesMedians && stressCase.Settings!.SequenceEqual(settings.Skip(Sweep.Axes.Count)));
 
+    /// <summary>Returns the campaign with today's loans in every configuration. Its text is not changed.</summary>
+    public Campaign WithoutFilledCaps()
+    {
+        static InstanceSpec Unfill(InstanceSpec instance)
+        {
+            double[] values = [.. instance.Values];
+            foreach (var name in instance.FilledCaps)
+            {
+                values[instance.Kind.IndexOf(name)] = 0;
+            }
+
+            return instance with { Values = values };
+        }
+
+        return this with { Instances = [.. Instances.Select(Unfill)] };
+    }
+
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
     public int IndexOfMeasure(string name)
     {
@@ -226,6 +243,10 @@ public sealed record InstanceSpec(
 
     /// <summary>The names of the parameters that the campaign file or <see cref="Crisis"/> sets.</summary>
     public IReadOnlyList<string> WrittenParameters { get; init; } = [];
+
+    /// <summary>The names of the switches that fill a cap and are on, such as "assets.WETH.fillSupplyCap".</summary>
+    public IEnumerable<string> FilledCaps => Kind.Parameters.Where((p, index) => p.IsSwitch && Values[index] > 0)
+        .Where(p => p.Property.Name is "FillSupplyCap" or "FillBorrowCap" or "FillDebtCap").Select(p => p.Name);
 
     /// <summary>The library crisis that contains this attack, or null.</summary>
     public CrisisOrigin? Crisis { get; init; }

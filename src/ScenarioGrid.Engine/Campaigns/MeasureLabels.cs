@@ -14,6 +14,11 @@ public static class MeasureLabels
         ArgumentNullException.ThrowIfNull(campaign);
         var spec = campaign.Measures[measure];
 
+        if (spec.Figure is { } figure)
+        {
+            return figure.Label;
+        }
+
         // The mean of an event indicator is the probability of the event.
         var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
         var estimator = StatisticCatalog.Find(name)!;

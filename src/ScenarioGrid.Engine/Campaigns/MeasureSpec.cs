@@ -35,8 +35,11 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The constant that a sum also adds, in base units.</summary>
     public double Offset { get; init; }
 
-    /// <summary>True for a sum, which has no lane of its own.</summary>
-    public bool IsSum => Terms.Count + PricedParameters.Count > 0;
+    /// <summary>The figure of the instance's book that the measure is, or null if it is simulated.</summary>
+    public ExactFigure? Figure { get; init; }
+
+    /// <summary>True for a sum, which has no lane of its own. An exact figure is a sum without terms.</summary>
+    public bool IsSum => Terms.Count + PricedParameters.Count > 0 || Figure is not null;
 
     /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
     /// <param name="ownIndex">The index of this measure.</param>

@@ -17,7 +17,7 @@ internal sealed class PositionBookFormat : IDataFormat
     private const string AllRows = "all";
 
     private static readonly string[] Keys =
-        ["file", "assets", "rows", "columns", "assetColumns", "ignoreColumns", "units", "acceptUnderwater"];
+        ["file", "assets", "modes", "rows", "columns", "assetColumns", "ignoreColumns", "units", "acceptUnderwater"];
 
     public Type DataType => typeof(PositionBook);
 
@@ -35,14 +35,15 @@ internal sealed class PositionBookFormat : IDataFormat
         var positions = ResolveFile(map, "file", folders, keys);
         var assets = ResolveFile(map, "assets", folders, keys);
         var rows = ReadRows(map, problems);
-        var options = ReadOptions(map, keys);
+        var modes = map.TryGet("modes", out _) ? ResolveFile(map, "modes", folders, keys) : null;
+        var options = ReadOptions(map, keys) with { ModesPath = modes?.Path, ModesName = modes?.Name };
         if (positions is null || assets is null || problems.Count > errorsBefore)
         {
             return null;
         }
 
         var book = PositionFiles.Read(positions.Path, assets.Path, options, problems, positions.Name, assets.Name);
-        if (book is null || !CheckRows(map, rows, book.Accounts.Count(ReducedBook.IsBorrower), problems))
+        if (book is null || !CheckRows(map, rows, book.Accounts.Count(row => row.HasDebt), problems))
         {
             return null;
         }
@@ -61,31 +62,6 @@ internal sealed class PositionBookFormat : IDataFormat
         }
     }
 
-    /// <summary>Encodes every borrower of a book that <see cref="Import"/> has accepted.</summary>
-    /// <returns>Null if the imported table already has every borrower, or if there are too many for a table.</returns>
-    public static Table? ImportFull(SpecNode node, InputFolders folders, Table imported)
-    {
-        if (!BookTable.Decode(imported).Book.Accounts.Any(row => row.Count > 1 && ReducedBook.IsBorrower(row)))
-        {
-            return null;
-        }
-
-        var keys = new KeyReader(new DiagnosticBag());
-        var map = (SpecMap)node;
-        var positions = ResolveFile(map, "file", folders, keys)!;
-        var assets = ResolveFile(map, "assets", folders, keys)!;
-        var options = ReadOptions(map, keys);
-        var book = PositionFiles.Read(positions.Path, assets.Path, options, keys.Problems, positions.Name, assets.Name);
-        try
-        {
-            return book is null ? null : BookTable.Encode(ReducedBook.Create(book, int.MaxValue));
-        }
-        catch (TableException)
-        {
-            return null;
-        }
-    }
-
     public IInputData Decode(Table table) => BookTable.Decode(table).Book;
 
     public DataSummary Describe(Table table) => BookSummary.Create(BookTable.Decode(table));
@@ -97,6 +73,7 @@ internal sealed class PositionBookFormat : IDataFormat
         {
             ["file"] = CreateValue("string", "a CSV or Parquet file with one row per account and asset"),
             ["assets"] = CreateValue("string", "a CSV or Parquet file with each asset's price and terms"),
+            ["modes"] = CreateValue("string", "a CSV or Parquet file of e-modes, debt ceilings or a vault's markets"),
             ["rows"] = new JsonObject
             {
                 ["anyOf"] = new JsonArray(rowCount, new JsonObject { ["const"] = AllRows }),

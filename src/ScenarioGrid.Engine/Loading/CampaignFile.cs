@@ -79,7 +79,7 @@ public static class CampaignFile
         var scenario = keys.Map(map, "scenario");
         keys.CheckKnown(scenario, ScenarioKeys, FindPlace);
         var clock = new GridBinder(scenario, keys, values);
-        var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario, FindCurrent(map));
+        var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario, map);
         BaseValueDefaults.Apply(map, system, values);
         var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
@@ -168,6 +168,7 @@ public static class CampaignFile
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
             map, sweeps.Read(section, hasObjectives), hasObjectives);
         sweep = new SettingAnnotationBinder(system, keys, values).Read(map, sweep);
+        CapFillDefaults.Apply(sweep, system);
         return sweeps.ApplySubset(section, sweep, current);
     }
 

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -14,7 +15,10 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
 {
     /// <summary>Returns the kind with the instance's data, or null after reporting a problem.</summary>
-    public ComponentKind? Bind(SpecMap instance, ComponentKind kind)
+    /// <param name="instance">The keys of the instance.</param>
+    /// <param name="kind">Its kind.</param>
+    /// <param name="variedKeys">Its settings that other sections of the campaign name.</param>
+    public ComponentKind? Bind(SpecMap instance, ComponentKind kind, IEnumerable<string>? variedKeys = null)
     {
         var data = new IInputData?[kind.DataInputs.Count];
         var isValid = true;
@@ -22,7 +26,8 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         {
             if (instance.TryGet(input.Name, out var node))
             {
-                data[index] = Decode(input, node);
+                var decoded = Decode(input, node);
+                data[index] = decoded is PositionBook book ? AddNamedKeys(book, instance, variedKeys ?? []) : decoded;
                 isValid &= data[index] is not null;
             }
         }
@@ -55,6 +60,13 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         }
 
         return inputs;
+    }
+
+    private static PositionBook AddNamedKeys(PositionBook book, SpecMap instance, IEnumerable<string> variedKeys)
+    {
+        var keys = InstanceDefinition.Flatten(instance).Keys.Union(variedKeys)
+            .Where(key => key.Split('.')[0] is "assets" or "modes").ToList();
+        return keys.Count > 0 ? book with { NamedKeys = keys } : book;
     }
 
     private IInputData? Decode(DataInputInfo input, SpecNode node)

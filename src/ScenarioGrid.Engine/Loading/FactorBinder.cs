@@ -113,6 +113,14 @@ internal sealed class FactorBinder(KeyReader keys)
     {
         var held = book.Accounts.SelectMany(account => account.Holdings)
             .Where(holding => holding.Supplied + holding.Borrowed > 0).Select(holding => holding.Asset).ToHashSet();
+
+        // New accounts fill a cap that nobody uses yet.
+        foreach (var cap in BookSetting.List(book).Where(item => item.IsCap && book.NamedKeys.Contains(item.Key)))
+        {
+            var mode = book.Modes.FirstOrDefault(candidate => candidate.Name == cap.Mode);
+            held.UnionWith(mode?.Collateral ?? [book.IndexOfAsset(cap.Asset!)]);
+        }
+
         return book.Assets.Where((asset, index) => held.Contains(index) || asset.Name == attackAsset)
             .Where(asset => asset.Factor != BookAsset.DollarFactor);
     }

@@ -28,10 +28,6 @@ public static class InstanceDefinition
     public static OrderedDictionary<string, string> Flatten(string text) =>
         Parse(text, new DiagnosticBag()) is { } map ? Flatten(map) : [];
 
-    /// <summary>Decodes the table that <see cref="InstanceFile.FullBook"/> contains.</summary>
-    /// <exception cref="TableException">The table does not contain a valid book.</exception>
-    public static PositionBook DecodeFullBook(Table table) => BookTable.DecodeFull(table);
-
     internal static SpecMap? Parse(string text, DiagnosticBag problems, string file = FileName)
     {
         var errorsBefore = problems.Count;

@@ -12,9 +12,8 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="Tables">The tables that the definition refers to.</param>
 /// <param name="Description">The description in the file, and the names of any slots that were left out.</param>
 /// <param name="Warnings">The warnings that the file lists, and one for a book that is under water.</param>
-/// <param name="FullBook">All borrowers of a book whose table merges them, or null if there are too many.</param>
 public sealed record InstanceFile(
-    string Definition, TableSet Tables, string Description, IReadOnlyList<string> Warnings, Table? FullBook)
+    string Definition, TableSet Tables, string Description, IReadOnlyList<string> Warnings)
 {
     /// <summary>Reads and validates an instance.</summary>
     /// <param name="path">A campaign, a file that a campaign can include, or a map with a kind and parameters.</param>
@@ -52,7 +51,6 @@ public sealed record InstanceFile(
         instance.Entries.Where(entry => !slots.Contains(entry.Key)).ToList().ForEach(definition.Append);
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         var tables = new List<Table>();
-        Table? fullBook = null;
         foreach (var input in kind.DataInputs)
         {
             var value = instance.TryGet(input.Name, out var written) ? AcceptUnderwater(input, written) : null;
@@ -60,8 +58,6 @@ public sealed record InstanceFile(
             {
                 tables.Add(table);
                 changes[input.Name] = new SpecScalar(null, "", value.File, 1, 1, table.Reference, true, 0);
-                var isBook = input.Property.PropertyType == typeof(PositionBook) && value is SpecMap;
-                fullBook = isBook ? PositionBookFormat.ImportFull(value, folders, table) : fullBook;
             }
         }
 
@@ -78,7 +74,7 @@ public sealed record InstanceFile(
         var description = (keys.OptionalText(root, "description") + omitted).Trim();
         var text = CampaignOverrides.ToYaml(definition).ReplaceLineEndings("\n");
         var underwater = problems.Warnings.Where(item => item.Code == "UNDERWATER_BOOK").Select(item => item.Message);
-        return new InstanceFile(text, set, description, [.. warnings, .. underwater], fullBook);
+        return new InstanceFile(text, set, description, [.. warnings, .. underwater]);
     }
 
     /// <summary>Accepts a book that is underwater unless the file forbids that. Rejecting it would leave monitors

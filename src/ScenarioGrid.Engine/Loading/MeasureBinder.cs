@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -177,6 +178,11 @@ internal sealed class MeasureBinder
     /// <summary>Resolves text such as "vaults.badDebt.es99". Returns null after reporting an error.</summary>
     public (int Measure, string Statistic)? Find(SpecScalar at, string text)
     {
+        if (FindFigureOwner(text) is { } lender)
+        {
+            return AddFigure(at, text, lender) is { } figure ? (figure, "mean") : null;
+        }
+
         // The name of a statistic may contain a dot itself, as in p99.9.
         var dot = text.LastIndexOf('.');
         var previousDot = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
@@ -206,6 +212,63 @@ internal sealed class MeasureBinder
         }
 
         return (measure, statistic);
+    }
+
+    private static PositionBook? FindBook(InstanceSpec spec) => spec.Kind.Data.OfType<PositionBook>().FirstOrDefault();
+
+    /// <summary>Returns the lender if a text names an exact figure of its book, and otherwise null.</summary>
+    private InstanceSpec? FindFigureOwner(string text)
+    {
+        var parts = text.Split('.');
+        var lender = _system.Instances.FirstOrDefault(instance => instance.Name == parts[0]);
+        if (parts.Length < 2 || lender is null || FindBook(lender) is not { } book)
+        {
+            return null;
+        }
+
+        // Some figures share their name with a simulated measure, as in lending.borrowRate.mean.
+        var names = ExactFigure.ListNames(book).ToList();
+        var isSimulated = lender.Kind.FindPort(parts[1]) is { Aggregation: not Aggregation.None };
+        var isFigure = names.Contains(text[(parts[0].Length + 1)..])
+            || (!isSimulated && names.Exists(name => name.Split('.')[0] == parts[1]));
+        return isFigure ? lender : null;
+    }
+
+    /// <summary>Returns the index of an exact figure, which is added at its first use.</summary>
+    private int? AddFigure(SpecScalar at, string text, InstanceSpec lender)
+    {
+        // Results list the figure as its mean, so that spelling is accepted too.
+        text = text.EndsWith(".mean", StringComparison.Ordinal) ? text[..^".mean".Length] : text;
+        if (_all.FindIndex(measure => measure.Name == text) is >= 0 and var known)
+        {
+            return known;
+        }
+
+        var book = FindBook(lender)!;
+        var name = text[(lender.Name.Length + 1)..];
+        var similar = ExactFigure.ListNames(book).Where(other => other.Split('.')[0] == name.Split('.')[0]).ToList();
+        if (!similar.Contains(name))
+        {
+            Report(at, "UNKNOWN_MEASURE", $"{lender.Name} has no exact figure {Diagnostic.Quote(name)}", name, similar);
+            return null;
+        }
+
+        var figure = ExactFigure.Create(book, name);
+        if (_system.IsValid && lender.Kind.GetBook(lender.Values) is { } configured
+            && figure.Compute(configured) is null)
+        {
+            _keys.Problems.Add(at, "NO_DATA", $"{text} cannot be computed; add the totals, caps, rates or depth that "
+                + "it needs to the file of assets");
+            return null;
+        }
+
+        var port = new PortInfo(
+            name, [typeof(MeasureSpec).GetProperty(nameof(MeasureSpec.Figure))!], LaneKind.Output, figure.Unit, Rows: 1,
+            IsList: false, Route: null, Fallback: null, Aggregation.Final, Low: 0, double.PositiveInfinity,
+            BalanceAsset: null, InflowAsset: null, OutflowAsset: null);
+        var instance = _system.Instances.ToList().IndexOf(lender);
+        _all.Add(new MeasureSpec(text, instance, port with { DisplayName = figure.Label }) { Figure = figure });
+        return _all.Count - 1;
     }
 
     /// <summary>Returns the index of a measure of an instance, of a slot reference or of a sum.</summary>

@@ -24,14 +24,14 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
 
     private DiagnosticBag Problems => keys.Problems;
 
-    public BoundScenario Read(SpecMap? scenario, SpecMap? current = null)
+    public BoundScenario Read(SpecMap? scenario, SpecMap root)
     {
         if (scenario is null)
         {
             return new BoundScenario([], [], [], [], _locations, _locations) { IsValid = false };
         }
 
-        ReadInstances(keys.Map(scenario, "instances"), current);
+        ReadInstances(keys.Map(scenario, "instances"), root);
         var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound);
         stress.Read(keys.OptionalList(scenario, "stress"));
         CheckColumnCollisions();
@@ -46,14 +46,14 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         };
     }
 
-    private void ReadInstances(SpecMap? instances, SpecMap? current)
+    private void ReadInstances(SpecMap? instances, SpecMap root)
     {
         foreach (var entry in instances?.Entries ?? [])
         {
             if (keys.ValidateName(instances!.GetFile(entry), entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecMap>(entry.Value, entry.Key, "a map with its kind and parameters") is { } map)
             {
-                ReadInstance(entry.Key, map, current);
+                ReadInstance(entry.Key, map, root);
             }
         }
 
@@ -98,20 +98,39 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         }
     }
 
-    private void ReadInstance(string name, SpecMap map, SpecMap? current)
+    /// <summary>Returns the settings of an instance that any section names as "instance.setting".</summary>
+    private static IEnumerable<string> FindVariedKeys(SpecNode node, string instance)
+    {
+        IEnumerable<string> FindInEntry(SpecEntry entry) =>
+            entry.Key.StartsWith(instance + ".", StringComparison.Ordinal)
+                ? [entry.Key[(instance.Length + 1)..]]
+                : FindVariedKeys(entry.Value, instance);
+
+        return node switch
+        {
+            SpecMap map => map.Entries.SelectMany(FindInEntry),
+            SpecList list => list.Items.SelectMany(item => FindVariedKeys(item, instance)),
+            _ => [],
+        };
+    }
+
+    private void ReadInstance(string name, SpecMap map, SpecMap root)
     {
         _locations[name] = map;
         _unbound[name] = "";
         var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
         if (_kinds.ReadKind(map, "kind", catalog, components) is not { IsAttack: false } declared
-            || _data.Bind(map, declared) is not { } withData || _factors.Bind(map, withData) is not { } kind)
+            || _data.Bind(map, declared, FindVariedKeys(root, name)) is not { } withData
+            || _factors.Bind(map, withData) is not { } kind)
         {
             return;
         }
 
         string[] otherKeys = kind.ReadsSeries ? ["kind", SeriesKey] : ["kind", .. FactorBinder.GetKeys(kind)];
         SpecNode? FindCurrent(string parameter) =>
-            current is not null && current.TryGet($"{name}.{parameter}", out var value) ? value : null;
+            CampaignFile.FindCurrent(root) is { } current && current.TryGet($"{name}.{parameter}", out var value)
+                ? value
+                : null;
         var parameterValues = _kinds.ReadValues(map, kind, otherKeys, FindCurrent);
         var slots = FactorBinder.AddAttackSlots(name, kind, _kinds.ReadSlots(map, kind));
         var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;

@@ -23,6 +23,16 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     private static readonly FileColumn BorrowCap = new("borrowCap") { IsOptional = true };
     private static readonly FileColumn Cash = new("cash", "availableLiquidity") { IsOptional = true };
     private static readonly FileColumn ProtocolFee = new("protocolFee", "liquidationProtocolFee") { IsOptional = true };
+    private static readonly FileColumn Supplied = new("supplied", "totalSupplied") { IsOptional = true };
+    private static readonly FileColumn Borrowed = new("borrowed", "totalBorrowed") { IsOptional = true };
+    private static readonly FileColumn Frozen = new("frozen", "isFrozen") { IsOptional = true };
+    private static readonly FileColumn Borrowable = new("borrowable", "borrowingEnabled") { IsOptional = true };
+    private static readonly FileColumn RateBase = new("rateBase") { IsOptional = true };
+    private static readonly FileColumn RateKink = new("rateKink", "kink") { IsOptional = true };
+    private static readonly FileColumn RateSlope = new("rateSlope", "slope1") { IsOptional = true };
+    private static readonly FileColumn RateSlopeHigh = new("rateSlopeHigh", "slope2") { IsOptional = true };
+    private static readonly FileColumn ReserveFactor = new("reserveFactor") { IsOptional = true };
+    private static readonly FileColumn Depth = new("depthAt2Percent") { IsOptional = true };
     private static readonly FileColumn Decimals = new("decimals") { IsOptional = true };
 
     private readonly AssetList _assets = new(file.Name);
@@ -30,7 +40,10 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
 
     /// <summary>All columns of the file.</summary>
     public static IReadOnlyList<FileColumn> Columns { get; } =
-        [Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Cash, ProtocolFee, Decimals];
+    [
+        Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Cash, ProtocolFee, Supplied,
+        Borrowed, Frozen, Borrowable, RateBase, RateKink, RateSlope, RateSlopeHigh, ReserveFactor, Depth, Decimals,
+    ];
 
     /// <summary>Reads the assets. Returns null if the list of their names is incomplete.</summary>
     /// <remarks>An asset with an invalid cell is still listed, so that its positions cause no further errors.</remarks>
@@ -78,14 +91,29 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
         }
 
         var threshold = file.Fraction(Threshold);
-        var asset = new BookAsset(name, ReadPrice(name) ?? 1, threshold ?? 0, file.ReadBonus(Bonus) ?? 0, ReadFactor())
+        var price = ReadPrice(name) ?? 1;
+        var asset = new BookAsset(name, price, threshold ?? 0, file.ReadBonus(Bonus) ?? 0, ReadFactor())
         {
             LoanToValue = file.ReadOptionalFraction(LoanToValue),
-            SupplyCap = ReadCap(SupplyCap),
-            BorrowCap = ReadCap(BorrowCap),
-            Cash = file.IsEmpty(Cash) ? null : file.NonNegative(Cash),
+            SupplyCap = ReadTokens(SupplyCap, price),
+            BorrowCap = ReadTokens(BorrowCap, price),
+            Cash = file.ReadOptionalAmount(Cash),
             ProtocolFee = file.ReadOptionalFraction(ProtocolFee),
+            Supplied = ReadTokens(Supplied, price),
+            Borrowed = ReadTokens(Borrowed, price),
+            IsFrozen = file.ReadOptionalSwitch(Frozen) ?? false,
+            IsBorrowable = file.ReadOptionalSwitch(Borrowable),
+            Rates = ReadRates(),
+            ReserveFactor = file.ReadOptionalFraction(ReserveFactor),
+            DepthAt2Percent = ReadTokens(Depth, price: 1),
         };
+        if (asset.Cash is null && asset.Supplied - asset.Borrowed is { } unlent)
+        {
+            asset = asset with { Cash = Math.Max(unlent, 0) };
+        }
+
+        WarnOfZeroCap(SupplyCap, asset.SupplyCap, asset.Supplied);
+        WarnOfZeroCap(BorrowCap, asset.BorrowCap, asset.Borrowed);
         if (asset.LoanToValue > threshold)
         {
             file.Invalid(LoanToValue, "OUT_OF_RANGE", "it must not exceed the threshold");
@@ -132,15 +160,53 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
         return factor;
     }
 
-    private double? ReadCap(FileColumn column)
+    private double? ReadTokens(FileColumn column, double price)
     {
-        var cap = file.IsEmpty(column) ? null : file.NonNegative(column);
-        if (cap == 0)
+        var amount = file.ReadOptionalAmount(column);
+        return amount * price > BookSetting.MaxCapValue
+            ? file.Invalid(column, "BASE_UNITS", "that is over a trillion dollars; give whole tokens, not base units")
+            : amount;
+    }
+
+    /// <summary>Warns of Aave's notation for no cap. An empty reserve with a cap of 0 awaits its listing.</summary>
+    private void WarnOfZeroCap(FileColumn column, double? cap, double? total)
+    {
+        if (cap == 0 && total != 0)
         {
             Warn(file.Line, "ZERO_CAP", $"a {column.Name} of 0 allows no more tokens; for no cap, leave it empty");
         }
+    }
 
-        return cap;
+    private RateCurve? ReadRates()
+    {
+        const double MaxRate = 10;
+        FileColumn[] required = [RateKink, RateSlope, RateSlopeHigh];
+        if (required.Append(RateBase).All(file.IsEmpty))
+        {
+            return null;
+        }
+
+        if (Array.Find(required, file.IsEmpty) is { } missing)
+        {
+            file.Error(null, "MISSING_VALUE", $"the rate curve lacks {missing.Name}; give rateKink, rateSlope and "
+                + "rateSlopeHigh, or none of the rates");
+            return null;
+        }
+
+        var kink = file.Fraction(RateKink);
+        if (kink is 0 or 1)
+        {
+            file.Invalid(RateKink, "OUT_OF_RANGE", "it must lie between 0 and 1");
+        }
+
+        var steepSlope = file.NonNegative(RateSlopeHigh);
+        if (steepSlope > MaxRate)
+        {
+            file.Invalid(RateSlopeHigh, "OUT_OF_RANGE", "write a rate of 75 % a year as 0.75");
+        }
+
+        return new RateCurve(
+            file.ReadOptionalFraction(RateBase) ?? 0, kink ?? 0, file.Fraction(RateSlope) ?? 0, steepSlope ?? 0);
     }
 
     private double ReadUnitsPerToken()

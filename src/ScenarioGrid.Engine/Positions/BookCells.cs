@@ -34,6 +34,27 @@ internal static class BookCells
             ? file.Invalid(column, "OUT_OF_RANGE", "write a bonus of 5 % as 0.05, not as 5, 1.05 or 10500")
             : file.Fraction(column);
 
+    /// <summary>Returns an amount, or null if the cell is empty or has been reported as invalid.</summary>
+    public static double? ReadOptionalAmount(this ColumnFile file, FileColumn column) =>
+        file.IsEmpty(column) ? null : file.NonNegative(column);
+
+    /// <summary>Returns a switch, or null if the cell is empty.</summary>
+    public static bool? ReadOptionalSwitch(this ColumnFile file, FileColumn column)
+    {
+        if (file.IsEmpty(column))
+        {
+            return null;
+        }
+
+        var text = file.Text(column);
+        if (!bool.TryParse(text, out var isOn) && text is not ("0" or "1"))
+        {
+            file.Invalid(column, "NOT_A_BOOLEAN", "write true or false");
+        }
+
+        return isOn || text == "1";
+    }
+
     private static bool HasControlCharacter(ReadOnlySpan<char> text) =>
         text.ContainsAnyInRange('\0', '\u001f') || text.ContainsAnyInRange('\u007f', '\u009f');
 }

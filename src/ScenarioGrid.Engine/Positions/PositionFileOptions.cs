@@ -22,6 +22,12 @@ public sealed record PositionFileOptions
     /// <summary>The headers of columns in either file that are deliberately not read.</summary>
     public IReadOnlyList<string> IgnoreColumns { get; init; } = [];
 
+    /// <summary>The path of the file of modes, or null if there is none.</summary>
+    public string? ModesPath { get; init; }
+
+    /// <summary>The name of the file of modes in messages and campaigns, or null for its path.</summary>
+    public string? ModesName { get; init; }
+
     /// <summary>The units of the amounts in the file of positions. Caps are always in whole tokens.</summary>
     public AmountUnits Units { get; init; }
 

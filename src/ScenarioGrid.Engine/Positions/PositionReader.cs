@@ -6,7 +6,8 @@ namespace ScenarioGrid.Engine.Positions;
 
 /// <summary>The reader of a file of positions, which has either the columns <c>supplied</c> and <c>borrowed</c>, or
 /// <c>side</c> and <c>amount</c>.</summary>
-internal sealed class PositionReader(ColumnFile file, AssetList assets, DiagnosticBag problems)
+internal sealed class PositionReader(
+    ColumnFile file, AssetList assets, IReadOnlyList<BookMode> modes, DiagnosticBag problems)
 {
     private static readonly FileColumn Account = new("account", "accountId", "user", "wallet", "borrower");
     private static readonly FileColumn Asset = new("asset", "symbol");
@@ -15,6 +16,7 @@ internal sealed class PositionReader(ColumnFile file, AssetList assets, Diagnost
     private static readonly FileColumn Side = new("side") { IsOptional = true };
     private static readonly FileColumn Amount = new("amount", "balance") { IsOptional = true };
     private static readonly FileColumn Threshold = new("threshold", "liquidationThreshold") { IsOptional = true };
+    private static readonly FileColumn Mode = new("mode") { IsOptional = true };
     private static readonly FileColumn Bonus = new("bonus", "liquidationBonus") { IsOptional = true };
 
     private static readonly FileColumn IsCollateral =
@@ -28,20 +30,22 @@ internal sealed class PositionReader(ColumnFile file, AssetList assets, Diagnost
 
     private readonly PositionRows _rows = new(file.Name);
     private readonly HashSet<string> _unknownAssets = [];
+    private readonly HashSet<string> _unknownModes = [];
     private readonly Occurrences _emptyRows = new();
     private readonly Occurrences _unusedTerms = new();
 
     /// <summary>All columns of the file.</summary>
     public static IReadOnlyList<FileColumn> Columns { get; } =
-        [Account, Asset, Supplied, Borrowed, Side, Amount, Threshold, Bonus, IsCollateral];
+        [Account, Asset, Supplied, Borrowed, Side, Amount, Threshold, Bonus, IsCollateral, Mode];
 
     /// <summary>Reads the valid rows and reports the others. Returns null if the header is invalid.</summary>
     public static PositionRows? Read(
-        string path, string name, AssetList assets, PositionFileOptions options, DiagnosticBag problems)
+        string path, string name, AssetList assets, IReadOnlyList<BookMode> modes, PositionFileOptions options,
+        DiagnosticBag problems)
     {
         using var file = ColumnFile.Open(path, name, Columns, problems, options.PositionHeaders, PositionFiles.MaxRows);
         return file is not null && CheckLayout(file, options)
-            ? new PositionReader(file, assets, problems).ReadRows()
+            ? new PositionReader(file, assets, modes, problems).ReadRows()
             : null;
     }
 
@@ -70,6 +74,7 @@ internal sealed class PositionReader(ColumnFile file, AssetList assets, Diagnost
             if (ReadHolding(asset, sides) is { } holding && account is not null)
             {
                 _rows.Add(account, holding, sides, file.Line);
+                ReadMode(account);
             }
         }
 
@@ -120,7 +125,7 @@ internal sealed class PositionReader(ColumnFile file, AssetList assets, Diagnost
         var borrowed = ReadAmount(sides, PositionSides.Borrow, Borrowed);
         var threshold = file.ReadOptionalFraction(Threshold);
         var bonus = file.IsEmpty(Bonus) ? null : file.ReadBonus(Bonus);
-        var isCollateral = ReadIsCollateral();
+        var isCollateral = file.ReadOptionalSwitch(IsCollateral) ?? true;
         if (asset is not { } index || supplied is null || borrowed is null)
         {
             return null;
@@ -155,20 +160,26 @@ internal sealed class PositionReader(ColumnFile file, AssetList assets, Diagnost
         return sides == wanted ? file.NonNegative(Amount) : 0;
     }
 
-    private bool ReadIsCollateral()
+    /// <summary>Reads the mode of an account, which any of its rows may state.</summary>
+    private void ReadMode(string account)
     {
-        if (file.IsEmpty(IsCollateral))
+        if (file.IsEmpty(Mode))
         {
-            return true;
+            return;
         }
 
-        var text = file.Text(IsCollateral);
-        if (!bool.TryParse(text, out var isCollateral) && text is not ("0" or "1"))
+        var name = file.Text(Mode);
+        var mode = modes.FirstOrDefault(candidate => candidate.Name == name);
+        if (mode is null && _unknownModes.Add(modes.Count > 0 ? name : ""))
         {
-            file.Invalid(IsCollateral, "NOT_A_BOOLEAN", "write true or false");
+            var suggestion = Suggestion.Text(name, modes.Select(known => known.Name));
+            file.Error(Mode, "UNKNOWN_MODE", $"unknown mode {Diagnostic.Quote(name)}{suggestion}. Every mode needs a "
+                + "row in the file that --modes or the key 'modes' names");
         }
-
-        return isCollateral || text == "1";
+        else if (mode is not null && !_rows.TrySetMode(account, mode))
+        {
+            file.Invalid(Mode, "DUPLICATE_ROW", "the account already has another mode; use one account for each mode");
+        }
     }
 
     private void Warn(Occurrences rows, string code, string message)

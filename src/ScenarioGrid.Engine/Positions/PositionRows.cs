@@ -11,6 +11,7 @@ internal sealed class PositionRows(string file)
 {
     private readonly Dictionary<string, int> _accountIndices = [];
     private readonly List<string> _ids = [];
+    private readonly Dictionary<int, BookMode> _modes = [];
 
     /// <summary>The index of each account's latest row. <see cref="Row.Previous"/> leads to its other rows.</summary>
     private readonly List<int> _lastRows = [];
@@ -33,6 +34,13 @@ internal sealed class PositionRows(string file)
 
         _rows.Add(new Row(holding, sides, line, _lastRows[account]));
         _lastRows[account] = _rows.Count - 1;
+    }
+
+    /// <summary>Sets the mode of an account that has a row. Returns false if it already has another.</summary>
+    public bool TrySetMode(string id, BookMode mode)
+    {
+        var account = _accountIndices[ToKey(id)];
+        return _modes.TryAdd(account, mode) || _modes[account] == mode;
     }
 
     /// <summary>Returns the first line of an account, or of its holding of one asset.</summary>
@@ -78,11 +86,25 @@ internal sealed class PositionRows(string file)
             holdings.RemoveAll(holding => holding is { Supplied: 0, Borrowed: 0 });
             if (holdings.Count > 0)
             {
-                accounts.Add(new BookAccount(_ids[account], holdings.ToArray()));
+                accounts.Add(CreateAccount(account, holdings));
             }
         }
 
         return accounts;
+    }
+
+    private BookAccount CreateAccount(int account, List<Holding> holdings)
+    {
+        if (!_modes.TryGetValue(account, out var mode))
+        {
+            return new BookAccount(_ids[account], holdings.ToArray());
+        }
+
+        Holding WithTerms(Holding holding) => holding.Supplied > 0 && mode.Collateral.Contains(holding.Asset)
+            ? holding with { Threshold = holding.Threshold ?? mode.Threshold, Bonus = holding.Bonus ?? mode.Bonus }
+            : holding;
+
+        return new BookAccount(_ids[account], holdings.Select(WithTerms).ToArray()) { Mode = mode.Name };
     }
 
     /// <summary>Returns the text that identifies an account. The case of a hexadecimal address is only a checksum.

@@ -25,12 +25,8 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
     /// <summary>The maximum number of rows with debt.</summary>
     public const int MaxRows = 10_000;
 
-    /// <summary>Returns whether an account has debt.</summary>
-    public static bool IsBorrower(BookAccount account)
-    {
-        ArgumentNullException.ThrowIfNull(account);
-        return account.Holdings.Any(holding => holding.Borrowed > 0);
-    }
+    /// <summary>The number of depositors without debt in each asset that reports can list.</summary>
+    private const int ListedDepositors = 5;
 
     /// <summary>Reduces a book.</summary>
     /// <param name="book">The full book, with one row per account.</param>
@@ -40,7 +36,7 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
     public static ReducedBook Create(PositionBook book, int rows)
     {
         ArgumentNullException.ThrowIfNull(book);
-        var borrowers = SortByDebt(book, book.Accounts.Where(IsBorrower));
+        var borrowers = SortByDebt(book, book.Accounts.Where(account => account.HasDebt));
         ArgumentOutOfRangeException.ThrowIfLessThan(rows, Math.Min(MinRows, borrowers.Length));
         var debt = SumDebt(borrowers);
         double GetShare(int count) => debt > 0 ? SumDebt(borrowers.Take(count)) / debt : 0;
@@ -60,7 +56,15 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
             error = ReductionError.Measure(full, reduced, debt);
         }
 
-        var complete = book with { Accounts = [.. reduced.Accounts, .. MergeDepositors(book)] };
+        var depositors = book.Accounts.Where(account => !account.HasDebt)
+            .OrderBy(account => account.Id, StringComparer.Ordinal).ToList();
+        var complete = book with { Accounts = [.. reduced.Accounts, .. Merge(book, depositors)], Unmerged = null };
+        if (complete.Accounts.Count < book.Accounts.Count)
+        {
+            BookAccount[] accounts = [.. full.Accounts, .. MergeSmallDepositors(book, depositors)];
+            complete = complete with { Unmerged = new UnmergedAccounts(accounts, Math.Clamp(rows, MinRows, MaxRows)) };
+        }
+
         return new ReducedBook(complete, GetShare(1), GetShare(10), error);
     }
 
@@ -83,10 +87,19 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
             .Where(row => book.Evaluate(book.Accounts[row], prices).LiquidationLimit >= MinShareOfDebt * debt);
     }
 
-    private static BookAccount[] MergeDepositors(PositionBook book)
+    private static BookAccount[] MergeSmallDepositors(PositionBook book, List<BookAccount> depositors)
     {
-        var depositors = book.Accounts.Where(account => !IsBorrower(account))
-            .OrderBy(account => account.Id, StringComparer.Ordinal).ToList();
+        var byAsset =
+            from account in depositors
+            from holding in account.Holdings
+            group (account, holding.Supplied) by holding.Asset;
+        var largest = byAsset.SelectMany(rows => rows.OrderByDescending(row => row.Supplied).Take(ListedDepositors))
+            .Select(row => row.account).ToHashSet();
+        return [.. depositors.Where(largest.Contains), .. Merge(book, depositors.FindAll(a => !largest.Contains(a)))];
+    }
+
+    private static BookAccount[] Merge(PositionBook book, List<BookAccount> depositors)
+    {
         var sum = new AccountSum(book.Assets.Count);
         depositors.ForEach(account => sum.Add([.. account.Holdings]));
         return depositors.Count > 1 ? [sum.ToRow()] : [.. depositors];

@@ -228,9 +228,23 @@ public sealed partial class CampaignSchema
         static JsonObject MapOf(JsonObject value, string description) =>
             new() { ["type"] = "object", ["additionalProperties"] = value, ["description"] = description };
 
-        var terms = multiAsset.Parameters.Where(parameter => parameter.Name.Contains('.', StringComparison.Ordinal))
-            .Select(parameter => (parameter.Name.Split('.')[^1], Parameter(parameter)));
-        properties["assets"] = MapOf(Map([.. terms]), "The terms of assets of the book, by name.");
+        JsonObject TermsOf(string section)
+        {
+            var terms =
+                from parameter in multiAsset.Parameters
+                let path = parameter.Name.Split('.')
+                where path[0] == section
+                select (path[2], path.Length > 3 ? MapOf(Parameter(parameter), "By asset.") : Term(parameter));
+            return MapOf(Map([.. terms]), $"The terms of {section} of the book, by name.");
+        }
+
+        // The unit and the range of an amount of tokens depend on the asset.
+        JsonObject Term(ParameterInfo parameter) => parameter.Unit?.IsCompatibleWith(Token.Info) == true
+            ? new() { ["type"] = StringArray(["number", "string"]), ["description"] = _describe(parameter.Property) }
+            : Parameter(parameter);
+
+        properties["assets"] = TermsOf("assets");
+        properties["modes"] = TermsOf("modes");
         properties[FactorPricing.OraclesKey] =
             MapOf(Identifier(NameOrSlot), "The oracle of each price factor or single asset of the book.");
         properties[FactorPricing.RoutersKey] =

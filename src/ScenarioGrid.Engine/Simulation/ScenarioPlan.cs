@@ -274,8 +274,16 @@ public sealed class ScenarioPlan
     }
 
     /// <summary>Returns the part of a sum that is the same on every path.</summary>
-    internal double GetFixedAmount(MeasureSpec sum, double[] settings) =>
-        sum.Offset + sum.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
+    internal double GetFixedAmount(MeasureSpec sum, double[] settings)
+    {
+        if (sum.Figure is { } figure)
+        {
+            return figure.Evaluate(Campaign.Instances[sum.Instance].Kind, GetParameterValues(sum.Instance, settings));
+        }
+
+        var priced = sum.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
+        return sum.Offset + priced;
+    }
 
     /// <summary>Creates the sample of a measure from the first paths, with the bounds that its port declares.</summary>
     /// <param name="measure">The index of the measure.</param>

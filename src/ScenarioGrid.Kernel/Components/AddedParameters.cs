@@ -18,6 +18,9 @@ public sealed class AddedParameters
     /// <summary>The empty set of values.</summary>
     public static AddedParameters None { get; } = new(FrozenDictionary<string, int>.Empty, []);
 
+    /// <summary>The values of all added parameters, always in the same order.</summary>
+    public IEnumerable<double> Values => _values.TakeLast(_indices.Count);
+
     /// <summary>Returns the value of an added parameter in base units, or null if there is none.</summary>
     public double? Find(string name) => _indices.TryGetValue(name, out var index) ? _values[index] : null;
 

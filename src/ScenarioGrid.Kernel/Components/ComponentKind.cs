@@ -165,6 +165,12 @@ public sealed class ComponentKind
         return copy;
     }
 
+    /// <summary>Returns a lender's full book under the terms that the values set, or null if it has none.</summary>
+    /// <remarks>The accounts are today's: they neither fill caps nor adapt to the terms.</remarks>
+    public PositionBook? GetBook(double[] values) => Data.Any(data => data is PositionBook)
+        ? Records.CreateDataDependent(ToArguments(values)).Select(r => r.GetBook()).LastOrDefault(b => b is not null)
+        : null;
+
     /// <summary>Returns the kind with the defaults that its parameters declare for an asset class.</summary>
     public ComponentKind WithAssetClass(AssetClass assetClass)
     {

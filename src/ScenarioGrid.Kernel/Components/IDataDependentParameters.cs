@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Kernel.Components;
 
@@ -11,4 +12,7 @@ public interface IDataDependentParameters
     /// has data. Nested records are called before the record that contains them.
     /// </remarks>
     void Adapt(ParameterChanges changes);
+
+    /// <summary>Returns a lender's full book under the terms of this record, or null if it has none.</summary>
+    PositionBook? GetBook() => null;
 }

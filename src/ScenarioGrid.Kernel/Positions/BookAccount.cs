@@ -17,4 +17,17 @@ public sealed record BookAccount(string Id, IReadOnlyList<Holding> Holdings, int
         get => field > 0 ? field : Count;
         init;
     }
+
+    /// <summary>The name of the account's mode, or null. The holdings that it covers state its terms.</summary>
+    public string? Mode { get; init; }
+
+    /// <summary>True if the account owes anything.</summary>
+    public bool HasDebt => Holdings.Any(holding => holding.Borrowed > 0);
+
+    /// <summary>Returns the account with its deposits and its debts multiplied by factors.</summary>
+    public BookAccount Scale(double deposits, double debts) => deposits == 1 && debts == 1 ? this : this with
+    {
+        Holdings =
+            [.. Holdings.Select(h => h with { Supplied = h.Supplied * deposits, Borrowed = h.Borrowed * debts })],
+    };
 }

@@ -28,6 +28,27 @@ public sealed record BookAsset(string Name, double Price, double Threshold, doub
     /// <summary>The share of the liquidation bonus that the protocol keeps, or null if it is not known.</summary>
     public double? ProtocolFee { get; init; }
 
+    /// <summary>The tokens that all accounts have supplied, listed or not, or null if that is not known.</summary>
+    public double? Supplied { get; init; }
+
+    /// <summary>The tokens that all accounts have borrowed, listed or not, or null if that is not known.</summary>
+    public double? Borrowed { get; init; }
+
+    /// <summary>True if the reserve accepts no deposits and makes no loans.</summary>
+    public bool IsFrozen { get; init; }
+
+    /// <summary>Whether the asset is lent outside modes. With null, it is if it has loans or a borrow cap.</summary>
+    public bool? IsBorrowable { get; init; }
+
+    /// <summary>The curve of the borrow rate, or null if it is not known.</summary>
+    public RateCurve? Rates { get; init; }
+
+    /// <summary>The share of the interest that the protocol keeps, or null if it is not known.</summary>
+    public double? ReserveFactor { get; init; }
+
+    /// <summary>The sale in dollars that lowers the marginal price by 2 %, or null if it is not known.</summary>
+    public double? DepthAt2Percent { get; init; }
+
     /// <summary>Returns true if liquidators can seize a position in the asset.</summary>
     /// <remarks>
     /// Aave cannot seize a deposit that is not collateral. Compound v2 can, which its file of assets shows by a bonus

@@ -20,9 +20,17 @@ public sealed record FactorPricing(IReadOnlyList<string> Factors, string? Attack
 
     /// <summary>A book with one account, the asset ASSET and the factor FACTOR, for reference pages.</summary>
     public static PositionBook Placeholder { get; } = new(
-        [new BookAsset("ASSET", Price: 1, Threshold: 0.8, Bonus: 0.05, "FACTOR")],
+        [
+            new BookAsset("ASSET", Price: 1, Threshold: 0.8, Bonus: 0.05, "FACTOR")
+            {
+                Rates = RateCurve.Flat(0),
+                ReserveFactor = 0,
+            },
+        ],
         [new BookAccount("1", [new Holding(0, Supplied: 2e6, Borrowed: 1e6, Threshold: null, Bonus: null)])])
     {
         Pricing = new FactorPricing(["FACTOR"], "ASSET"),
+        Modes = [new BookMode("MODE", Collateral: [0], Borrowable: [0], LoanToValue: 0.7, Threshold: 0.8, Bonus: 0.05)],
+        NamedKeys = ["assets.ASSET.frozen", "modes.MODE.collateral.ASSET", "modes.MODE.borrowable.ASSET"],
     };
 }

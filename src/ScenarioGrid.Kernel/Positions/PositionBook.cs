@@ -10,6 +10,25 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
     /// <summary>The factors that have their own oracle and venue, or null if the lender has one of each.</summary>
     public FactorPricing? Pricing { get; init; }
 
+    /// <summary>The sets of terms that accounts can choose in place of the assets' own.</summary>
+    public IReadOnlyList<BookMode> Modes { get; init; } = [];
+
+    /// <summary>The accounts that were merged into <see cref="Accounts"/>, or null if they are not available.</summary>
+    public IUnmergedAccounts? Unmerged { get; init; }
+
+    /// <summary>The keys that a campaign sets or varies under assets and modes, such as "assets.WETH.ltv".</summary>
+    /// <remarks>A large book has thousands of settings. Those that are rarely used become parameters only if named.
+    /// </remarks>
+    public IReadOnlyList<string> NamedKeys { get; init; } = [];
+
+    /// <summary>Returns the book with one row per borrower, as far as the accounts are available.</summary>
+    public PositionBook Unmerge() =>
+        Unmerged is null ? this : this with { Accounts = Unmerged.Accounts, Unmerged = null };
+
+    /// <summary>Returns the index of an asset, or -1 if the book has none of that name.</summary>
+    public int IndexOfAsset(string name) =>
+        Enumerable.Range(0, Assets.Count).FirstOrDefault(index => Assets[index].Name == name, -1);
+
     /// <summary>Returns the assets' prices at the time of the book, in dollars per token.</summary>
     public double[] GetPrices() => [.. Assets.Select(asset => asset.Price)];
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -103,7 +104,8 @@ public sealed class CdpLending : Component, IPositionHolder
 
     public CdpLending(Parameters p)
     {
-        _p = p.Resolve();
+        p = p.Resolve();
+        _p = p with { Loans = StartingLoans.Fill(p.Loans, p.LoanRules) };
         Loans = new Loans(BorrowerDraws.Apply(_p.Loans, _p.LoanRules), _p.LoanRules);
         Depositors = new Depositors(_p.Depositors);
         GracePeriods = new GracePeriods(_p.SentinelGrace, _p.PauseGrace);
@@ -336,6 +338,13 @@ public sealed class CdpLending : Component, IPositionHolder
             const string Reason = "every collateral has its own value, which assets.NAME.protocolFee sets";
             var overridden = RuleSets.GetOverridden(this);
             return hasOwnFees ? overridden.Append(("protocolFee", Reason)) : overridden;
+        }
+
+        /// <inheritdoc/>
+        public PositionBook? GetBook()
+        {
+            var resolved = Resolve();
+            return ConfiguredBook.Find(resolved.Loans, resolved.LoanRules, resolved.LiquidationBonus);
         }
 
         /// <inheritdoc/>

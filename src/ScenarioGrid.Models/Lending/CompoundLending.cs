@@ -69,7 +69,8 @@ public sealed class CompoundLending : Component, IPositionHolder
 
     public CompoundLending(Parameters p)
     {
-        _p = p.WithAssetTerms();
+        p = p.WithAssetTerms();
+        _p = p with { Loans = StartingLoans.Fill(p.Loans, p.Rules) };
         Loans = new Loans(BorrowerDraws.Apply(_p.Loans, _p.Rules), _p.Rules);
         Depositors = new Depositors(_p.Depositors);
     }
@@ -231,6 +232,13 @@ public sealed class CompoundLending : Component, IPositionHolder
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
             Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
                 .Concat(AssetParameters.GetWarnings(Loans));
+
+        /// <inheritdoc/>
+        public PositionBook? GetBook()
+        {
+            var resolved = WithAssetTerms();
+            return ConfiguredBook.Find(resolved.Loans, resolved.Rules, 1 / resolved.LiquidationFactor - 1);
+        }
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)

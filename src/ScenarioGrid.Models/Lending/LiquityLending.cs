@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -195,6 +196,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         }
 
         /// <inheritdoc/>
+        public PositionBook? GetBook() => ConfiguredBook.Find(Loans, Rules);
+
+        /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
         {
             ArgumentNullException.ThrowIfNull(changes);
@@ -245,7 +249,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         public Vec Claimed;
     }
 
-    public Loans Loans { get; } = new(BorrowerDraws.Apply(p.Loans, p.Rules), p.Rules);
+    public Loans Loans { get; } = new(BorrowerDraws.Apply(StartingLoans.Fill(p.Loans, p.Rules), p.Rules), p.Rules);
 
     /// <summary>Collateral of written-off debt for which no position remained to take it over.</summary>
     [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
@@ -293,7 +297,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     public FlagLane RecoveryMode { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <inheritdoc/>
-    public override double? GetExposure(Lane? loss, double horizon) => p.Loans.Borrowers.Debt.Value;
+    public override double? GetExposure(Lane? loss, double horizon) => Loans.InitialDebt;
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
@@ -318,7 +322,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     {
         Loans.LoanFee[i] = LoanFee(i);
         Loans.Start(tick, i);
-        PoolCoins[i] = p.PoolShare * p.Loans.Borrowers.Debt;
+        PoolCoins[i] = p.PoolShare * Loans.InitialDebt;
         Loans.LiquidatableAtStart[i] = Loans.Borrowers.GetLiquidatableDebt(Loans.Price(i), GetRecoveryRatio(i), i);
     }
 
@@ -475,7 +479,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         if (Loans.Borrowers.HasBook)
         {
             // The margin exceeds the rounding error of the total debt.
-            var hasOthers = remainingDebt - position.Debt > 1e-10 * p.Loans.Borrowers.Debt;
+            var hasOthers = remainingDebt - position.Debt > 1e-10 * Loans.InitialDebt;
             return Vec.Select(hasOthers, 1, Vec.Max(1 - position.Size / position.Debt, 0));
         }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -116,6 +117,9 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
             Loans.GetWarnings(Rules, "liquidationRatio");
 
         /// <inheritdoc/>
+        public PositionBook? GetBook() => ConfiguredBook.Find(Loans, Rules, Penalty);
+
+        /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
         {
             ArgumentNullException.ThrowIfNull(changes);
@@ -133,7 +137,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         }
     }
 
-    public Loans Loans { get; } = new(BorrowerDraws.Apply(p.Loans, p.Rules), p.Rules);
+    public Loans Loans { get; } = new(BorrowerDraws.Apply(StartingLoans.Fill(p.Loans, p.Rules), p.Rules), p.Rules);
 
     public Auctions Auctions { get; } = new(p.Auctions, p.Loans.Liquidators);
 
@@ -149,7 +153,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     [Bounds(0)] public Lane<Token> Returned { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <inheritdoc/>
-    public override double? GetExposure(Lane? loss, double horizon) => p.Loans.Borrowers.Debt.Value;
+    public override double? GetExposure(Lane? loss, double horizon) => Loans.InitialDebt;
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();

@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Lending;
 /// rata liquidation are derived for this model.
 /// </para>
 /// </remarks>
-internal sealed class MultiAssetCdpLending : Component, IPositionHolder
+internal sealed class MultiAssetCdpLending : Component
 {
     private readonly CdpLending.Parameters _p;
     private readonly CallPlanner _planner;
@@ -37,7 +37,7 @@ internal sealed class MultiAssetCdpLending : Component, IPositionHolder
     {
         _p = p.Resolve();
         AssetTerms ApplyRules(AssetTerms terms) => RuleSets.Apply(_p, terms);
-        _p = _p with { Loans = BorrowerDraws.Apply(_p.Loans, _p.BorrowGap, ApplyRules) };
+        _p = _p with { Loans = StartingLoans.Create(_p.Loans, _p.BorrowGap, ApplyRules) };
         var book = new FactorBook(_p.Loans, _p.BorrowGap, ApplyRules);
         var choice = ReserveParameters.Read(_p.Loans.AssetSettings).PairChoice;
         MultiAssetLoans =
@@ -62,10 +62,6 @@ internal sealed class MultiAssetCdpLending : Component, IPositionHolder
         [LoanTicks.GetLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
-
-    /// <inheritdoc/>
-    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
-        MultiAssetLoans.Book.GetNewlyLiquidatable(((MultiAssetCdpLending)current).MultiAssetLoans.Book);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral).</para>
 /// </remarks>
-internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
+internal sealed class MultiAssetCompoundLending : Component
 {
     private readonly CompoundLending.Parameters _p;
     private readonly int _debtFactor;
@@ -36,7 +36,7 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
     public MultiAssetCompoundLending(CompoundLending.Parameters p)
     {
         double borrowGap = p.LiquidationThreshold - p.BorrowFactor;
-        p = p with { Loans = BorrowerDraws.Apply(p.Loans, borrowGap, terms => terms) };
+        p = p with { Loans = StartingLoans.Create(p.Loans, borrowGap, terms => terms) };
         var book = new FactorBook(p.Loans, borrowGap);
         _p = p;
         _debtFactor = book.MainDebtFactor;
@@ -79,10 +79,6 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
         [LoanTicks.GetLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
-
-    /// <inheritdoc/>
-    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
-        MultiAssetLoans.Book.GetNewlyLiquidatable(((MultiAssetCompoundLending)current).MultiAssetLoans.Book);
 
     protected override void Start(in Tick tick, int i)
     {

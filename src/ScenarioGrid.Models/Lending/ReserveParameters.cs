@@ -83,7 +83,8 @@ internal sealed record ReserveParameters
             var supplied = holdings[index].Sum(holding => holding.Supplied) * asset.Price;
             var borrowed = holdings[index].Sum(holding => holding.Borrowed) * asset.Price;
             var isAttackAsset = asset.Name == book.Pricing!.AttackAsset;
-            yield return new Reserve(asset, supplied, borrowed, IsPledged: supplied > 0 || isAttackAsset);
+            var mayBeListed = asset.Supplied is not null && BookParameters.IsNamed(book, asset);
+            yield return new Reserve(asset, supplied, borrowed, supplied > 0 || isAttackAsset || mayBeListed);
         }
     }
 

@@ -18,8 +18,8 @@ internal sealed class ProtocolGrain(
 {
     public Task<InstanceAnswers> GetExposureAsync(int? version) => ReadAnswersAsync(version);
 
-    protected override InstanceAnswers ComputeAnswers(InstanceSpec instance, PositionBook? fullBook) =>
-        ProtocolAnswers.Compute(instance, fullBook);
+    protected override InstanceAnswers ComputeAnswers(InstanceSpec instance) =>
+        ProtocolAnswers.Compute(instance);
 }
 
 /// <summary>A registered liquidity venue.</summary>
@@ -32,7 +32,7 @@ internal sealed class VenueGrain(
 {
     public Task<InstanceAnswers> GetDepthAsync(int? version) => ReadAnswersAsync(version);
 
-    protected override InstanceAnswers ComputeAnswers(InstanceSpec instance, PositionBook? fullBook) =>
+    protected override InstanceAnswers ComputeAnswers(InstanceSpec instance) =>
         VenueAnswers.Compute(instance);
 }
 
@@ -46,6 +46,6 @@ internal sealed class BridgeGrain(
 {
     public Task<InstanceAnswers> GetSecurityAsync(int? version) => ReadAnswersAsync(version);
 
-    protected override InstanceAnswers ComputeAnswers(InstanceSpec instance, PositionBook? fullBook) =>
+    protected override InstanceAnswers ComputeAnswers(InstanceSpec instance) =>
         BridgeAnswers.Compute(instance);
 }

@@ -147,7 +147,7 @@ internal abstract partial class RegisteredInstanceGrain(
     }
 
     /// <summary>Computes the answers of a valid snapshot. It runs outside the grain's turns.</summary>
-    protected abstract InstanceAnswers ComputeAnswers(InstanceSpec instance, PositionBook? fullBook);
+    protected abstract InstanceAnswers ComputeAnswers(InstanceSpec instance);
 
     protected async Task<InstanceAnswers> ReadAnswersAsync(int? number)
     {
@@ -208,11 +208,7 @@ internal abstract partial class RegisteredInstanceGrain(
             Notify(state);
         }
 
-        await TryAsync(async () =>
-        {
-            await (content.FullBook is { } table ? Tables.List.DiscardAsync(table) : Task.CompletedTask);
-            await DropOldVersionsAsync(state);
-        });
+        await TryAsync(() => DropOldVersionsAsync(state));
         var stored = state.Versions.LastOrDefault(version => version.Body == repeated?.Body);
         return new PushResponse((stored ?? repeated ?? state.Versions[^1]).Summary, IsNewVersion: repeated is null);
     }
@@ -221,8 +217,7 @@ internal abstract partial class RegisteredInstanceGrain(
         InstanceState state, string kind, SnapshotContent content, string hash)
     {
         var tables = await Tables.ReadAsync(TableReferences.Find(content.Definition));
-        var fullBook = content.FullBook is { } full ? (await Tables.ReadAsync(full)).All.Single() : null;
-        var body = await Task.Run(() => CreateBody(content, tables, fullBook));
+        var body = await Task.Run(() => CreateBody(content, tables));
         state = await RegisterAsync(state, kind);
         var remaining = (await EvictAsync(await ReadAsync(), body.Bytes.Length, tables)).Versions;
         await Tables.WriteAsync(body);
@@ -235,14 +230,12 @@ internal abstract partial class RegisteredInstanceGrain(
         return state with { LastVersion = number, Versions = [.. remaining, new(summary, body.Hash, sizes)] };
     }
 
-    private Table CreateBody(SnapshotContent content, TableSet tables, Table? fullBook)
+    private Table CreateBody(SnapshotContent content, TableSet tables)
     {
-        SnapshotRules.Require(fullBook is null || category == InstanceCategory.Protocol, "only a lender has a book");
         try
         {
             var instance = SnapshotRules.Bind(content, tables, context.Catalog);
-            var book = fullBook is null ? null : InstanceDefinition.DecodeFullBook(fullBook);
-            return new SnapshotBody(content, ComputeAnswers(instance, book)).Encode();
+            return new SnapshotBody(content, ComputeAnswers(instance)).Encode();
         }
         catch (TableException e)
         {

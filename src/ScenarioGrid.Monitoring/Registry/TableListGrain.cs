@@ -30,10 +30,6 @@ internal interface ITableListGrain : IGrainWithStringKey
     /// <summary>Deletes the tables that only versions before the given one use.</summary>
     [Alias("Release")]
     Task ReleaseAsync(int oldestVersion);
-
-    /// <summary>Deletes a table unless a version uses it.</summary>
-    [Alias("Discard")]
-    Task DiscardAsync(string hash);
 }
 
 /// <summary>One table of an instance.</summary>
@@ -111,8 +107,6 @@ internal sealed class TableListGrain(
 
     public Task ReleaseAsync(int oldestVersion) =>
         DeleteAsync((_, entry) => entry.Version > 0 && entry.Version < oldestVersion);
-
-    public Task DiscardAsync(string hash) => DeleteAsync((other, entry) => other == hash && entry.Version == 0);
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {

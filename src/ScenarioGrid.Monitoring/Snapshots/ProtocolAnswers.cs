@@ -13,20 +13,15 @@ internal static class ProtocolAnswers
     private const double TotalTolerance = 1e-6;
 
     /// <summary>Computes the answers, without a version.</summary>
-    /// <param name="instance">The protocol.</param>
-    /// <param name="fullBook">All accounts of a book whose table merges them, or null.</param>
-    public static InstanceAnswers Compute(InstanceSpec instance, PositionBook? fullBook)
+    public static InstanceAnswers Compute(InstanceSpec instance)
     {
-        var book = instance.Kind.Data.OfType<PositionBook>().FirstOrDefault();
-        SnapshotRules.Require(fullBook is null || (book is not null && HaveSameTotals(fullBook, book)),
-            "the full book does not have the assets and totals of the definition's book");
+        var book = instance.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Unmerge();
         if (book is null || !book.Accounts.Any(IsBorrower))
         {
             const string Note = "The snapshot has no book of borrowers, so the figures are its tables and parameters.";
             return new InstanceAnswers(0, [.. Figures.FromTables(instance), .. ListParameters(instance)], [Note]);
         }
 
-        book = fullBook ?? book;
         var isFull = !book.Accounts.Any(account => account.Count > 1 && IsBorrower(account));
         var exposure = new BookExposure(book, largestAccounts: 0);
         var health = exposure.Health.Select(
@@ -42,20 +37,6 @@ internal static class ProtocolAnswers
     }
 
     private static bool IsBorrower(BookAccount account) => account.Holdings.Any(holding => holding.Borrowed > 0);
-
-    private static bool HaveSameTotals(PositionBook first, PositionBook second)
-    {
-        static bool IsClose(double a, double b) => Math.Abs(a - b) <= TotalTolerance * Math.Max(a, b);
-        static double Sum(PositionBook book, Func<AccountValue, double> select)
-        {
-            var prices = book.GetPrices();
-            return book.Accounts.Sum(account => select(book.Evaluate(account, prices)));
-        }
-
-        return first.Assets.SequenceEqual(second.Assets)
-            && IsClose(Sum(first, value => value.Debt), Sum(second, value => value.Debt))
-            && IsClose(Sum(first, value => value.Collateral), Sum(second, value => value.Collateral));
-    }
 
     private static IEnumerable<DebtAfterMove> ListMoves(RiskCurve curve) => curve.Changes.Zip(curve.Risks,
         (move, risk) => new DebtAfterMove(curve.Name, move, risk.LiquidatableDebt, risk.DebtAboveCollateral));

@@ -38,7 +38,6 @@ internal static partial class SnapshotRules
             $"the time of the data, {Format(content.DataTime)}, is in the future; the silo's time is {Format(now)}");
         Require(content.Block is null || IsValid(content.Block),
             "a block needs a positive chain id, a number, and a hash of 0x and 64 hexadecimal digits");
-        Require(content.FullBook is null || Table.IsHash(content.FullBook), "the full book must be a table's hash");
         var problems = new DiagnosticBag();
         return InstanceDefinition.ReadKind(content.Definition, catalog, problems) ?? throw Invalid(problems.ToString());
     }
@@ -55,7 +54,7 @@ internal static partial class SnapshotRules
     /// <summary>Computes the hash of a snapshot. It omits the description, which names the block.</summary>
     public static string ComputeHash(SnapshotContent content)
     {
-        string[] parts = [CanonicalText.From(content.Definition), content.FullBook ?? "", .. content.Warnings ?? []];
+        string[] parts = [CanonicalText.From(content.Definition), .. content.Warnings ?? []];
         return Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(parts)));
     }
 

@@ -71,11 +71,7 @@ public sealed class AnswerTests(RegistryFixture fixture)
         Assert.Equal(Borrowers + 1, answers.Exposure.Health.Sum(band => band.Accounts));
         Assert.Equal(debts, answers.Figure("liquidatableAfterFall30"), 1e-3);
         Assert.Equal(afterHalving, answers.Figure("liquidatableAfterFall50"), 1e-3);
-        Assert.DoesNotContain(fixture.GetRecords(_user), key => key.Contains(lender.Content.FullBook!));
         Assert.False((await Registry.PushSnapshotAsync("it", lender.Content, _user)).IsNewVersion);
-
-        var merged = await PushAsync(lender with { Content = lender.Content with { FullBook = null } });
-        Assert.False(merged.Exposure!.IsFullBook);
     }
 
     [Fact]

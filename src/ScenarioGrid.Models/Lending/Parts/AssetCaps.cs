@@ -58,6 +58,20 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
         return multiple;
     }
 
+    /// <summary>Returns true if a row pledges an asset whose supply cap has been filled.</summary>
+    public bool BlocksTopUps(BookRow row)
+    {
+        foreach (var leg in _hasCaps ? row.Assets : [])
+        {
+            if (leg.Supplied > 0 && book.Terms[leg.Asset] is { FillSupplyCap: true, SupplyCap: < Quantity.None })
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>Limits the multiple of a row's initial debt that is added to what fits the caps.</summary>
     public Vec LimitLoan(BookRow row, Vec multiple, Vec debtIndex, int i)
     {

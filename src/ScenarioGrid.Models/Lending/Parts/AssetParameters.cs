@@ -43,14 +43,15 @@ internal static class AssetParameters
             var reserveSize = borrowed + asset.Cash * asset.Price ?? supplied;
             deposits += borrowed > 0 ? Math.Max(reserveSize, borrowed) : 0;
             unfunded += Math.Max(borrowed - reserveSize, 0);
-            if (supplied + borrowed > 0 || isAttackAsset)
+            if (supplied + borrowed > 0 || isAttackAsset || BookParameters.IsNamed(book, asset))
             {
                 // An attacker's collateral is one more position on the asset's own terms.
                 Holding[] attack = isAttackAsset ? [new Holding(index, Supplied: 1, Borrowed: 0, null, null)] : [];
-                Add(asset, [.. holdings[index], .. attack], changes);
+                Add(book, asset, [.. holdings[index], .. attack], changes);
             }
         }
 
+        BookParameters.Add(book, changes);
         LoanChecks.SetPoolDefaults(changes, unfunded < MaxUnfundedShare * debt ? debt / deposits : null);
     }
 
@@ -59,8 +60,9 @@ internal static class AssetParameters
     {
         // Without a default, a value that equals the file's limit still replaces the lender's parameter.
         var collateral = book.Collateral with { LoanToValue = null };
-        Add(collateral, [new Holding(0, Supplied: 1, Borrowed: 0, Threshold: null, Bonus: null)], changes);
-        Add(book.Debt, [new Holding(0, Supplied: 0, Borrowed: 1, Threshold: null, Bonus: null)], changes);
+        Add(book.Source, collateral, [new Holding(0, Supplied: 1, Borrowed: 0, Threshold: null, Bonus: null)], changes);
+        Add(book.Source, book.Debt, [new Holding(0, Supplied: 0, Borrowed: 1, Threshold: null, Bonus: null)], changes);
+        BookParameters.Add(book.Source, changes);
     }
 
     /// <summary>Returns the errors in a book with several factors, and in the terms that a campaign changes.</summary>
@@ -73,6 +75,11 @@ internal static class AssetParameters
             yield return ("positions", borrowers == 0
                 ? "no account has debt; check the column of borrowed amounts"
                 : $"the book has {borrowers} rows with debt; set rows to at most {PairBook.MaxRows}");
+        }
+
+        foreach (var error in BookParameters.CheckModes(book, settings))
+        {
+            yield return error;
         }
 
         foreach (var asset in book.Assets)
@@ -190,16 +197,6 @@ internal static class AssetParameters
         {
             yield return (bonus, Describe(bonus, ownBonus));
         }
-
-        var supplied = holdings.Sum(holding => holding.Supplied) * asset.Price;
-        var borrowed = holdings.Sum(holding => holding.Borrowed) * asset.Price;
-        if (IsAboveUsage(terms.SupplyCap, original.SupplyCap, supplied)
-            || IsAboveUsage(terms.BorrowCap, original.BorrowCap, borrowed))
-        {
-            yield return ($"assets.{asset.Name}", $"the book does not grow to fill the caps of {asset.Name}, so a cap "
-                + "above the present amount limits only attackers and the borrowers who act during the run; "
-                + "raise debt to evaluate a larger book");
-        }
     }
 
     private static (string Parameter, string Message) WarnOfRaisedLimit(BookAsset asset)
@@ -209,8 +206,6 @@ internal static class AssetParameters
             + "up to it. It raises capitalEfficiency, and adds risk only through attackers and bots, "
             + "so the change looks safer than it is in the long run");
     }
-
-    private static bool IsAboveUsage(double cap, double original, double used) => cap != original && cap > used;
 
     private static string DescribeCut(BookAsset asset) =>
         $"{AssetTerms.GetName(asset, nameof(AssetTerms.ThresholdCut))} applies to every position";
@@ -242,7 +237,7 @@ internal static class AssetParameters
         return own > 0 ? own / holdings.Sum(holding => holding.Supplied) : 0;
     }
 
-    private static void Add(BookAsset asset, Holding[] holdings, ParameterChanges changes)
+    private static void Add(PositionBook book, BookAsset asset, Holding[] holdings, ParameterChanges changes)
     {
         var pledges = Array.FindAll(holdings, holding => holding.Supplied > 0);
         var unpledged = pledges.Length > 0 ? null : $"no account pledges {asset.Name}";
@@ -254,22 +249,25 @@ internal static class AssetParameters
         var unborrowed = holdings.Any(holding => holding.Borrowed > 0) ? null : $"no account borrows {asset.Name}";
         var terms = AssetTerms.Read(asset, AddedParameters.None);
 
+        // The terms of a reserve with totals also govern new loans, whoever holds the asset today.
+        var governsNewLoans = book.Pricing is not null && (asset.Supplied is not null || asset.SupplyCap == 0);
+
         ParameterInfo CreateShare(string property, double value, string? reason) => new(
             AssetTerms.GetName(asset, property), Fraction.Info, Low: 0, High: 1, IsInteger: false, Choices: null, value,
             typeof(AssetTerms).GetProperty(property)!)
         {
-            ExclusionReason = reason,
+            ExclusionReason = governsNewLoans ? null : reason,
             IsDefaultFromData = value < Quantity.None,
         };
 
-        ParameterInfo CreateCap(string property, double value, string? reason) => CreateShare(property, value, reason)
-            with { Unit = Usd.Info, High = Math.Max(1e12, value < Quantity.None ? value : 0), AllowsNone = true };
+        ParameterInfo CreateCap(BookTerm term, string? reason) => BookParameters.Create(book, new(term, asset.Name))
+            with { ExclusionReason = governsNewLoans ? null : reason };
 
-        changes.Add(CreateCap(nameof(terms.BorrowCap), terms.BorrowCap, unborrowed));
+        changes.Add(CreateCap(BookTerm.BorrowCap, unborrowed));
         changes.Add(CreateShare(nameof(terms.LiquidationBonus), terms.LiquidationBonus, bonusReason));
         changes.Add(CreateShare(nameof(terms.LiquidationThreshold), terms.LiquidationThreshold, thresholdReason));
         changes.Add(CreateShare(nameof(terms.Ltv), terms.Ltv, thresholdReason) with { AllowsNone = true });
-        changes.Add(CreateCap(nameof(terms.SupplyCap), terms.SupplyCap, unpledged));
+        changes.Add(CreateCap(BookTerm.SupplyCap, unpledged));
         changes.Add(CreateShare(nameof(terms.ThresholdCut), 0, unpledged) with { IsDefaultFromData = false });
     }
 }

@@ -3,6 +3,7 @@ using ScenarioGrid.Kernel.Positions;
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>A pooled lender's terms for one asset of its book. Campaigns set them as <c>assets.NAME.ltv</c>.</summary>
+/// <remarks>The properties hold amounts in dollars at the book's prices.</remarks>
 internal sealed record AssetTerms
 {
     /// <summary>
@@ -30,16 +31,31 @@ internal sealed record AssetTerms
     public double ThresholdCut { get; init; }
 
     /// <summary>
-    /// Maximum amount of the asset that the accounts of the book and attackers may pledge, valued at the book's price.
-    /// A cap below the present amount closes no position. It blocks additions and lowers capitalEfficiency.
+    /// Maximum deposits of the asset, written in tokens or in dollars at the book's price. A cap below the present
+    /// amount closes no position.
     /// </summary>
     public double SupplyCap { get; init; }
 
     /// <summary>
-    /// Maximum amount of the asset that may be borrowed, valued at the book's price. A cap below the present amount
-    /// closes no position. It blocks new loans and lowers capitalEfficiency.
+    /// Maximum loans of the asset, written in tokens or in dollars at the book's price. A cap below the present amount
+    /// closes no position.
     /// </summary>
     public double BorrowCap { get; init; }
+
+    /// <summary>
+    /// True if the accounts that pledge the asset grow until its supply cap is full. It is the default if the campaign
+    /// varies that cap, frozen, or the ltv to or from 0.
+    /// </summary>
+    public bool FillSupplyCap { get; init; }
+
+    /// <summary>
+    /// True if the accounts that owe the asset grow until its borrow cap is full. It is the default if the campaign
+    /// varies that cap, frozen or borrowable.
+    /// </summary>
+    public bool FillBorrowCap { get; init; }
+
+    /// <summary>The modes whose terms apply to the asset.</summary>
+    public IReadOnlyList<BookMode> Modes { get; init; } = [];
 
     /// <summary>
     /// Amount of the asset that its reserve holds and can pay to liquidators and borrowers, valued at the book's price.
@@ -70,12 +86,18 @@ internal sealed record AssetTerms
             LiquidationThreshold = Find(nameof(LiquidationThreshold)) ?? asset.Threshold,
             LiquidationBonus = Find(nameof(LiquidationBonus)) ?? asset.Bonus,
             ThresholdCut = Find(nameof(ThresholdCut)) ?? 0,
-            SupplyCap = Find(nameof(SupplyCap)) ?? asset.SupplyCap * asset.Price ?? Quantity.None,
-            BorrowCap = Find(nameof(BorrowCap)) ?? asset.BorrowCap * asset.Price ?? Quantity.None,
+            SupplyCap = (Find(nameof(SupplyCap)) ?? asset.SupplyCap) * asset.Price ?? Quantity.None,
+            BorrowCap = (Find(nameof(BorrowCap)) ?? asset.BorrowCap) * asset.Price ?? Quantity.None,
+            FillSupplyCap = Find(nameof(FillSupplyCap)) > 0,
+            FillBorrowCap = Find(nameof(FillBorrowCap)) > 0,
             Cash = Find(nameof(Cash)) ?? Quantity.None,
             ProtocolFee = Find(nameof(ProtocolFee)) ?? Quantity.None,
         };
     }
+
+    /// <summary>Returns the terms of an asset together with its modes.</summary>
+    public static AssetTerms Read(PositionBook book, int asset, AddedParameters settings) =>
+        Read(book.Assets[asset], settings) with { Modes = [.. book.Modes.Where(m => m.Collateral.Contains(asset))] };
 
     /// <summary>Returns the liquidation threshold of a position, given its own threshold or null.</summary>
     public double GetThreshold(double? own) => Math.Max((own ?? LiquidationThreshold) - ThresholdCut, 0);
@@ -88,9 +110,14 @@ internal sealed record AssetTerms
     /// <summary>Returns the loan-to-value limit of a position, given its own threshold or null.</summary>
     /// <param name="own">The position's own threshold, or null.</param>
     /// <param name="borrowGap">The lender's usual distance between the threshold and the limit.</param>
-    public double GetLoanToValue(double? own, double borrowGap) => own is null && Ltv < Quantity.None
-        ? Math.Min(Ltv, GetThreshold(own))
-        : Math.Max(GetThreshold(own) - borrowGap, 0);
+    public double GetLoanToValue(double? own, double borrowGap)
+    {
+        // A merged row has no mode, but the threshold of its positions identifies it.
+        var stated = own is null ? Ltv : Modes.Where(mode => mode.Threshold == own).Max(m => (double?)m.LoanToValue);
+        return stated < Quantity.None
+            ? Math.Min(stated.Value, GetThreshold(own))
+            : Math.Max(GetThreshold(own) - borrowGap, 0);
+    }
 
     /// <summary>Returns the name in campaign files of a property of this record for an asset.</summary>
     public static string GetName(BookAsset asset, string property) =>

@@ -69,9 +69,6 @@ internal sealed record BookRow(FactorLeg[] Legs, AssetLeg[] Assets, int Accounts
     /// <summary>The health factor that the owner chose: at the book's prices and under the book's own terms.</summary>
     public double ChosenHealth { get; init; }
 
-    /// <summary>The factor by which the owner has scaled the collateral in order to adapt to the terms.</summary>
-    public double CollateralScale { get; init; } = 1;
-
     /// <summary>The position of the account in the book, which numbers its random draws.</summary>
     public int Source { get; init; }
 

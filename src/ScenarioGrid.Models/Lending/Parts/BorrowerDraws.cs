@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 internal sealed class BorrowerDraws
 {
     /// <summary>Share of the limit that is used, so that rounding cannot make an account liquidatable.</summary>
-    private const double UsableShare = 1 - 1e-9;
+    public const double UsableShare = 1 - 1e-9;
 
     private readonly Loans.Parameters _loans;
     private readonly PositionBook _book;
@@ -49,7 +49,7 @@ internal sealed class BorrowerDraws
     public static Loans.Parameters Apply(
         Loans.Parameters loans, double borrowGap, Func<AssetTerms, AssetTerms> applyRules) => Apply(loans, holding =>
     {
-        var terms = applyRules(AssetTerms.Read(loans.PricedBook!.Assets[holding.Asset], loans.AssetSettings));
+        var terms = applyRules(AssetTerms.Read(loans.PricedBook!, holding.Asset, loans.AssetSettings));
         return (terms.GetThreshold(holding.Threshold), terms.GetLoanToValue(holding.Threshold, borrowGap));
     });
 

@@ -310,6 +310,10 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private Vec GetChosenHealth(int row, int i) => _hasOwnTargets ? CohortHealth[row, i] : p.TargetHealth;
 
+    /// <summary>Returns the initial collateral of synthetic borrowers in dollars.</summary>
+    internal static double GetSyntheticCollateral(Parameters p, LoanRules rules) =>
+        CreateSyntheticCohorts(p, p.GetSyntheticThreshold(rules)).Sum(cohort => cohort.Ratio * cohort.Debt);
+
     private static (double Ratio, double Debt)[] CreateSyntheticCohorts(Parameters p, double threshold)
     {
         var lowest = p.MinInitialHealthFactor / threshold;

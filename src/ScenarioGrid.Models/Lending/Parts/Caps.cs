@@ -37,6 +37,23 @@ public sealed class Caps(Caps.Parameters p) : Part
         /// </summary>
         [Bounds(0, 1e12, AllowsNone = true)]
         public Quantity<Usd> BorrowCap { get; init; } = new(Quantity.None);
+
+        /// <summary>
+        /// True if all positions grow alike until the supply cap is full. Attackers keep today's room. It is the
+        /// default if the campaign varies that cap.
+        /// </summary>
+        public bool FillSupplyCap { get; init; }
+
+        /// <summary>
+        /// True if all positions grow alike until the borrow cap is full. Attackers keep today's room. It is the
+        /// default if the campaign varies that cap.
+        /// </summary>
+        public bool FillBorrowCap { get; init; }
+
+        internal bool IsFilled => FillSupplyCap || FillBorrowCap;
+
+        /// <summary>True if borrowers cannot add collateral, because the supply cap is full.</summary>
+        internal bool BlocksTopUps => FillSupplyCap && !SupplyCap.IsNone;
     }
 
     /// <summary>Multiplier applied to the supply cap.</summary>

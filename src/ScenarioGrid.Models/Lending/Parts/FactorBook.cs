@@ -9,7 +9,6 @@ internal sealed class FactorBook
     private readonly int[] _factorOfAsset;
     private readonly double _borrowGap;
     private readonly double _scale;
-    private readonly BookRow[] _accounts;
 
     /// <summary>Applies a campaign's terms to a book that has <see cref="PositionBook.Pricing"/>.</summary>
     /// <param name="p">The lender's parameters, with the book.</param>
@@ -26,11 +25,10 @@ internal sealed class FactorBook
         List<string> all = [.. Factors, BookAsset.DollarFactor];
         AllFactors = all;
         _factorOfAsset = [.. _book.Assets.Select(asset => all.IndexOf(asset.Factor))];
-        Terms = [.. _book.Assets.Select(asset => AssetTerms.Read(asset, p.AssetSettings))];
+        Terms = [.. _book.Assets.Select((_, asset) => AssetTerms.Read(_book, asset, p.AssetSettings))];
         Terms = applyRules is null ? Terms : [.. Terms.Select(applyRules)];
         var accounts = _book.Accounts.Select((account, index) => CreateRow(account, index, p.Borrowers.BorrowersAdapt))
             .OrderByDescending(row => row.Total.Debt / row.Accounts).ThenBy(row => row.ChosenHealth).ToArray();
-        _accounts = accounts;
         var deposits = _book.Accounts.SelectMany(account => account.Holdings).Where(holding => !IsPledged(holding))
             .Select(holding => new AssetLeg(holding.Asset, GetValue(holding), Borrowed: 0));
         var byAsset = accounts.SelectMany(row => row.Assets).Concat(deposits).ToLookup(leg => leg.Asset);
@@ -41,6 +39,7 @@ internal sealed class FactorBook
         AttackAsset = _book.Assets.ToList().FindIndex(asset => asset.Name == _book.Pricing.AttackAsset);
         var rows = p.Borrowers.Policy == BorrowerPolicy.Passive ? accounts : accounts.SelectMany(DivideByResponse);
         Rows = [.. AttackAsset < 0 ? rows : rows.Prepend(CreateAttackerRow())];
+        AttackDebtCap = AttackAsset < 0 ? 0 : ComputeAttackDebtCap();
         LiquidatableDebt = accounts.Where(row => row.Total.Limit < row.Total.Debt)
             .Aggregate(0.0, (sum, row) => sum + row.Total.Debt);
         CapitalEfficiency = ComputeCapitalEfficiency();
@@ -67,13 +66,16 @@ internal sealed class FactorBook
     /// <summary>The index of the asset that attackers pledge, or -1.</summary>
     public int AttackAsset { get; }
 
+    /// <summary>The room under the debt caps of all modes that are open to attackers. It may be infinite.</summary>
+    public double AttackDebtCap { get; }
+
     /// <summary>The index of the factor with the most debt.</summary>
     public int MainDebtFactor { get; }
 
     /// <summary>The debt of the rows whose health factor is below 1 at the book's prices.</summary>
     public double LiquidatableDebt { get; }
 
-    /// <summary>The amount that can be borrowed per dollar of the book's collateral, within the assets' caps.</summary>
+    /// <summary>The amount that can be borrowed per dollar of the book's collateral.</summary>
     public double CapitalEfficiency { get; }
 
     /// <summary>Returns the initial cash of an asset's reserve in dollars, which is infinite without a limit.</summary>
@@ -86,20 +88,6 @@ internal sealed class FactorBook
     public double GetMaxLoanToValue(int factor) => Rows.SelectMany(row => row.Legs)
         .Where(leg => leg.Factor == factor && leg.Collateral > 0)
         .Aggregate(0.0, (max, leg) => Math.Max(max, leg.BorrowLimit / leg.Collateral));
-
-    /// <summary>Applies these terms to the accounts of the same book in another configuration.</summary>
-    /// <returns>See <see cref="IPositionHolder.GetNewlyLiquidatable"/>.</returns>
-    public (double Liquidatable, double Total) GetNewlyLiquidatable(FactorBook current)
-    {
-        var liquidatable = 0.0;
-        foreach (var row in current._accounts.Where(row => row.Total.Limit >= row.Total.Debt))
-        {
-            var limit = GetLimit(_book.Accounts[row.Source].Holdings) * (current._scale / _scale);
-            liquidatable += limit * row.CollateralScale < row.Total.Debt ? row.Total.Debt : 0;
-        }
-
-        return (liquidatable, current.Sum.Total.Debt);
-    }
 
     private static AssetLeg AddAssetLegs(int asset, IEnumerable<AssetLeg> legs) => legs.Aggregate(
         new AssetLeg(asset, 0, 0),
@@ -152,7 +140,6 @@ internal sealed class FactorBook
         return new BookRow(FactorLeg.Merge(legs), [.. assets], account.Count)
         {
             ChosenHealth = debt > 0 ? ownLimit / debt : 0,
-            CollateralScale = scale,
             Source = source,
             Decisions = Math.Clamp(Math.Round(account.EffectiveCount), 1, account.Count),
         };
@@ -172,13 +159,33 @@ internal sealed class FactorBook
     /// <summary>Creates a row of one dollar of collateral and of debt, so that its shares are amounts.</summary>
     private BookRow CreateAttackerRow()
     {
-        var holding = new Holding(AttackAsset, 0, 0, null, null);
+        var holding = ListAttackerTerms().MaxBy(h => Terms[AttackAsset].GetLoanToValue(h.Threshold, _borrowGap));
         var collateral = CreateLeg(holding, collateral: 1, debt: 0);
         var legs = FactorLeg.Merge([collateral, new FactorLeg(MainDebtFactor, Collateral: 0, Debt: 1)]);
         return new BookRow(legs, [ToAssetLeg(holding, collateral)], Accounts: 1);
     }
 
-    /// <summary>Computes the mean loan-to-value limit of the collateral, counting only what fits the caps.</summary>
+    /// <summary>Lists the terms on which attackers can pledge: the asset's own, and those of each mode.</summary>
+    private IEnumerable<Holding> ListAttackerTerms()
+    {
+        var own = new Holding(AttackAsset, Supplied: 0, Borrowed: 0, Threshold: null, Bonus: null);
+
+        // Without a list of modes, the positions show which other terms exist.
+        var others = _book.Modes.Count > 0
+            ? GetAttackerModes().Select(mode => own with { Threshold = mode.Threshold, Bonus = mode.Bonus })
+            : _book.Unmerge().Accounts.SelectMany(account => account.Holdings).Where(h => h.Asset == AttackAsset);
+        return others.Prepend(own);
+    }
+
+    private IEnumerable<BookMode> GetAttackerModes() => Terms[AttackAsset].Modes
+        .Where(mode => mode is { LoanToValue: > 0, Borrowable.Count: > 0 } && BookReserves.GetDebtRoom(mode) > 0);
+
+    private double ComputeAttackDebtCap() =>
+        _book.Modes.Count == 0 || Terms[AttackAsset].GetLoanToValue(own: null, _borrowGap) > 0
+            ? double.PositiveInfinity
+            : GetAttackerModes().Sum(BookReserves.GetDebtRoom);
+
+    /// <summary>Computes the mean loan-to-value limit of the collateral.</summary>
     private double ComputeCapitalEfficiency()
     {
         var limit = 0.0;
@@ -188,14 +195,10 @@ internal sealed class FactorBook
         {
             var terms = Terms[holding.Asset];
             var value = GetValue(holding);
-            var shareWithinCap = Math.Min(terms.SupplyCap / Sum.Assets[holding.Asset].Supplied, 1);
-            limit += value * terms.GetLoanToValue(holding.Threshold, _borrowGap) * shareWithinCap;
+            limit += value * terms.GetLoanToValue(holding.Threshold, _borrowGap);
             collateral += value;
         }
 
-        var debt = Sum.Assets.Aggregate(0.0, (sum, leg) => sum + leg.Borrowed);
-        var withinCaps =
-            Sum.Assets.Aggregate(0.0, (sum, leg) => sum + Math.Min(leg.Borrowed, Terms[leg.Asset].BorrowCap));
-        return collateral > 0 && debt > 0 ? limit / collateral * (withinCaps / debt) : 0;
+        return collateral > 0 ? limit / collateral : 0;
     }
 }

@@ -51,7 +51,7 @@ internal static class LoanChecks
                 + "protocol keeps no share of a liquidation bonus; remove it");
         }
 
-        if (rules.MintsBorrowedToken && assets.Any(asset => asset.Cash is not null))
+        if (rules.MintsBorrowedToken && assets.Any(asset => asset is { Cash: not null, Supplied: null }))
         {
             yield return ("initialUtilisation", "the column cash in the file of assets has no effect, because this "
                 + "protocol mints its coin and does not lend collateral; remove it");

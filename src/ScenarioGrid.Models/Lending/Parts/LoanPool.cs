@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending.Parts;

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 

@@ -139,6 +139,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     public Vec GetCollateralCash(int i) =>
         LendsCollateral ? Vec.Max(UnlentCollateral[i] + BaseIn[i] - BaseOut[i], 0) : double.PositiveInfinity;
 
+    /// <summary>Debt of all borrowers at the start, in dollars.</summary>
+    internal double InitialDebt => _p.Borrowers.Debt;
+
     private bool LendsCollateral => _rules.CollateralCash < Quantity.None;
 
     public void Start(in Tick tick, int i)
@@ -296,7 +299,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var actions = new BorrowerActions
         {
             Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            SupplyCapacity = Caps.SupplyRoom[i] * price, MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
+            SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Caps.SupplyRoom[i] * price,
+            MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             CollateralCash = GetCollateralCash(i),
         };
         if (_p.Borrowers.Policy == BorrowerPolicy.Sell)

@@ -14,7 +14,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </para>
 /// <para>
 /// An account is frozen while the contract rejects the price of any of its assets.
-/// Attackers pledge the asset under attackAsset, and their loan follows the factor that has the most debt.
+/// Attackers pledge the asset under attackAsset, at the highest LTV of any mode. Their loan follows the factor that
+/// has the most debt.
 /// </para>
 /// </remarks>
 internal sealed class MultiAssetLoans : LoanMarket
@@ -433,7 +434,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         var unitDebt = PathLeg.SumDebt(position.Legs);
-        var maxDeposit = GetMaxDeposit(row, i);
+        var maxDeposit = _p.Caps.BlocksTopUps || AssetCaps.BlocksTopUps(row) ? 0 : GetMaxDeposit(row, i);
         var maxLoan = GetLendable(GetTotalDebt(i), i) / unitDebt;
         maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);
         var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * unitDebt;
@@ -443,6 +444,10 @@ internal sealed class MultiAssetLoans : LoanMarket
         LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] - borrowed, 0);
         LoanPool.UsdOut[i] += borrowed;
     }
+
+    /// <summary>Returns what the debt caps of their modes still let attackers borrow, at the book's prices.</summary>
+    private Vec GetAttackerRoom(int i) =>
+        Vec.Max(Book.AttackDebtCap - BookRows.ScaledDebtShare[0, i] * BookRows.DebtIndex[i], 0);
 
     /// <summary>Accepts attackers' collateral and lends as much as it supports at the oracle prices.</summary>
     private void LendToAttacker(int i)
@@ -458,6 +463,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
         var headroom = Vec.Max(limit - position.Debt, pledged * position.UnitValue * row.Total.BorrowLimit);
         var maxLoan = Vec.Min(headroom / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
+        maxLoan = Vec.Min(maxLoan, GetAttackerRoom(i));
         var isOpen = IsUp(i) & PriceFactors.AreAccepted(position.Legs, i);
         var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
         BookRows.Change(ref position, pledged, lent, i);
@@ -499,6 +505,7 @@ internal sealed class MultiAssetLoans : LoanMarket
             var isAccepted = factors.AreAccepted(RowHoldings.GetLegs(0, i), i);
             BorrowLimit[i] = Vec.Where(isOpen & isAccepted, row.Total.BorrowLimit);
             Caps.SupplyRoom[i] = GetMaxDeposit(row, i) * tokensPerUnit;
+            Caps.Lendable[i] = Vec.Min(Caps.Lendable[i], GetAttackerRoom(i) * DebtBasketPrice[i]);
         }
 
         return debt;

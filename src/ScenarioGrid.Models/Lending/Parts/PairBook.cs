@@ -26,6 +26,7 @@ internal sealed class PairBook
 
     private PairBook(PositionBook book, int collateral, int debt)
     {
+        Source = book;
         Collateral = book.Assets[collateral];
         Debt = book.Assets[debt];
         var rows = new List<PairRow>();
@@ -52,6 +53,9 @@ internal sealed class PairBook
         PairRow[] unused = unusedCollateral > 0 ? [new PairRow(unusedCollateral, Debt: 0, Count: 1, Decisions: 1)] : [];
         Rows = [.. rows.OrderBy(row => row.Collateral / row.Debt), .. unused];
     }
+
+    /// <summary>The book from which the pair was made.</summary>
+    public PositionBook Source { get; }
 
     /// <summary>The asset that borrowers pledge.</summary>
     public BookAsset Collateral { get; }
@@ -107,6 +111,11 @@ internal sealed class PairBook
         {
             return $"some positions in {asset.Name} have their own threshold or bonus; use one instance and one file "
                 + "for each set of terms, and state the terms in the file of assets";
+        }
+
+        if (book.Modes.Count > 0)
+        {
+            return "it has modes; state the terms of the pair in the file of assets instead";
         }
 
         if (asset.Threshold <= 0)

@@ -20,7 +20,7 @@ internal sealed class PairTerms(Loans.Parameters loans, PairBook book)
     /// <summary>The lender's parameters with the caps of the assets.</summary>
     public Loans.Parameters LoansWithCaps => loans with
     {
-        Caps = new Caps.Parameters
+        Caps = loans.Caps with
         {
             SupplyCap = new(FindChange(terms => terms.SupplyCap) ?? loans.Caps.SupplyCap),
             BorrowCap = new(FindChange(terms => terms.BorrowCap) ?? loans.Caps.BorrowCap),

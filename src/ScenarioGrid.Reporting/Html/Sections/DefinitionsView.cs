@@ -52,7 +52,7 @@ public sealed class DefinitionsView(ReportData data)
         var description = measure.IsSum ? $"{FormatSum(measure)}, on each path." : XmlDocs.Summary(port);
         return new MeasureRow(
             GetRowId(index), port.DisplayName, measure.Name, FormatUnit(port.Unit), DescribeAggregation(port),
-            description);
+            measure.Figure?.Definition ?? description);
     }
 
     /// <summary>Returns the definition of a sum, such as "vaults.badDebt + 2 bridge.stolen".</summary>

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Lending.Parts;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending.Parts;
 
 namespace ScenarioGrid.Models.Tests.Lending.Parts;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Bridges;
 using ScenarioGrid.Models.Lending.Parts;
 

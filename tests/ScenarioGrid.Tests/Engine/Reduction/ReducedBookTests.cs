@@ -20,7 +20,7 @@ public class ReducedBookTests
     {
         var reduced = ReducedBook.Create(Full, rows).Book;
 
-        Assert.InRange(reduced.Accounts.Count(ReducedBook.IsBorrower), 0.9 * rows, rows);
+        Assert.InRange(reduced.Accounts.Count(row => row.HasDebt), 0.9 * rows, rows);
         Assert.Equal(Full.Accounts.Count, reduced.Accounts.Sum(row => row.Count));
         AssertSameTotals(Full, reduced);
         var exact = SumLosses(Full, Full.GetPrices());
@@ -48,7 +48,7 @@ public class ReducedBookTests
         var reduced = ReducedBook.Create(Full, rows: 2700);
 
         Assert.Equal(default, reduced.Error);
-        Assert.Empty(Full.Accounts.Where(ReducedBook.IsBorrower).Except(reduced.Book.Accounts));
+        Assert.Empty(Full.Accounts.Where(row => row.HasDebt).Except(reduced.Book.Accounts));
         Assert.Equal(2701, reduced.Book.Accounts.Count);
         Assert.Equal(300, reduced.Book.Accounts[^1].Count);
     }

@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Models.Lending.Parts;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Kernel.Positions;
 
 /// <summary>
 /// Kinked interest rate curve: an annual rate (365 days) that rises slowly with utilisation up to the kink and steeply
@@ -37,7 +40,7 @@ public readonly record struct RateCurve(double Base, double Kink, double Slope, 
     {
         var quadraticCoefficient = seconds * Math.Max(seconds - 1, 0) / 2;
         var cubicCoefficient = quadraticCoefficient * Math.Max(seconds - 2, 0) / 3;
-        var ratePerSecond = rate * (1 / Tick.SecondsPerYear);
+        var ratePerSecond = rate * (1 / Second.PerYear);
         return ratePerSecond * (seconds + ratePerSecond * (quadraticCoefficient + ratePerSecond * cubicCoefficient));
     }
 }

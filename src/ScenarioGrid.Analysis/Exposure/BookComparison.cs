@@ -1,0 +1,72 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reserves;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Analysis.Exposure;
+
+/// <summary>The exact figures of a lender's full book under the current and the proposed terms.</summary>
+public sealed class BookComparison
+{
+    /// <summary>Compares two books with the same assets, modes and accounts.</summary>
+    public BookComparison(PositionBook current, PositionBook proposed)
+    {
+        Current = BookReserves.Get(current);
+        Proposed = BookReserves.Get(proposed);
+        var all = BookSetting.List(current).Select(s => new BookChange(s, s.GetValue(current), s.GetValue(proposed)));
+        Changes = [.. all.Where(change => !Axis.IsSame(change.Current, change.Proposed))];
+        Assets = [.. Changes.SelectMany(change => GetAssets(change.Setting)).Distinct()];
+        Figures = [.. from asset in Assets from figure in ReserveFigure.All select Compare(figure, asset)];
+        ForcedLiquidations = ForcedLiquidations.Compute(current, proposed);
+    }
+
+    /// <summary>The reserves under the current terms.</summary>
+    public BookReserves Current { get; }
+
+    /// <summary>The reserves under the proposed terms.</summary>
+    public BookReserves Proposed { get; }
+
+    /// <summary>The settings that differ.</summary>
+    public IReadOnlyList<BookChange> Changes { get; }
+
+    /// <summary>The indices of the assets whose terms change, including the collateral of a changed mode.</summary>
+    public IReadOnlyList<int> Assets { get; }
+
+    /// <summary>Every figure of each of <see cref="Assets"/>.</summary>
+    public IReadOnlyList<ComparedFigure> Figures { get; }
+
+    /// <summary>The accounts that the proposal makes liquidatable at once.</summary>
+    public ForcedLiquidations ForcedLiquidations { get; }
+
+    /// <summary>Compares the books of a campaign's lenders in two configurations.</summary>
+    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="current">The settings of the current configuration.</param>
+    /// <param name="proposed">The settings of the other one.</param>
+    /// <returns>A comparison for each lender whose terms differ, with its name, in tick order.</returns>
+    public static IEnumerable<(string Lender, BookComparison Comparison)> Find(
+        ScenarioPlan plan, double[] current, double[] proposed)
+    {
+        foreach (var (index, lender) in plan.Campaign.Instances.Index())
+        {
+            PositionBook? GetBook(double[] settings) => lender.Kind.GetBook(plan.GetParameterValues(index, settings));
+            if (GetBook(current) is { } book
+                && new BookComparison(book, GetBook(proposed)!) is { Changes.Count: > 0 } comparison)
+            {
+                yield return (lender.Name, comparison);
+            }
+        }
+    }
+
+    /// <summary>Compares one figure of any asset of the book.</summary>
+    public ComparedFigure Compare(ReserveFigure figure, int asset) => new(
+        figure, Proposed.Book.Assets[asset], figure.Compute(Current, Current.All[asset]),
+        figure.Compute(Proposed, Proposed.All[asset]));
+
+    private IEnumerable<int> GetAssets(BookSetting setting)
+    {
+        int[] named = setting.Asset is null ? [] : [Current.Book.IndexOfAsset(setting.Asset)];
+        return setting.Mode is null || setting.Term == BookTerm.Collateral
+            ? named
+            : Proposed.Modes.First(mode => mode.Name == setting.Mode).Collateral.Concat(named);
+    }
+}

@@ -1,0 +1,36 @@
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>The descriptions of the switches and rates of an asset, which campaigns set under assets.NAME.</summary>
+internal sealed record ReserveTerms
+{
+    /// <summary>True if the reserve accepts no deposits and makes no loans.</summary>
+    public bool Frozen { get; init; }
+
+    /// <summary>True if the asset is lent outside modes.</summary>
+    public bool Borrowable { get; init; }
+
+    /// <summary>Borrow rate at utilisation 0. It changes the exact figures, but not the simulation.</summary>
+    public double RateBase { get; init; }
+
+    /// <summary>
+    /// Utilisation above which the borrow rate rises steeply (optimal usage). It changes the exact figures, but not the
+    /// simulation.
+    /// </summary>
+    public double RateKink { get; init; }
+
+    /// <summary>
+    /// Increase in the borrow rate up to the kink (slope1). It changes the exact figures, but not the simulation.
+    /// </summary>
+    public double RateSlope { get; init; }
+
+    /// <summary>
+    /// Increase in the borrow rate from the kink to utilisation 1 (slope2). It changes the exact figures, but not the
+    /// simulation.
+    /// </summary>
+    public double RateSlopeHigh { get; init; }
+
+    /// <summary>
+    /// Share of the interest that the protocol keeps. It changes the exact figures, but not the simulation.
+    /// </summary>
+    public double ReserveFactor { get; init; }
+}
