@@ -6,8 +6,8 @@ version: 1
 campaign: aave-v3
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Does the liquidation threshold of an Aave v3 collateral keep bad debt within the limit in a crash? The borrowers are
-  synthetic, and do not defend their positions.
+  Can the supply cap of an Aave v3 collateral be raised, and keep bad debt within the limit in a crash? The borrowers
+  are synthetic, and do not defend their positions.
 paths: 384
 scenario:
   horizon: 24h
@@ -36,6 +36,7 @@ scenario:
       rules: aave-3.6
       debt: 100M USD                  # REPLACE: the stablecoin debt that this collateral backs; or import the book
       liquidationBonus: 5 %           # REPLACE: "Liquidation penalty" on the reserve's page at app.aave.com
+      liquidationThreshold: 83 %      # REPLACE: "Liquidation threshold" on the reserve's page
       chain: chain
       oracle: feed
       router: venue
@@ -46,18 +47,19 @@ scenario:
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
-current:
-  lending.liquidationThreshold: 83 %  # REPLACE: "Liquidation threshold" on the reserve's page
-# To assess a higher threshold, add borrowersAdapt: true to the lender. Otherwise it appears to be free.
-sweep:                                # REPLACE: the alternatives to compare
-  lending.liquidationThreshold: [74 %, 77 %, 80 %, 83 %]
+current:                              # In every configuration, the positions grow until the cap is full.
+  lending.supplyCap: 220M USD         # REPLACE: the supply cap on the reserve's page, times the price
+presets:
+  proposal: {lending.supplyCap: 300M USD}  # REPLACE: the proposed cap
+sweep:                                # Larger caps show where the limit breaks.
+  lending.supplyCap: [600M USD, 1200M USD]
 uncertainties:                        # stress cases, in which the limit must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
 assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
-  ltv: maximise lending.capitalEfficiency.mean
+  debt: maximise lending.debt.mean
   loss: {report: lending.badDebt.es99}
 limits:
   - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

@@ -6,7 +6,7 @@ version: 1
 campaign: compound
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Does the liquidation threshold of a Compound v3 collateral keep bad debt within the limit in a crash? The borrowers
+  Can the supply cap of a Compound v3 collateral be raised, and keep bad debt within the limit in a crash? The borrowers
   are synthetic, and do not defend their positions.
 paths: 384
 scenario:
@@ -37,6 +37,7 @@ scenario:
       borrowFactor: 82.5 %            # REPLACE: borrowCollateralFactor of getAssetInfo(), divided by 1e18
       liquidationFactor: 95 %         # REPLACE: liquidationFactor of getAssetInfo(), divided by 1e18
       storeFront: 50 %                # REPLACE: storeFrontPriceFactor(), divided by 1e18
+      liquidationThreshold: 89.5 %    # REPLACE: liquidateCollateralFactor of getAssetInfo(), divided by 1e18
       chain: chain
       oracle: feed
       router: venue
@@ -47,18 +48,19 @@ scenario:
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
-current:
-  lending.liquidationThreshold: 89.5 %  # REPLACE: liquidateCollateralFactor of getAssetInfo(), divided by 1e18
-# To assess a higher threshold, add borrowersAdapt: true to the lender. Otherwise it appears to be free.
-sweep:                                # REPLACE: the alternatives to compare
-  lending.liquidationThreshold: [83 %, 86 %, 89.5 %]
+current:                              # In every configuration, the positions grow until the cap is full.
+  lending.supplyCap: 220M USD         # REPLACE: supplyCap of getAssetInfo() / 10^decimals * the price
+presets:
+  proposal: {lending.supplyCap: 300M USD}  # REPLACE: the proposed cap
+sweep:                                # Larger caps show where the limit breaks.
+  lending.supplyCap: [600M USD, 1200M USD]
 uncertainties:                        # stress cases, in which the limit must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
 assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
-  ltv: maximise lending.capitalEfficiency.mean
+  debt: maximise lending.debt.mean
   loss: {report: lending.badDebt.es99}
 limits:
   - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

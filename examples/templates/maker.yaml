@@ -5,8 +5,8 @@ version: 1
 campaign: maker
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Does the liquidation ratio of a Maker (Sky) vault type keep bad debt within the limit in a crash? The borrowers are
-  synthetic, and do not defend their positions.
+  Can the debt ceiling of a Maker (Sky) vault type be raised, and keep bad debt within the limit in a crash? The
+  borrowers are synthetic, and do not defend their positions.
 paths: 384
 scenario:
   horizon: 24h
@@ -38,6 +38,7 @@ scenario:
       tail: 8400s                     # REPLACE: tail() of the Clipper
       cusp: 40 %                      # REPLACE: cusp() of the Clipper, divided by 1e27
       hole: 35M USD                   # REPLACE: hole of Dog.ilks(ilk), divided by 1e45
+      liquidationRatio: 1.45          # REPLACE: mat of Spotter.ilks(ilk), divided by 1e27
       chain: chain
       oracle: feed
       router: venue
@@ -48,18 +49,20 @@ scenario:
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
-current:
-  lending.liquidationRatio: 1.3       # REPLACE: mat of Spotter.ilks(ilk), divided by 1e27
-# To assess a lower ratio, add borrowersAdapt: true to the lender. Otherwise it appears to be free.
-sweep:                                # REPLACE: the alternatives to compare
-  lending.liquidationRatio: [1.3, 1.6, 1.75]
+current:                              # In every configuration, the positions grow until the cap is full.
+  lending.borrowCap: 110M USD         # REPLACE: line of Vat.ilks(ilk), divided by 1e45
+presets:
+  proposal: {lending.borrowCap: 150M USD}  # REPLACE: the proposed cap
+sweep:                                # Larger caps show where the limit breaks.
+  lending.borrowCap: [300M USD, 600M USD]
+labels: {lending.borrowCap: Debt ceiling}
 uncertainties:                        # stress cases, in which the limit must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
 assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
-  ltv: maximise lending.capitalEfficiency.mean
+  debt: maximise lending.debt.mean
   loss: {report: lending.badDebt.es99}
 limits:
   - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

@@ -6,8 +6,8 @@ version: 1
 campaign: morpho
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Which liquidation LTV (LLTV) keeps the bad debt of a Morpho Blue market within the limit in a crash? An LLTV cannot
-  be changed, so each alternative is a new market. The borrowers are synthetic, and do not defend their positions.
+  Can a vault's cap for a Morpho Blue market be raised, and keep bad debt within the limit in a crash? The borrowers are
+  synthetic, and do not defend their positions.
 paths: 384
 scenario:
   horizon: 24h
@@ -38,7 +38,7 @@ scenario:
       initialUtilisation: 90 %
       rateKink: 90 %
       reserveFactor: 0 %
-      borrowersAdapt: true            # Borrowers have the same health factors under every LLTV.
+      liquidationThreshold: 86 %      # REPLACE: lltv of idToMarketParams(id), divided by 1e18
       chain: chain
       oracle: feed
       router: venue
@@ -49,19 +49,20 @@ scenario:
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
-current:
-  lending.liquidationThreshold: 86 %  # REPLACE: lltv of idToMarketParams(id), divided by 1e18
-sweep:                                # REPLACE: the alternatives to compare
-  lending.liquidationThreshold: [62.5 %, 77 %, 86 %, 91.5 %]  # Governance must have enabled each one.
-labels:
-  lending.liquidationThreshold: LLTV
+current:                              # In every configuration, the positions grow until the cap is full.
+  lending.borrowCap: 110M USD         # REPLACE: the vault's cap for the market, plus other lenders' deposits
+presets:
+  proposal: {lending.borrowCap: 150M USD}  # REPLACE: the proposed cap
+sweep:                                # Larger caps show where the limit breaks.
+  lending.borrowCap: [300M USD, 600M USD]
+labels: {lending.borrowCap: Allocation cap}
 uncertainties:                        # stress cases, in which the limit must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
 assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
-  ltv: maximise lending.capitalEfficiency.mean
+  debt: maximise lending.debt.mean
   loss: {report: lending.badDebt.es99}
 limits:
   - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

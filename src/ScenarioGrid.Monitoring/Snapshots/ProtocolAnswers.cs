@@ -10,7 +10,6 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 internal static class ProtocolAnswers
 {
     private const int MaxPriceFactors = 16;
-    private const double TotalTolerance = 1e-6;
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)

@@ -14,12 +14,15 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </code>
 /// <para>
 /// All balances of an account grow alike, which keeps its health factor. With several caps, its largest scale applies.
-/// A cap that no borrower uses yet, as after a listing, is filled by ten new accounts at the maximum LTV.
+/// A cap that is hardly used yet, as after a listing, is filled by ten new accounts at the maximum LTV.
 /// </para>
 /// </remarks>
 internal sealed class CapFill
 {
     private const int NewAccounts = 10;
+
+    /// <summary>The multiple of today's pledges beyond which they say nothing about new ones (assumed).</summary>
+    private const double MaxExtrapolation = 100;
 
     private readonly PositionBook _book;
     private readonly BookReserves _reserves;
@@ -85,7 +88,10 @@ internal sealed class CapFill
     private void FillSupply(Reserve reserve)
     {
         var tokens = GetNewSupply(_reserves, reserve);
-        if (tokens > 0 && !TryScale(reserve, tokens / reserve.Supplied, value => value.Pledged))
+        var pledged = _book.Accounts.Where(account => account.HasDebt).SelectMany(account => account.Holdings)
+            .Where(h => h.Asset == reserve.Index && reserve.Asset.IsPledged(h.Threshold)).Sum(h => h.Supplied);
+        var isNew = tokens > MaxExtrapolation * pledged;
+        if (tokens > 0 && (isNew || !TryScale(reserve, tokens / reserve.Supplied, value => value.Pledged)))
         {
             // Each mode gets a share, because the highest LTV is often that of the safest loans.
             var loans = FindLoans([reserve.Index]).DistinctBy(loan => loan.Mode.Name);
@@ -98,8 +104,8 @@ internal sealed class CapFill
         var tokens = GetNewDebt(_reserves, reserve);
         if (tokens > 0 && !TryScale(reserve, tokens / reserve.Borrowed, value => value.Debt))
         {
-            // Against dollars, the loss is that of the borrowed asset alone.
-            var collaterals = _reserves.All.OrderByDescending(other => IsDollar(other.Index))
+            // The risk of a dollar loan lies in its collateral, and that of any other loan in the borrowed asset.
+            var collaterals = _reserves.All.OrderByDescending(r => IsDollar(r.Index) != IsDollar(reserve.Index))
                 .ThenByDescending(other => other.Supplied * other.Asset.Price).Select(other => other.Index);
             var loans = FindLoans(collaterals).Where(loan => loan.Debt == reserve.Index);
             Add([.. loans.Take(1)], _ => tokens * reserve.Asset.Price);

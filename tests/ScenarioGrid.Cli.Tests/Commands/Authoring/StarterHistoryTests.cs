@@ -64,6 +64,24 @@ public sealed class StarterHistoryTests : IDisposable
         Assert.Contains("Conditional", run.Expect(ExitCode.Undecided).Out, StringComparison.Ordinal);
     }
 
+    [SkippableTheory]
+    [InlineData(450_000, ExitCode.Ok)]
+    [InlineData(3_000_000, ExitCode.LimitViolated)]
+    public async Task The_wstETH_cap_of_June_2023_can_rise_by_half_but_not_tenfold(int cap, int exitCode)
+    {
+        const string Key = "lending.assets.wstETH.supplyCap";
+        var book = Path.Combine(Data, "aave-v3-wsteth-2023-06");
+        var assets = await File.ReadAllLinesAsync(Path.Combine(book, "assets.csv"));
+        var withTotals = assets.Zip([",supplied,supplyCap", ",300000,300000", ",,", ",,"], (row, added) => row + added);
+        await File.WriteAllLinesAsync(_folder["assets.csv"], withTotals);
+        File.Copy(Path.Combine(book, "positions.csv"), _folder["positions.csv"]);
+        var scenario = await File.ReadAllTextAsync(Repository.Path("tests", "cases", "proposals", "wsteth-cap.yaml"));
+        await File.WriteAllTextAsync(
+            _folder["campaign.yaml"], $"{scenario}current:\n  {Key}: 300000\npresets:\n  proposal: {{{Key}: {cap}}}\n");
+
+        (await RunAsync()).Expect(exitCode);
+    }
+
     private async Task InitAsync(string template, string book, params string[] options)
     {
         string[] files =

@@ -2,6 +2,7 @@ using Parquet.Serialization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Tests.Engine.Positions;
@@ -9,6 +10,12 @@ namespace ScenarioGrid.Tests.Engine.Positions;
 public sealed class PositionFilesTests : IDisposable
 {
     private const string AssetHeader = "asset,price,threshold,bonus,follows";
+    private const string CompleteAssets = """
+        asset,price,threshold,bonus,follows,supplied,borrowed,frozen,kink,slope1,slope2
+        WETH,2000,0.8,0.05,ETH,100,10,true,,,
+        USDC,1,0,0,USD,50000,20000,,90%,4%,3
+        """;
+
     private const string Assets = AssetHeader + "\nWETH,2000,0.8,0.05,ETH\nUSDC,1,0.75,0.04,USD\n";
     private const string Header = "account,asset,supplied,borrowed";
     private const string Positions = Header + "\na,WETH,10,0\na,USDC,0,9000\n";
@@ -149,6 +156,38 @@ public sealed class PositionFilesTests : IDisposable
 
         Assert.Equal(ColumnFile.MaxErrors + 2, _problems.Count);
         Assert.Equal(["DUPLICATE_ROW", "NEGATIVE_VALUE", "MORE"], _problems.Sorted().Select(e => e.Code).Distinct());
+    }
+
+    [Fact]
+    public void A_complete_book_keeps_its_totals_rates_and_modes_in_a_table()
+    {
+        var book = Read(Header + ",mode\na,WETH,10,0,\na,USDC,0,17000,high", CompleteAssets, WriteModes("WETH,USDC"))!;
+        var stored = BookTable.Decode(BookTable.Encode(ReducedBook.Create(book, rows: 8))).Book;
+
+        Assert.Equal(book.Assets, stored.Assets);
+        Assert.Equal((true, 90), (stored.Assets[0].IsFrozen, stored.Assets[0].Cash));
+        Assert.Equal(new RateCurve(0, 0.9, 0.04, 3), stored.Assets[1].Rates);
+        Assert.Equal(("high", 0.93), (stored.Accounts[0].Mode, stored.Accounts[0].Holdings[0].Threshold));
+        Assert.Equal(1e6 - 17_000, BookReserves.GetDebtRoom(BookReserves.Get(stored).Modes[0]));
+    }
+
+    [Theory]
+    [InlineData("a,WETH,10,1,hihg", "WETH,USDC", "UNKNOWN_MODE")]
+    [InlineData("a,WETH,10,1,high", "WETH,USDC DAI", "UNKNOWN_ASSET")]
+    [InlineData("a,WETH,101,1,high", "WETH,USDC", "OUT_OF_RANGE")]
+    [InlineData("a,WETH,100,11,", "WETH,USDC", "OUT_OF_RANGE")]
+    public void Modes_and_totals_that_contradict_the_accounts_give_one_error(string row, string assets, string code)
+    {
+        Assert.Null(Read($"{Header},mode\n{row}", CompleteAssets, WriteModes(assets)));
+        Assert.Equal(code, Assert.Single(_problems.Sorted()).Code);
+    }
+
+    private PositionFileOptions WriteModes(string assets)
+    {
+        var path = Path.Combine(_folder, "m.csv");
+        File.WriteAllText(
+            path, $"mode,collateral,borrowable,ltv,threshold,bonus,debtCap\nhigh,{assets},0.9,0.93,0,1e6");
+        return new PositionFileOptions { ModesPath = path };
     }
 
     private PositionBook? Read(string positions, string assets = Assets, PositionFileOptions? options = null)

@@ -26,7 +26,7 @@ public class BorrowerDrawTests
     [InlineData(Draw, 0, 60e6)]
     [InlineData(Draw, 0.5, 76e6)]
     [InlineData(Draw, 1, 92e6)]
-    [InlineData("assets.CRV.borrowCap", 3e6, 87e6)]
+    [InlineData("assets.CRV.borrowCap", 6e6, 87e6)]
     [InlineData("assets.CRV.borrowCap", 0, 85e6)]
     [InlineData("borrowCap", 70e6, 70e6)]
     [InlineData("assets.WETH.ltv", 0.4, 67e6)]

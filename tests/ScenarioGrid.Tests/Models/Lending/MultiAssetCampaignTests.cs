@@ -98,7 +98,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     [InlineData("wstETH.liquidationThreshold: [70 %, 75 %]", true)]
     [InlineData("wstETH.liquidationBonus: [7 %, 9 %]", true)]
     [InlineData("WETH.liquidationThreshold: [80 %, 85 %]", true)]
-    [InlineData("WETH.supplyCap: [1M USD, 9M USD]", true)]
+    [InlineData("WETH.supplyCap: [1M USD, 9M USD]", false)]
     [InlineData("WETH.liquidationThreshold: [70 %, 80 %]", false)]
     public void A_term_with_a_narrower_effect_than_its_name_gives_a_warning(string axis, bool warns)
     {

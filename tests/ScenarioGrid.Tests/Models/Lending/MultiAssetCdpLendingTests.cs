@@ -207,10 +207,9 @@ public class MultiAssetCdpLendingTests
 
     [Theory]
     [InlineData("assets.WETH.ltv", 0.6, 0.6)]
-    [InlineData("assets.WETH.supplyCap", 2e6, 0.775)]
-    [InlineData("assets.WETH.supplyCap", 0.5e6, 0.775 / 2)]
-    [InlineData("assets.USDC.borrowCap", 160_000, 0.775 / 4)]
-    public void Limits_on_new_loans_change_the_capital_efficiency_but_not_the_book(
+    [InlineData("assets.WETH.supplyCap", 250, 0.775)]
+    [InlineData("assets.USDC.borrowCap", 160_000, 0.775)]
+    public void The_capital_efficiency_follows_the_LTV_and_not_the_caps(
         string name, double value, double expected)
     {
         var rig = Create([Long], (name, value)).Step();
@@ -260,7 +259,7 @@ public class MultiAssetCdpLendingTests
     public void A_supply_cap_limits_top_ups()
     {
         var rig = Create(
-            [Long], ("policy", (int)BorrowerPolicy.TopUp), ("responsiveShare", 1), ("assets.WETH.supplyCap", 1.01e6));
+            [Long], ("policy", (int)BorrowerPolicy.TopUp), ("responsiveShare", 1), ("assets.WETH.supplyCap", 505));
         rig.SetPrice("ETH", 0.79).Step();
 
         Assert.Equal(10_000 * 0.79, rig["defended"], 1e-6);

@@ -1,9 +1,11 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending;
+using ScenarioGrid.Models.Lending.Parts;
 using Xunit.Abstractions;
 
 namespace ScenarioGrid.Tests.Models.Lending;
@@ -49,6 +51,32 @@ public class RealBookTests(ITestOutputHelper output)
 
         AssertNear(repaid, rig.Repaid, 1e-5);
         AssertNear(badDebt, rig["badDebt"], 1e-5);
+    }
+
+    [SkippableTheory]
+    [InlineData(Compound, "COMP", BookTerm.SupplyCap, 558_628_478, 60_342_134)]
+    [InlineData(Compound, "USDT", BookTerm.BorrowCap, 687_376_086, 73_193_142)]
+    public void A_full_cap_that_is_doubled_gives_the_reference_values(
+        string name, string asset, BookTerm term, double debt, double liquidatable)
+    {
+        var book = Read(name);
+        var reserve = BookReserves.Get(book)[asset];
+        var cap = new BookSetting(term, asset);
+        var used = term == BookTerm.SupplyCap ? reserve.Supplied : reserve.Borrowed;
+        var filled = new BookExposure(CapFill.Apply(cap.Apply(book, 2 * used), [cap]));
+
+        AssertNear(debt, filled.Debt, 1e-6);
+        AssertNear(liquidatable, filled.PriceMoves[0].At(-0.3).LiquidatableDebt, 1e-6);
+    }
+
+    [SkippableFact]
+    public void The_accounts_of_a_partial_book_grow_like_the_whole_reserve()
+    {
+        var book = Read(Aave);
+        var reserve = book.Assets[0] with { Supplied = 300_000, SupplyCap = 450_000 };
+        book = book with { Assets = [reserve, .. book.Assets.Skip(1)] };
+
+        AssertNear(470_448_870, ConfiguredBook.SumDebt(CapFill.Apply(book, [new(BookTerm.SupplyCap, "wstETH")])), 1e-6);
     }
 
     [SkippableTheory]
