@@ -63,6 +63,9 @@ internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint end
         return endpoint.CleanData(Encoding.UTF8.GetString(bytes));
     }
 
+    /// <summary>Returns the string whose length is in the given word, as a short line of printable ASCII.</summary>
+    public string GetText(int word) => endpoint.CleanData(Encoding.UTF8.GetString(GetBytes(word, MaxTextBytes)));
+
     /// <summary>Returns the index of the word to which an offset points.</summary>
     /// <param name="word">The word that contains the offset.</param>
     /// <param name="origin">The word from which the offset is counted.</param>

@@ -20,27 +20,33 @@ internal sealed class AaveBook
     private const int HealthDecimals = 18;
 
     private readonly AaveAccount[] _accounts;
-    private readonly IReadOnlyDictionary<int, AaveCategory> _categories;
+    private readonly Dictionary<int, AaveCategory> _categories;
+    private readonly AaveModes _modes;
     private readonly double _dollarsPerUnit;
 
+    /// <param name="reserves">All reserves.</param>
     /// <param name="accounts">The borrowers.</param>
-    /// <param name="categories">The e-mode categories that they use.</param>
+    /// <param name="categories">All e-mode categories.</param>
     /// <param name="toDollars">Converts an amount in the oracle's base units to dollars.</param>
-    public AaveBook(AaveAccount[] accounts, IReadOnlyDictionary<int, AaveCategory> categories,
-        Func<double, double> toDollars)
+    public AaveBook(
+        AaveReserve[] reserves, AaveAccount[] accounts, AaveCategory[] categories, Func<double, double> toDollars)
     {
         _accounts = Array.FindAll(
             accounts, account => account.Balances.Any(balance => balance.ScaledDebt + balance.StableDebt > 0));
-        _categories = categories;
+        _categories = categories.ToDictionary(category => category.Id);
         _dollarsPerUnit = toDollars(1);
-        Reserves = [.. _accounts.SelectMany(account => account.Balances).Select(balance => balance.Reserve)
+        Held = [.. _accounts.SelectMany(account => account.Balances).Select(balance => balance.Reserve)
             .Distinct().OrderBy(reserve => reserve.Id)];
-        Book = new PositionBook(
-            Array.ConvertAll(Reserves, reserve => reserve.ToAsset(toDollars((double)reserve.GetPrice()))),
-            Array.ConvertAll(_accounts, ToBookAccount));
+        Reserves = [.. reserves.Where(reserve => reserve.HasPrice).Union(Held).OrderBy(reserve => reserve.Id)];
+        _modes = new AaveModes(Reserves, categories);
+        var assets = Array.ConvertAll(Reserves, reserve => reserve.ToAsset(toDollars((double)reserve.GetPrice())));
+        Book = new PositionBook(assets, Array.ConvertAll(_accounts, ToBookAccount)) { Modes = _modes.All };
     }
 
-    /// <summary>The reserves that a borrower holds, in the order of the book's assets.</summary>
+    /// <summary>The reserves that a borrower holds.</summary>
+    public AaveReserve[] Held { get; }
+
+    /// <summary>The reserves that have a price, in the order of the book's assets.</summary>
     public AaveReserve[] Reserves { get; }
 
     public PositionBook Book { get; }
@@ -99,17 +105,25 @@ internal sealed class AaveBook
     private BookAccount ToBookAccount(AaveAccount account)
     {
         var category = _categories.GetValueOrDefault(account.Category);
-        var holdings = account.Balances.Select(balance => ToHolding(balance, category));
-        return new BookAccount(account.Address.ToString(), [.. holdings.OrderBy(holding => holding.Asset)]);
+        var mode = _modes.Find(account, category);
+        var holdings = account.Balances.Select(balance => ToHolding(balance, category, mode))
+            .OrderBy(holding => holding.Asset);
+        return new BookAccount(account.Address.ToString(), [.. holdings]) { Mode = mode?.Name };
     }
 
-    private Holding ToHolding(AaveBalance balance, AaveCategory? category)
+    private Holding ToHolding(AaveBalance balance, AaveCategory? category, BookMode? mode)
     {
         var reserve = balance.Reserve;
         var supplied = reserve.ToTokens(balance.ScaledCollateral, reserve.SupplyIndex);
         var borrowed = reserve.ToTokens(balance.ScaledDebt, reserve.DebtIndex)
             + reserve.Token.ToTokens(balance.StableDebt);
+        var asset = Array.IndexOf(Reserves, reserve);
+        if (supplied > 0 && mode?.Collateral.Contains(asset) == true)
+        {
+            return new Holding(asset, supplied, borrowed, mode.Threshold, mode.Bonus);
+        }
+
         var terms = supplied > 0 && category?.Covers(reserve) == true ? category : null;
-        return new Holding(Array.IndexOf(Reserves, reserve), supplied, borrowed, terms?.Threshold, terms?.Bonus);
+        return new Holding(asset, supplied, borrowed, terms?.Threshold, terms?.Bonus);
     }
 }

@@ -5,7 +5,7 @@ using ScenarioGrid.Import.Rpc;
 
 namespace ScenarioGrid.Import.Lenders;
 
-/// <summary>Imports the borrowers, the reserves and the rules of an Aave v3 pool.</summary>
+/// <summary>Imports the borrowers, the reserves, the modes and the rules of an Aave v3 pool.</summary>
 /// <param name="pool">The Pool contract.</param>
 /// <param name="options">The sources of borrowers, the price factors and the venues.</param>
 public sealed class AaveImporter(Address pool, LenderOptions options) : Importer(Kind, pool)
@@ -56,15 +56,15 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         result.AddCheck($"The scaled debts add up exactly to the debt token's supply in all {reserves.Length} reserves."
             + stable);
 
-        var book = new AaveBook(accounts, await AaveCategory.ReadAsync(chain, Address, accounts), toDollars);
+        var book = new AaveBook(reserves, accounts, await AaveCategory.ReadAsync(chain, Address), toDollars);
         var files = new LenderFiles(result, [.. book.Reserves.Select(reserve => reserve.Token)], book.Book, options);
         result.AddCheck(book.Verify(roundsThreshold: revision < Revision35));
         result.Facts.Read("revision", $"{revision}", "POOL_REVISION()").Read("oracle", $"{oracle}", "getPriceOracle()");
         DescribeColumns(files);
         AddRules(files.Parameters, result, revision, hasDeficits: reserves[0].Deficit is not null);
-        await AddInterestAsync(chain, result, files.Parameters, book);
+        AddInterest(result, files.Parameters, book);
         await AddSentinelAsync(chain, files.Parameters, provider[1].GetAddress());
-        DescribeReserves(result, reserves, book.Reserves);
+        DescribeReserves(result, reserves, book.Held);
         await files.AddCampaignAsync(chain);
     }
 
@@ -104,8 +104,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
     }
 
     /// <summary>Adds the rates of the reserve with the most debt, because the model has one rate for all.</summary>
-    private static async Task AddInterestAsync(
-        ChainReader chain, ImportResult result, ValueList parameters, AaveBook book)
+    private static void AddInterest(ImportResult result, ValueList parameters, AaveBook book)
     {
         var debts = book.Reserves
             .Zip(book.Book.Assets, (item, asset) => (Reserve: item, Value: item.Debt * asset.Price)).ToArray();
@@ -116,22 +115,12 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         parameters.Estimate("initialUtilisation", ValueText.Precise(utilisation), source)
             .Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
 
-        // From version 3.1, one strategy serves all reserves and its functions take the asset.
-        string[] names = ["OptimalUsageRatio", "BaseVariableBorrowRate", "VariableRateSlope1", "VariableRateSlope2"];
-        var results = await chain.CallForEachAsync(names, name =>
-        [
-            new(reserve.RateStrategy, $"get{name}(address)", reserve.Token.Address),
-            new(reserve.RateStrategy, name == names[0] ? "OPTIMAL_USAGE_RATIO()" : $"get{name}()"),
-        ]);
-        var values = results.Select(pair => Array.Find(pair, call => call.Succeeded)).OfType<CallResult>()
-            .Select(call => Erc20Token.ToDouble(call.GetUnsigned(), AaveReserve.RayDecimals)).ToArray();
-        if (values is not [var kink, var baseRate, var slope, var slopeHigh])
+        if (reserve.Rates is not { } curve)
         {
             result.Warn($"The rate strategy of {reserve.Token.Symbol} is unknown, so the rates are assumed.");
             return;
         }
 
-        var curve = new RateCurveParameters(kink, baseRate, slope, slopeHigh);
         curve.AddTo(parameters, Origin.Estimated, source);
         var meanRate = debts.Sum(debt => debt.Value * debt.Reserve.BorrowRate) / debts.Sum(debt => debt.Value);
         if (Math.Abs(curve.GetRate(utilisation) - meanRate) > MaxRateDifference)
@@ -179,7 +168,11 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         WarnOf(reserve => reserve.IsPaused, "The campaign liquidates positions in reserves that are now paused");
         WarnOf(reserve => reserve.GraceEnd >= result.Block.Timestamp,
             "The campaign ignores the grace period that now blocks liquidations in these reserves");
-        WarnOf(reserve => reserve.IsFrozen, "The campaign allows top-ups and new loans in reserves that are frozen");
+        foreach (var reserve in all.Where(reserve => !reserve.HasPrice))
+        {
+            result.Warn($"The book omits {reserve.Token.Symbol}, which has no price and which no borrower holds.");
+        }
+
         var deficits = all.Where(reserve => reserve.Deficit > 0).Select(
             reserve => $"{ValueText.Number(reserve.Token.ToTokens(reserve.Deficit!.Value))} {reserve.Token.Symbol}");
         if (deficits.Any())
@@ -195,13 +188,23 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
             ? new ImportedValue("price", "USD per token", Origin.Read, "getAssetPrice()")
             : new ImportedValue("price", "USD per token", Origin.Assumed, "getAssetPrice() times --quote-price");
         files.AssetColumns.Read("asset", "the symbol", "symbol()").Add(price)
-            .Read("threshold, bonus, ltv, protocolFee", "fractions", Configuration)
+            .Read("threshold, bonus, protocolFee, reserveFactor", "fractions", Configuration)
+            .Read("ltv", "a fraction, which is 0 for an isolated asset", Configuration)
             .Read("supplyCap, borrowCap", "tokens", Configuration)
             .Read("cash", "tokens", "getVirtualUnderlyingBalance(), or the balance of the aToken before version 3.1");
+        files.AssetColumns
+            .Read("supplied", "tokens", "scaledTotalSupply() of the aToken, with interest and the treasury's share")
+            .Read("borrowed", "tokens", "the supply of the debt tokens, with interest")
+            .Read("frozen", "true if frozen, paused or inactive", Configuration)
+            .Read("borrowable", "true if lent outside e-mode", Configuration)
+            .Read("rateBase, rateKink, rateSlope, rateSlopeHigh", "fractions", "the reserve's rate strategy");
+        files.ModeColumns?.Read("mode", "a name", "the number and label of a category, or an isolated asset")
+            .Read("collateral, borrowable", "symbols", $"the category's bitmaps and {Configuration}")
+            .Read("ltv, threshold, bonus", "fractions", $"getEModeCategoryData(), or {Configuration}")
+            .Read("debt, debtCap", "USD", "isolationModeTotalDebt and the debt ceiling in getReserveData()");
         files.PositionColumns
             .Read("supplied", "tokens used as collateral", "scaledBalanceOf() times getReserveNormalizedIncome()")
-            .Read("borrowed", "tokens", "scaledBalanceOf() times getReserveNormalizedVariableDebt(), plus stable debt")
-            .Read("threshold, bonus", "fractions, only in e-mode", "getUserEMode() and getEModeCategoryData()");
+            .Read("borrowed", "tokens", "scaledBalanceOf() times getReserveNormalizedVariableDebt(), plus stable debt");
     }
 
     /// <summary>Returns the conversion from the oracle's base units to dollars.</summary>

@@ -16,8 +16,14 @@ internal sealed class AaveReserve
 
     public const double BasisPoints = 10_000;
 
+    /// <summary>The units per dollar of a debt ceiling. The pool counts each borrowed token as one dollar.</summary>
+    private const double CeilingUnits = 100;
+
     private readonly BigInteger _configuration;
+    private readonly BigInteger _storedDebtIndex;
+    private readonly BigInteger _scaledTreasuryShare;
     private readonly CallResult _price;
+    private BigInteger _scaledSupply;
 
     private AaveReserve(Erc20Token token, CallResult[] results)
     {
@@ -29,6 +35,9 @@ internal sealed class AaveReserve
         StableDebtToken = data.GetAddress(9);
         DebtToken = data.GetAddress(10);
         RateStrategy = data.GetAddress(11);
+        _storedDebtIndex = data.GetUnsigned(3, 128);
+        _scaledTreasuryShare = data.GetUnsigned(12, 128);
+        IsolatedDebt = (double)data.GetUnsigned(14, 128) / CeilingUnits;
 
         // The indexes in the reserve's data are those of its last transaction. These include interest since then.
         SupplyIndex = results[1].GetUnsigned(0, 128);
@@ -69,6 +78,24 @@ internal sealed class AaveReserve
     /// <summary>The debt of all accounts in whole tokens.</summary>
     public double Debt => ToTokens(ScaledDebt, DebtIndex) + Token.ToTokens(StableDebt);
 
+    /// <summary>The whole tokens that count towards the supply cap, with the treasury's share of interest.</summary>
+    public double Supplied => ToTokens(_scaledSupply + _scaledTreasuryShare, SupplyIndex)
+        + ReserveFactor * ToTokens(ScaledDebt, DebtIndex - _storedDebtIndex);
+
+    /// <summary>The curve of the variable borrow rate, or null if the strategy is of an unknown kind.</summary>
+    public RateCurveParameters? Rates { get; private set; }
+
+    /// <summary>The dollars that count towards <see cref="DebtCeiling"/>.</summary>
+    public double IsolatedDebt { get; }
+
+    /// <summary>The dollars that may be borrowed against the asset, or 0 if it is not isolated.</summary>
+    public double DebtCeiling => GetBits(212, 40) / CeilingUnits;
+
+    public bool IsIsolated => DebtCeiling > 0;
+
+    /// <summary>False if the oracle reverts or answers 0, as it may for a retired asset.</summary>
+    public bool HasPrice => _price.Succeeded && !_price.GetUnsigned().IsZero;
+
     public BigInteger SupplyIndex { get; }
 
     public BigInteger DebtIndex { get; }
@@ -93,7 +120,13 @@ internal sealed class AaveReserve
 
     public bool IsPaused => GetBits(60, 1) == 1;
 
+    public bool IsActive => GetBits(56, 1) == 1;
+
     public bool IsFrozen => GetBits(57, 1) == 1;
+
+    public bool IsBorrowable => GetBits(58, 1) == 1;
+
+    public bool IsBorrowableInIsolation => GetBits(61, 1) == 1;
 
     public double ReserveFactor => GetBits(64, 16) / BasisPoints;
 
@@ -131,12 +164,16 @@ internal sealed class AaveReserve
             new(reserve.StableDebtToken, "totalSupply()"),
             new(pool, "getVirtualUnderlyingBalance(address)", reserve.Token.Address),
             new(reserve.Token.Address, "balanceOf(address)", reserve.SupplyToken),
+            new(reserve.SupplyToken, "scaledTotalSupply()"),
+            .. reserve.GetRateCalls(),
         ]);
         foreach (var (reserve, total) in reserves.Zip(totals))
         {
             reserve.ScaledDebt = total[0].GetUnsigned(0, 128);
             reserve.StableDebt = total[1].Succeeded ? total[1].GetUnsigned(0, 128) : 0;
             reserve.Cash = total[total[2].Succeeded ? 2 : 3].GetUnsigned(0, 128);
+            reserve._scaledSupply = total[4].GetUnsigned(0, 128);
+            reserve.Rates = DecodeRates(total[5..9]) ?? DecodeRates(total[9..]);
         }
 
         return reserves;
@@ -158,16 +195,40 @@ internal sealed class AaveReserve
         var asset = new BookAsset(Token.Symbol, price, Threshold, Threshold > 0 ? Bonus : 0, Factor: "");
         return asset with
         {
-            LoanToValue = LoanToValue,
-            BorrowCap = GetCap(80),
-            SupplyCap = GetCap(116),
+            // An isolated asset backs loans only in its modes.
+            LoanToValue = IsIsolated ? 0 : LoanToValue,
+            BorrowCap = GetCap(80, price),
+            SupplyCap = GetCap(116, price),
             Cash = Token.ToTokens(Cash),
             ProtocolFee = ProtocolFee,
+            Supplied = Supplied,
+            Borrowed = Debt,
+            IsFrozen = IsFrozen || IsPaused || !IsActive,
+            IsBorrowable = IsBorrowable,
+            Rates = Rates?.ToCurve(),
+            ReserveFactor = ReserveFactor,
         };
     }
 
-    /// <summary>Returns a cap in whole tokens. Aave stores 0 for no cap.</summary>
-    private double? GetCap(int firstBit) => GetBits(firstBit, 36) is > 0 and var cap ? cap : null;
+    private static RateCurveParameters? DecodeRates(CallResult[] results)
+    {
+        double Get(int index) => Erc20Token.ToDouble(results[index].GetUnsigned(), RayDecimals);
+        return results.All(result => result.Succeeded) ? new RateCurveParameters(Get(0), Get(1), Get(2), Get(3)) : null;
+    }
+
+    /// <summary>Returns four calls for the shared strategy of version 3.1, and four for earlier strategies.</summary>
+    private IEnumerable<ContractCall> GetRateCalls()
+    {
+        string[] rates = ["getBaseVariableBorrowRate", "getVariableRateSlope1", "getVariableRateSlope2"];
+        var shared = rates.Prepend("getOptimalUsageRatio")
+            .Select(name => new ContractCall(RateStrategy, $"{name}(address)", Token.Address));
+        var own = rates.Prepend("OPTIMAL_USAGE_RATIO").Select(name => new ContractCall(RateStrategy, $"{name}()"));
+        return shared.Concat(own);
+    }
+
+    /// <summary>Returns a cap in whole tokens. Aave stores 0, or a value that is out of reach, for no cap.</summary>
+    private double? GetCap(int firstBit, double price) =>
+        GetBits(firstBit, 36) is > 0 and var cap && cap * price <= BookSetting.MaxCapValue ? cap : null;
 
     private long GetBits(int first, int count) => (long)((_configuration >> first) & ((1L << count) - 1));
 }

@@ -13,6 +13,7 @@ internal sealed class LenderFiles
 {
     private const string PositionsFile = "positions.csv";
     private const string AssetsFile = "assets.csv";
+    private const string ModesFile = "modes.csv";
 
     /// <summary>The share of liquidatable debt from which the reader of books may suspect a wrong export.</summary>
     private const double UnderwaterShare = 0.2;
@@ -43,19 +44,31 @@ internal sealed class LenderFiles
         _options = options;
         var factors = PriceFactorChoice.Choose(tokens, book, options.Follows);
         _book = book with { Assets = [.. book.Assets.Zip(factors, (asset, factor) => asset with { Factor = factor })] };
-        AssetColumns = result.AddTable(AssetsFile, FormatAssets())
+        var csv = new BookCsv(_book);
+        AssetColumns = result.AddTable(AssetsFile, csv.FormatAssets())
             .Assume("follows", "the price factor", PriceFactorChoice.Reason);
-        PositionColumns = result.AddTable(PositionsFile, FormatPositions())
+        PositionColumns = result.AddTable(PositionsFile, csv.FormatPositions())
             .Read("account", "the address", "every account with debt")
             .Read("asset", "the symbol", "symbol()");
+        if (book.Modes.Count > 0)
+        {
+            ModeColumns = result.AddTable(ModesFile, csv.FormatModes());
+            PositionColumns.Read("mode", $"a name in {ModesFile}", "the account's category and its collateral");
+        }
+
+        if (csv.HasOwnTerms)
+        {
+            PositionColumns.Read("threshold, bonus", "fractions, for an LTV of 0 in a mode", "the account's category");
+        }
 
         var prices = _book.GetPrices();
         var values = _book.Accounts.Select(account => _book.Evaluate(account, prices)).ToArray();
         var debt = values.Sum(value => value.Debt);
         var liquidatable = values.Where(value => value.IsLiquidatable).Sum(value => value.Debt);
         var underwater = liquidatable > UnderwaterShare * debt ? ", acceptUnderwater: true" : "";
+        var modes = ModeColumns is null ? "" : $", modes: {ModesFile}";
         Parameters = result.AddInstance("lending", "cdp-lending").Read("positions",
-            $"{{file: {PositionsFile}, assets: {AssetsFile}, units: tokens{underwater}}}", "all borrowers");
+            $"{{file: {PositionsFile}, assets: {AssetsFile}{modes}, units: tokens{underwater}}}", "all borrowers");
         var state = liquidatable > 0
             ? $"Accounts that owe {ValueText.Dollars(liquidatable)} have a health factor below 1."
             : "No account has a health factor below 1.";
@@ -73,6 +86,9 @@ internal sealed class LenderFiles
 
     /// <summary>The origins of the columns of the positions, to be completed by the importer.</summary>
     public ValueList PositionColumns { get; }
+
+    /// <summary>The origins of the columns of the modes, or null if the book has no modes.</summary>
+    public ValueList? ModeColumns { get; }
 
     /// <summary>The parameters of the lender, to be completed by the importer.</summary>
     public ValueList Parameters { get; }
@@ -92,6 +108,12 @@ internal sealed class LenderFiles
                     + "which is constant or already has a venue; give it a factor of its own with --follows");
             }
 
+            if (!_book.Accounts.Any(account => account.Holdings.Any(holding => holding.Asset == index)))
+            {
+                throw new ImportException(ImportFailure.InvalidInput,
+                    $"--venue {symbol}: no borrower holds the asset, so the campaign never sells it; leave it out");
+            }
+
             venuePrices[factor] = await AddVenueAsync(chain, pool, index);
         }
 
@@ -105,8 +127,6 @@ internal sealed class LenderFiles
                 + "give the collateral a price factor of its own, as in --follows USDT=USDT");
     }
 
-    private static string Format(double? value) => value is { } number ? ValueText.Exact(number) : "";
-
     /// <summary>Adds a pool as the venue of an asset's factor, and returns the asset's price in that pool.</summary>
     private async Task<double> AddVenueAsync(ChainReader chain, Address address, int index)
     {
@@ -118,7 +138,7 @@ internal sealed class LenderFiles
                 + $"lender's {asset.Name} at {_tokens[index].Address}; choose a pool of that token");
         var other = pool.GetOther(token);
         var quote = _book.Assets.Where((_, position) => _tokens[position].Address == other.Address).FirstOrDefault()
-            ?? throw Invalid($"the pool's other token, {other.Symbol}, has no price, because no borrower holds it; "
+            ?? throw Invalid($"the pool's other token, {other.Symbol}, has no price, as the lender does not list it; "
                 + "choose a pool whose other token is a borrowed asset");
         var price = pool.AddTo(_result, ImportedLender.GetVenueName(asset.Factor), token, quote.Price);
         if (Math.Abs(price / asset.Price - 1) > MaxVenueDeviation)
@@ -134,30 +154,5 @@ internal sealed class LenderFiles
         }
 
         return price;
-    }
-
-    private IEnumerable<string> FormatAssets()
-    {
-        yield return "asset,price,threshold,bonus,follows,ltv,supplyCap,borrowCap,cash,protocolFee";
-        foreach (var asset in _book.Assets)
-        {
-            double?[] optional = [asset.LoanToValue, asset.SupplyCap, asset.BorrowCap, asset.Cash, asset.ProtocolFee];
-            string[] required = [asset.Name, Format(asset.Price), Format(asset.Threshold), Format(asset.Bonus)];
-            yield return string.Join(',', [.. required, asset.Factor, .. optional.Select(Format)]);
-        }
-    }
-
-    private IEnumerable<string> FormatPositions()
-    {
-        yield return "account,asset,supplied,borrowed,threshold,bonus";
-        foreach (var account in _book.Accounts)
-        {
-            foreach (var holding in account.Holdings)
-            {
-                double?[] numbers = [holding.Supplied, holding.Borrowed, holding.Threshold, holding.Bonus];
-                var asset = _book.Assets[holding.Asset].Name;
-                yield return string.Join(',', [account.Id, asset, .. numbers.Select(Format)]);
-            }
-        }
     }
 }

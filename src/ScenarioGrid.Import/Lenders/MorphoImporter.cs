@@ -16,6 +16,7 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
     public const string Kind = "morpho-blue";
 
     private const int OracleDecimals = 36;
+    private const string RateSource = "borrowRateView() at utilisations of 0, 90 and 100 %";
 
     private readonly BigInteger _id = Hex.ParseNumber(marketId, Hex.WordDigits) ?? throw new ImportException(
         ImportFailure.InvalidInput, "--market must be the market's id, which is 0x and 64 hexadecimal digits");
@@ -38,6 +39,9 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
         result.AddCheck("The borrow shares add up exactly to the market's totalBorrowShares.");
 
         var accounts = Array.ConvertAll(positions, position => ToAccount(position, market, tokens));
+        var curve = await market.SampleRatesAsync(chain);
+        assets[0] = assets[0] with { Supplied = positions.Sum(position => tokens[0].ToTokens(position.Collateral)) };
+        assets[1] = assets[1] with { Rates = curve.ToCurve() };
         var files = new LenderFiles(result, tokens, new PositionBook(assets, accounts), options);
         result.Facts.Read("market", Hex.FormatNumber(_id, Hex.WordDigits), "the argument")
             .Read("oracle", market.Oracle.ToString(), "idToMarketParams()")
@@ -45,8 +49,7 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
         DescribeColumns(files, loanToken, loanPrice);
         files.Parameters.Read("rules", Kind, "the contract")
             .Read("reserveFactor", ValueText.Percent(market.Fee, MorphoMarket.WadDecimals), "the fee in market()");
-        var curve = await market.SampleRatesAsync(chain);
-        curve.AddTo(files.Parameters, Origin.Estimated, "borrowRateView() at utilisations of 0, 90 and 100 %");
+        curve.AddTo(files.Parameters, Origin.Estimated, RateSource);
         await files.AddCampaignAsync(chain);
     }
 
@@ -63,7 +66,15 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
         var price = rate > 0 ? rate * loanPrice : throw answer.Invalid("a price of 0");
         var collateral = new BookAsset(tokens[0].Symbol, price, lltv, bonus, Factor: "");
         var loan = new BookAsset(tokens[1].Symbol, loanPrice, Threshold: 0, Bonus: 0, Factor: "");
-        return [collateral, loan with { Cash = tokens[1].ToTokens(market.Cash) }];
+        loan = loan with
+        {
+            Cash = tokens[1].ToTokens(market.Cash),
+            Supplied = tokens[1].ToTokens(market.Cash + market.BorrowAssets),
+            Borrowed = tokens[1].ToTokens(market.BorrowAssets),
+            IsBorrowable = true,
+            ReserveFactor = Erc20Token.ToDouble(market.Fee, MorphoMarket.WadDecimals),
+        };
+        return [collateral with { Borrowed = 0, IsBorrowable = false }, loan];
     }
 
     private static IEnumerable<string> FindGaps(
@@ -95,6 +106,11 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
             .Read("price of the collateral", $"relative to {loanToken.Symbol}", "price() of the oracle")
             .Read("threshold, bonus", "fractions", "the LLTV in idToMarketParams(), from which the bonus follows")
             .Read("cash", "tokens", "totalSupplyAssets less totalBorrowAssets in market()");
+        files.AssetColumns.Read("supplied, borrowed", "tokens", "the totals in market(), with interest up to the block")
+            .Estimate("supplied of the collateral", "tokens", "the sum over the borrowers, as the market has no total")
+            .Read("frozen, borrowable", "switches", "a market cannot be frozen, and lends only its loan token")
+            .Estimate("rateBase, rateKink, rateSlope, rateSlopeHigh", "fractions", RateSource)
+            .Read("reserveFactor", "a fraction", "the fee in market()");
         files.PositionColumns
             .Read("supplied", "tokens", "the collateral in position()")
             .Read("borrowed", "tokens", "the shares in position(), with interest up to the block");

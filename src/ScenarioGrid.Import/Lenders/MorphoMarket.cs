@@ -21,8 +21,6 @@ internal sealed class MorphoMarket
     private const string RateSignature =
         "borrowRateView((address,address,address,address,uint256),(uint128,uint128,uint128,uint128,uint128,uint128))";
 
-    private BigInteger _borrowAssets;
-
     private MorphoMarket(CallResult terms, CallResult totals)
     {
         LoanToken = terms.GetAddress(0);
@@ -30,9 +28,9 @@ internal sealed class MorphoMarket
         Oracle = terms.GetAddress(2);
         RateModel = terms.GetAddress(3);
         Lltv = terms.GetInteger(4, 0, Wad - 1);
-        _borrowAssets = totals.GetUnsigned(2, 128);
+        BorrowAssets = totals.GetUnsigned(2, 128);
         BorrowShares = totals.GetUnsigned(3, 128);
-        Cash = BigInteger.Max(totals.GetUnsigned(0, 128) - _borrowAssets, 0);
+        Cash = BigInteger.Max(totals.GetUnsigned(0, 128) - BorrowAssets, 0);
         Fee = totals.GetInteger(5, 0, Wad);
     }
 
@@ -52,6 +50,9 @@ internal sealed class MorphoMarket
     public BigInteger Fee { get; }
 
     public BigInteger BorrowShares { get; }
+
+    /// <summary>The debt of all accounts in base units.</summary>
+    public BigInteger BorrowAssets { get; private set; }
 
     /// <summary>The base units of the loan token that are not lent.</summary>
     public BigInteger Cash { get; }
@@ -80,7 +81,7 @@ internal sealed class MorphoMarket
         {
             var totals = Enumerable.Range(0, 6).Select(word => results[1].GetUnsigned(word, 128));
             var rate = (await chain.CallAsync([market.CreateRateCall([.. totals])]))[0].GetUnsigned(0, 128);
-            market._borrowAssets += market._borrowAssets * Compound(rate * (chain.Block.Timestamp - lastUpdate)) / Wad;
+            market.BorrowAssets += market.BorrowAssets * Compound(rate * (chain.Block.Timestamp - lastUpdate)) / Wad;
         }
 
         return market;
@@ -90,7 +91,7 @@ internal sealed class MorphoMarket
     public BigInteger ToDebt(BigInteger shares)
     {
         var allShares = BorrowShares + VirtualShares;
-        return (shares * (_borrowAssets + 1) + allShares - 1) / allShares;
+        return (shares * (BorrowAssets + 1) + allShares - 1) / allShares;
     }
 
     /// <summary>Returns the curve through the rates at three utilisations. It omits the model's adaptation.</summary>

@@ -61,7 +61,7 @@ internal static class PriceFactorChoice
         var symbols = tokens.Select(token => token.Symbol).ToList();
         var index = symbols.FindIndex(name => name.Equals(symbol, StringComparison.OrdinalIgnoreCase));
         return index >= 0 ? index : throw new ImportException(ImportFailure.InvalidInput,
-            $"{option}: no borrower holds an asset {Diagnostic.Quote(symbol)}{Suggestion.Text(symbol, symbols)}; "
+            $"{option}: the lender has no asset {Diagnostic.Quote(symbol)}{Suggestion.Text(symbol, symbols)}; "
             + $"the assets are {string.Join(", ", symbols)}");
     }
 

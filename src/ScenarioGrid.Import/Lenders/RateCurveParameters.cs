@@ -1,4 +1,5 @@
 using ScenarioGrid.Import.Results;
+using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Import.Lenders;
 
@@ -13,6 +14,17 @@ internal sealed record RateCurveParameters(double Kink, double Base, double Slop
     public double GetRate(double utilisation) => utilisation <= Kink && Kink > 0
         ? Base + Slope * utilisation / Kink
         : Base + Slope + SlopeHigh * (utilisation - Kink) / (1 - Kink);
+
+    /// <summary>Returns the curve of a book's asset, or null if a file of assets does not accept its values.</summary>
+    public RateCurve? ToCurve()
+    {
+        // With its kink at either end, the curve is one straight line.
+        var halfRise = (GetRate(1) - GetRate(0)) / 2;
+        var curve = Kink is 0 or 1
+            ? new RateCurve(GetRate(0), Kink: 0.5, halfRise, halfRise)
+            : new RateCurve(Base, Kink, Slope, SlopeHigh);
+        return curve is { Kink: < 1, Base: <= 1, Slope: >= 0 and <= 1, SlopeHigh: >= 0 and <= 10 } ? curve : null;
+    }
 
     /// <summary>Adds the parameters of cdp-lending. A value outside a parameter's range is limited to it.</summary>
     public void AddTo(ValueList parameters, Origin origin, string source)

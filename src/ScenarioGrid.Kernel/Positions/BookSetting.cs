@@ -125,7 +125,9 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
             return holding;
         }
 
-        if (after.Collateral.Contains(holding.Asset))
+        // An asset that backs no new loans in a mode is not listed in it, but its positions state the mode's terms.
+        var keepsTerms = holding.Threshold == before.Threshold && !before.Collateral.Contains(holding.Asset);
+        if (keepsTerms || after.Collateral.Contains(holding.Asset))
         {
             // The smallest positive threshold keeps the deposit pledged.
             return holding with { Threshold = Math.Max(after.Threshold, double.Epsilon), Bonus = after.Bonus };

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Monitoring.Monitors;
 internal static class SnapshotOverrides
 {
     /// <summary>The terms that a book supplies even if it has no value for them, which means no limit.</summary>
-    private static readonly string[] OptionalAssetTerms = ["ltv", "supplyCap", "borrowCap"];
+    private static readonly string[] OptionalTerms = ["ltv", "supplyCap", "borrowCap", "debtCap"];
 
     /// <summary>Returns the names of such settings in the current configuration, such as "lending.debt".</summary>
     /// <param name="text">The campaign with its references.</param>
@@ -46,7 +46,7 @@ internal static class SnapshotOverrides
             .Select(parameter => parameter.Name).Concat(InstanceDefinition.Flatten(definition).Keys);
 
     private static bool IsOptionalTerm(string name) =>
-        name.Split('.') is ["assets", .., var term] && OptionalAssetTerms.Contains(term);
+        name.Split('.') is ["assets" or "modes", .., var term] && OptionalTerms.Contains(term);
 
     private static bool IsPartOf(string key, string other) =>
         key == other || key.StartsWith(other + '.', StringComparison.Ordinal);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -23,7 +24,8 @@ public sealed partial class Glossary(ComponentCatalog catalog)
     /// <summary>All top-level names that have a page.</summary>
     public IEnumerable<string> Names => catalog.Components.Keys.Concat(catalog.Shocks.Keys)
         .Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names)
-        .Concat(UnitNames).Concat(_topics.Names).Distinct().Order(StringComparer.Ordinal);
+        .Concat(UnitNames).Concat(_topics.Names).Concat(ReserveFigure.All.Select(figure => figure.Name))
+        .Distinct().Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> UnitNames =>
         Units.Select(GetName).Concat(Units.SelectMany(u => u.Suffixes.Select(a => a.Suffix)));
@@ -32,7 +34,8 @@ public sealed partial class Glossary(ComponentCatalog catalog)
     public Explanation? Find(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
-        return FindExact(name) ?? _topics.Find(name) ?? FindByLabel(name) ?? FindExact(ToFileSpelling(name));
+        return FindExact(name) ?? _topics.Find(name) ?? FindFigure(name) ?? FindByLabel(name)
+            ?? FindExact(ToFileSpelling(name));
     }
 
     /// <summary>Converts names such as "TWAP oracle" and "VaR 99" to their spelling in a campaign file.</summary>
@@ -110,6 +113,21 @@ public sealed partial class Glossary(ComponentCatalog catalog)
         var syntax = Fact.FromText("syntax", $"INSTANCE.{first.Port.Name}.{statistic.Name}");
         return new Explanation(
             label, "statistic of a measure", statistic.Definition, [], [syntax], [CreateMeasureTable(matches)]);
+    }
+
+    /// <summary>Returns the page of an exact figure, with any simulated measures that have the same label.</summary>
+    private Explanation? FindFigure(string name)
+    {
+        bool Matches(ReserveFigure known) => new Term(known.Label, [known.Name], known.Definition).HasName(name);
+        if (ReserveFigure.All.FirstOrDefault(Matches) is not { } figure)
+        {
+            return null;
+        }
+
+        var summary = $"{figure.Definition} It is computed from a lender's full book, and includes neither price moves "
+            + "nor the reaction of users. 'scenariogrid exposure --change' compares it before and after a change. "
+            + $"A limit names it without a statistic, as in lending.{figure.Name}.WETH.";
+        return new Explanation(figure.Label, "exact figure", summary, [], [], [CreateMeasureTable(FindMeasures(name))]);
     }
 
     private List<(ComponentKind Kind, PortInfo Port)> FindMeasures(string label) =>

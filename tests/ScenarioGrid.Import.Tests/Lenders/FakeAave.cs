@@ -19,6 +19,7 @@ internal sealed class FakeAave
     private const long CollateralPrice = 2000;
 
     private static readonly BigInteger Ray = BigInteger.Pow(10, 27);
+    private static readonly byte[] NoCategory = FakeNode.Words(32, 0, 0);
 
     private readonly string[] _symbols;
 
@@ -57,6 +58,15 @@ internal sealed class FakeAave
     public Task<ImportResult> ImportAsync(LenderOptions? options = null, ChainOptions? chain = null) =>
         new AaveImporter(Pool, options ?? new()).RunAsync(chain ?? FakeNode.CreateOptions(Node));
 
+    /// <summary>Adds the e-mode category 7, with an LTV of 90 %, as in the versions 3.2 to 3.5.</summary>
+    public void AddCategory(string label, int collateralBitmap, int borrowableBitmap)
+    {
+        byte[] data = [.. FakeNode.Words(32, 9000, 9300, 10_200, 0, 5 * 32), .. FakeNode.Text(label)[32..]];
+        Node.Define(Pool, "getEModeCategoryData(uint8)", words => words[0] == 7 ? data : NoCategory)
+            .Define(Pool, "getEModeCategoryCollateralBitmap(uint8)", collateralBitmap)
+            .Define(Pool, "getEModeCategoryBorrowableBitmap(uint8)", borrowableBitmap);
+    }
+
     private static int GetId(BigInteger token) => (int)(token - GetToken(0));
 
     private static int GetIndex(BigInteger borrower) => (int)(borrower - FakeNode.At(10_000));
@@ -71,8 +81,11 @@ internal sealed class FakeAave
 
     private static byte[] GetReserveData(int id)
     {
-        var terms = id == 0 ? 0 : 7500 | (8000L << 16) | (10_500L << 32);
-        return FakeNode.Words(terms, Ray, 0, Ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), Oracle);
+        const long Active = 1L << 56;
+        const long Borrowable = 1L << 58;
+        var terms = Active | (id == 0 ? Borrowable : 7500 | (8000L << 16) | (10_500L << 32));
+        return FakeNode.Words(
+            terms, Ray, 0, Ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), Oracle, 0, 0, 0);
     }
 
     private BigInteger GetBitmap(BigInteger account)
@@ -94,7 +107,8 @@ internal sealed class FakeAave
             .Define(Pool, "getVirtualUnderlyingBalance(address)", 100_000 * Unit)
             .Define(Pool, "getUserEMode(address)", BigInteger.Zero)
             .Define(Pool, "getUserAccountData(address)", words => GetAccountData(words[0]));
-        Node.Define(Pool, "getUserConfiguration(address)", words => FakeNode.Words(GetBitmap(words[0])));
+        Node.Define(Pool, "getUserConfiguration(address)", words => FakeNode.Words(GetBitmap(words[0])))
+            .Define(Pool, "getEModeCategoryData(uint8)", _ => NoCategory);
         foreach (var name in (string[])["BaseVariableBorrowRate", "VariableRateSlope1", "VariableRateSlope2"])
         {
             Node.Define(Oracle, $"get{name}(address)", BigInteger.Zero);
@@ -115,5 +129,6 @@ internal sealed class FakeAave
             .Define(FakeNode.At(2000 + id), "scaledBalanceOf(address)", 2 * Unit)
             .Define(GetDebtToken(id), "scaledBalanceOf(address)", words => FakeNode.Words(GetDebt(words[0]) * Unit))
             .Define(GetDebtToken(id), "scaledTotalSupply()", debt);
+        Node.Define(FakeNode.At(2000 + id), "scaledTotalSupply()", debt + 100_000 * Unit);
     }
 }

@@ -16,7 +16,9 @@ internal static class ImportedBook
         using var folder = new TempFolder();
         ImportFiles.Write(ImportFiles.Format(result), folder.Path);
         var problems = new DiagnosticBag();
-        var book = PositionFiles.Read(folder["positions.csv"], folder["assets.csv"], new(), problems);
+        var modes = File.Exists(folder["modes.csv"]) ? folder["modes.csv"] : null;
+        var options = new PositionFileOptions { ModesPath = modes };
+        var book = PositionFiles.Read(folder["positions.csv"], folder["assets.csv"], options, problems);
         Assert.True(book is not null, problems.ToString());
         return book;
     }

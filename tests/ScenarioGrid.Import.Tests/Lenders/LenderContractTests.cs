@@ -10,9 +10,14 @@ namespace ScenarioGrid.Import.Tests.Lenders;
 /// <summary>Aave 3.0, Aave 3.6 and Morpho Blue with borrowers and a year of interest.</summary>
 public sealed class LenderChain() : LocalChain("imports/lenders.mjs");
 
+/// <summary>The tests that share one <see cref="LenderChain"/>, and run one at a time.</summary>
+[CollectionDefinition(nameof(LenderChain))]
+public sealed class LenderChainUsers : ICollectionFixture<LenderChain>;
+
 /// <summary>Imports of the lenders' real contracts.</summary>
 [Trait("Length", "Long")]
-public sealed class LenderContractTests(LenderChain chain) : IClassFixture<LenderChain>
+[Collection(nameof(LenderChain))]
+public sealed class LenderContractTests(LenderChain chain)
 {
     [SkippableTheory]
     [InlineData("3.0", 2e-4)]
@@ -93,6 +98,11 @@ public sealed class LenderContractTests(LenderChain chain) : IClassFixture<Lende
         Assert.All(book.Accounts, row => AssertClose((double)debts[row.Id]!, row.Holdings[1].Borrowed, 1e-15));
         AssertClose(collateralPrice, book.Assets[0].Price, 1e-15);
         Assert.Equal(lltv, book.Assets[0].Threshold);
+        var loan = book.Assets[1];
+        AssertClose(debts.Sum(pair => (double)pair.Value!), loan.Borrowed ?? 0, 1e-9);
+        AssertClose(loan.Cash + loan.Borrowed ?? 1, loan.Supplied ?? 0, 1e-12);
+        Assert.Equal([false, true], book.Assets.Select(asset => asset.IsBorrowable));
+        Assert.NotNull(loan.Rates);
         Assert.Empty(ImportedBook.LoadCampaign(result).Warnings);
     }
 

@@ -117,6 +117,65 @@ public sealed class LenderImportTests
         Assert.Equal(128, ImportedBook.Read(result).Assets.Count);
     }
 
+    [Theory]
+    [InlineData("", "e7")]
+    [InlineData("=BTC.b, \"x\"\n{y}", "e7-btc-b-x-y")]
+    [InlineData("PT-sUSDe Stablecoins Jul 2025", "e7-pt-susde-stablecoins-jul")]
+    public async Task A_category_gets_a_safe_name_and_obeys_the_reserves_before_version_3_6(string label, string name)
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.AddCategory(label, collateralBitmap: 0b11, borrowableBitmap: 0b11);
+
+        var mode = Assert.Single(ImportedBook.Read(await aave.ImportAsync()).Modes);
+
+        Assert.Equal(name, mode.Name);
+        Assert.Equal([1], mode.Collateral);
+        Assert.Equal([0], mode.Borrowable);
+    }
+
+    [Fact]
+    public async Task An_unused_reserve_is_imported_unless_it_has_no_price()
+    {
+        var aave = new FakeAave(borrowers: 1, "WETH", "RETIRED", "NEW");
+        BigInteger[] prices = [100_000_000, 200_000_000_000, 0, 1_000_000];
+        aave.Node.Define(FakeAave.Oracle, "getAssetPrice(address)",
+            words => FakeNode.Words(prices[(int)(words[0] - FakeAave.GetToken(0))]));
+
+        var result = await aave.ImportAsync();
+
+        Assert.Equal(["USDC", "WETH", "NEW"], ImportedBook.Read(result).Assets.Select(asset => asset.Name));
+        Assert.Contains("RETIRED", Assert.Single(result.Warnings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0b100, true)]
+    [InlineData(0b110, false)]
+    public async Task A_lender_with_one_oracle_accepts_only_modes_of_other_collateral(int collateral, bool isAccepted)
+    {
+        var aave = new FakeAave(borrowers: 1, "WETH", "WBTC");
+        aave.AddCategory("BTC", collateral, borrowableBitmap: 0b001);
+        using var folder = new TempFolder();
+        ImportFiles.Write(ImportFiles.Format(await aave.ImportAsync()), folder.Path);
+        await File.WriteAllTextAsync(folder["pair.yaml"], """
+            version: 1
+            campaign: pair
+            seed: 1
+            paths: 8
+            include: [instances.yaml]
+            scenario:
+              horizon: 1h
+              instances:
+                eth: {kind: gbm-market, spot: 2000 USD}
+                feed: {kind: push-feed, market: eth}
+                venue: {kind: aggregator-venue, market: eth}
+                lending: {oracle: feed, router: venue}
+            """);
+
+        var error = Record.Exception(() => CampaignLoader.Load(folder["pair.yaml"], BuiltInComponents.Catalog));
+
+        Assert.True(isAccepted == error is null, error?.Message);
+    }
+
     [Fact]
     public async Task Only_a_known_stablecoin_at_par_is_assumed_to_be_constant()
     {
@@ -212,7 +271,10 @@ public sealed class LenderImportTests
     [Fact]
     public async Task The_provenance_has_the_block_and_an_origin_for_every_column()
     {
-        var files = ImportFiles.Format(await new FakeAave().ImportAsync());
+        var aave = new FakeAave();
+        aave.AddCategory("ETH", collateralBitmap: 0b10, borrowableBitmap: 0b01);
+
+        var files = ImportFiles.Format(await aave.ImportAsync());
 
         var provenance = JsonNode.Parse(files[ImportFiles.Provenance])!;
         Assert.Equal([31_337, 1000], [(int)provenance["chainId"]!, (int)provenance["blockNumber"]!]);

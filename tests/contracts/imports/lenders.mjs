@@ -1,9 +1,9 @@
 // Starts a node with Aave 3.0, Aave 3.6 and two Morpho markets for the tests of the importers.
 // Prints one line of JSON with their addresses and with the contracts' own figures for every borrower.
 import { MaxUint256 } from 'ethers';
-import { deployAave } from '../lib/aave.mjs';
+import { E_MODES, RESERVES, deployAave } from '../lib/aave.mjs';
 import { startAnvil } from '../lib/anvil.mjs';
-import { account } from '../lib/chain.mjs';
+import { ADMIN, account } from '../lib/chain.mjs';
 import { installMulticall } from '../lib/fixtures.mjs';
 import { createMorphoMarket, deployMorpho } from '../lib/morpho.mjs';
 import { fromUnits } from '../lib/numbers.mjs';
@@ -19,6 +19,20 @@ const SPECIAL = {
   partlyPledged: account(104),
   dust: account(105),
   stable: account(106),
+  isolated: account(107),
+};
+
+// CRV is isolated. No account uses sDAI or its category.
+const MARKET = {
+  reserves: {
+    ...RESERVES,
+    CRV: { decimals: 18, price: 0.5, loanToValue: 0.35, threshold: 0.41, bonus: 0.08, debtCeiling: 50_000 },
+    sDAI: { ...RESERVES.DAI, price: 1.1, optimalUtilisation: 0.45, baseRate: 0.01, slope1: 0.07, slope2: 3 },
+  },
+  eModes: [
+    ...E_MODES,
+    { id: 200, label: 'sDAI / DAI.e', loanToValue: 0.9, threshold: 0.92, bonus: 0.03, assets: ['sDAI', 'DAI'] },
+  ],
 };
 
 const chain = await startAnvil();
@@ -41,7 +55,7 @@ await serve(chain, {
 });
 
 async function setUpAave(version) {
-  const market = await deployAave(chain, version);
+  const market = await deployAave(chain, version, MARKET);
   const { pool, configurator, reserves } = market;
   await fundReserves(market, 10e6);
   await openAccounts(market, { count: ACCOUNTS, accountsPerBlock: 5, afterBlock: () => chain.rpc('anvil_mine', 25) });
@@ -58,6 +72,11 @@ async function setUpAave(version) {
 
   await market.open(SPECIAL.partlyPledged, { collateral: { WETH: 5, LINK: 9000 }, debt: { USDC: 6000 } });
   await pool.sendFrom(SPECIAL.partlyPledged, 'setUserUseReserveAsCollateral', reserves.LINK.token.address, false);
+
+  await configurator.send('setBorrowableInIsolation', reserves.USDC.token.address, true);
+  await market.supply(SPECIAL.isolated, 'CRV', 100_000);
+  await pool.sendFrom(SPECIAL.isolated, 'setUserUseReserveAsCollateral', reserves.CRV.token.address, true);
+  await market.borrow(SPECIAL.isolated, 'USDC', 12_000);
 
   await market.open(SPECIAL.dust, { collateral: { WBTC: 3e-8 }, debt: { USDC: 3e-6 } });
   await configurator.send('setSupplyCap', reserves.LINK.token.address, 5_000_000);
@@ -84,7 +103,9 @@ async function describeAave(market) {
       };
     }
   }
-  return { pool: market.pool.address, accounts };
+  const tokens = Object.fromEntries(Object.entries(market.reserves).map(
+    ([symbol, { token }]) => [symbol, { address: token.address, decimals: token.decimals }]));
+  return { pool: market.pool.address, configurator: market.configurator.address, admin: ADMIN, tokens, accounts };
 }
 
 async function setUpMorpho(loanToken, collateralToken, terms) {

@@ -131,6 +131,11 @@ class AaveMarket {
     const token = await deployToken(this.chain, symbol, settings.decimals);
     const feed = await deployPriceFeed(this.chain, toUnits(settings.price, PRICE_DECIMALS));
     const asset = token.address;
+    if (settings.debtCeiling && this.#isVersion30) {
+      // The configurator asks this contract whether the reserve is still empty.
+      const dataProvider = await this.deploy('AaveProtocolDataProvider', this.provider.address);
+      await this.provider.send('setPoolDataProvider', dataProvider.address);
+    }
 
     // Each version reads the fields that it knows.
     const input = {
@@ -152,6 +157,7 @@ class AaveMarket {
     await this.chain.sendAll([
       this.oracle.transaction(ADMIN, 'setAssetSources', [asset], [feed.address]),
       configure('initReserves', [input]),
+      ...(settings.debtCeiling ? [configure('setDebtCeiling', asset, 100 * settings.debtCeiling)] : []),
       configure('configureReserveAsCollateral', asset, ...riskParameters(settings)),
       configure('setReserveBorrowing', asset, true),
       configure('setReserveFactor', asset, basisPoints(settings.reserveFactor)),

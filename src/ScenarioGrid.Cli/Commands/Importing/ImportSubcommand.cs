@@ -147,6 +147,13 @@ internal sealed class ImportSubcommand
         }
 
         Terminal.WriteError($"next: review the values marked ASSUMED, then: scenariogrid run {campaign}");
+        if (files.ContainsKey("positions.csv"))
+        {
+            var modes = files.ContainsKey("modes.csv") ? " --modes modes.csv" : "";
+            Terminal.WriteError($"or assess a change, in {folder}: scenariogrid exposure positions.csv "
+                + $"--assets assets.csv{modes} --change ASSET.TERM=VALUE");
+        }
+
         return ExitCode.Ok;
     }
 

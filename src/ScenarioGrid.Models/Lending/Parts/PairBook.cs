@@ -113,9 +113,10 @@ internal sealed class PairBook
                 + "for each set of terms, and state the terms in the file of assets";
         }
 
-        if (book.Modes.Count > 0)
+        if (book.Modes.FirstOrDefault(mode => mode.Collateral.Contains(pledges[0].Asset)) is { } other)
         {
-            return "it has modes; state the terms of the pair in the file of assets instead";
+            return $"{asset.Name} is collateral in the mode {other.Name}; state the terms of the pair in the file of "
+                + "assets instead";
         }
 
         if (asset.Threshold <= 0)
