@@ -231,7 +231,7 @@ public sealed class ProviderTests : IDisposable
         var aave = new FakeAave(borrowers: 2);
         using var node = new HttpMessageInvoker(aave.Node, disposeHandler: false);
         var words = new[] { "0", "7fffffe0", new('f', 32), new('f', 64) }.Select(digits => digits.PadLeft(64, '0'));
-        foreach (var (word, position) in words.SelectMany(word => Enumerable.Range(0, 170).Select(at => (word, at))))
+        foreach (var (word, position) in words.SelectMany(word => Enumerable.Range(0, 250).Select(at => (word, at))))
         {
             var remaining = position;
             var handler = new Responder(request =>

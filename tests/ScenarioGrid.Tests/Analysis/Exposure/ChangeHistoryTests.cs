@@ -41,11 +41,15 @@ public sealed class ChangeHistoryTests(ITestOutputHelper output)
 
     private static string Assess(Row change, ILookup<DateOnly, Row> snapshots)
     {
-        // Symbols change and repeat, so the assets are named after their addresses.
-        var after = snapshots[change.Date].Single(row => row["asset"] == change["asset"]);
+        var after = snapshots[change.Date].Concat(snapshots.SelectMany(day => day))
+            .First(row => row["asset"] == change["asset"]);
         var previous = snapshots.Where(day => day.Key < change.Date).MaxBy(day => day.Key)!;
         var assets = previous.Select(ToAsset).ToDictionary(asset => asset.Name);
-        var name = after["token"];
+
+        // A token may have had another symbol on the day before.
+        var before = previous.FirstOrDefault(row => row["asset"] == after["asset"])
+            ?? previous.FirstOrDefault(row => row["token"] == after["token"]);
+        var name = (before ?? after)["asset"];
         if (change["parameter"] == "listing")
         {
             assets.Add(name, ToAsset(after) with { Supplied = 0, Borrowed = 0, SupplyCap = 0 });
@@ -89,7 +93,7 @@ public sealed class ChangeHistoryTests(ITestOutputHelper output)
     private static BookAsset ToAsset(Row row)
     {
         double? GetCap(string column) => row.GetNumber(column) is > 0 and var cap ? cap : null;
-        var asset = new BookAsset(row["token"], Price: 1, row.GetNumber("threshold"), row.GetNumber("bonus"), "USD")
+        var asset = new BookAsset(row["asset"], Price: 1, row.GetNumber("threshold"), row.GetNumber("bonus"), "USD")
         {
             LoanToValue = row.GetNumber("ltv"),
             Supplied = row.GetNumber("supplied"),
