@@ -32,6 +32,7 @@ public sealed class BookExposure
         AccountValue[] values = [.. book.Accounts.Select(account => book.Evaluate(account, prices))];
         var borrowers = Enumerable.Range(0, values.Length).Where(i => values[i].Debt > 0);
         int[] byDebt = [.. borrowers.OrderByDescending(i => values[i].Debt)];
+        Book = book;
         Accounts = values.Length;
         Borrowers = byDebt.Length;
         Assets = AssetExposure.Compute(book);
@@ -59,6 +60,9 @@ public sealed class BookExposure
                 asset => debtors.CutThresholds(book.Assets[asset].Name, [asset], Cuts)),
         ];
     }
+
+    /// <summary>The book.</summary>
+    public PositionBook Book { get; }
 
     /// <summary>The number of accounts.</summary>
     public int Accounts { get; }

@@ -1,5 +1,7 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
@@ -24,6 +26,7 @@ internal static class ExposurePrinter
             Shorten(text.Assets), text.LargestAccounts, text.Health, Shorten(text.PriceMoves), Shorten(text.Shortfalls),
             Shorten(text.Depegs), Shorten(text.DepegShortfalls), .. text.PegFailures, Shorten(text.ThresholdCuts),
         ];
+        Print(exposure.Book, terminal);
         Array.ForEach(tables, terminal.WriteTable);
         Terminal.WriteLine();
         terminal.WriteParagraph(StyledText.Faint(ExposureText.Assumptions));
@@ -35,6 +38,44 @@ internal static class ExposurePrinter
         {
             terminal.WriteParagraph(note);
         }
+    }
+
+    /// <summary>Prints the caps, the open credit and the rates of every reserve.</summary>
+    public static void Print(PositionBook book, Terminal terminal)
+    {
+        foreach (var table in ReserveTables.Create(book))
+        {
+            terminal.WriteTable(table);
+        }
+    }
+
+    /// <summary>Prints the exact figures of a proposal.</summary>
+    public static void Print(ChangeSummary change, Terminal terminal)
+    {
+        terminal.WriteParagraph(StyledText.Bold(change.Title));
+        foreach (var sentence in change.Sentences)
+        {
+            terminal.WriteParagraph(sentence);
+        }
+
+        foreach (var block in change.Blocks.Where(block => !block.IsEmpty))
+        {
+            Terminal.WriteLine();
+            terminal.WriteParagraph(StyledText.Bold(block.Title));
+            foreach (var table in block.Tables)
+            {
+                terminal.WriteTable(table);
+            }
+
+            foreach (var note in block.Notes)
+            {
+                terminal.WriteParagraph($"{note.Label}: {note.Text}");
+            }
+        }
+
+        Terminal.WriteLine();
+        terminal.WriteParagraph(StyledText.Faint(
+            "To simulate the losses, give the same options to 'scenariogrid init --positions FILE'."));
     }
 
     private static MemoTable Shorten(MemoTable table) => table.Rows.Count <= MaxRows

@@ -115,7 +115,8 @@ internal sealed class FactorBinder(KeyReader keys)
             .Where(holding => holding.Supplied + holding.Borrowed > 0).Select(holding => holding.Asset).ToHashSet();
 
         // New accounts fill a cap that nobody uses yet.
-        foreach (var cap in BookSetting.List(book).Where(item => item.IsCap && book.NamedKeys.Contains(item.Key)))
+        bool IsNamed(BookSetting cap) => book.NamedKeys.Contains(cap.Key) || book.NamedKeys.Contains(cap.FillKey);
+        foreach (var cap in BookSetting.List(book).Where(item => item.IsCap && IsNamed(item)))
         {
             var mode = book.Modes.FirstOrDefault(candidate => candidate.Name == cap.Mode);
             held.UnionWith(mode?.Collateral ?? [book.IndexOfAsset(cap.Asset!)]);

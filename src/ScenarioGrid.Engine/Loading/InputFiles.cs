@@ -38,6 +38,9 @@ public sealed class InputFiles
         return new InputFiles(new InputFolders(folders[0], null) { SearchFolders = [.. folders.Skip(1)] }, catalog);
     }
 
+    /// <summary>Returns the path of a file, or null unless it exists within the folders that may be read.</summary>
+    public string? Find(string name) => Folders.Find(name) is { } path && File.Exists(path) ? path : null;
+
     /// <summary>Reads and encodes all files that a campaign names.</summary>
     internal List<ImportedTable> Import(SpecMap root, DiagnosticBag problems) =>
         [.. _seriesFiles.Import(root, problems), .. _dataFiles.Import(root, problems)];

@@ -2,6 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Reserves;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Charts;
 
 namespace ScenarioGrid.Reporting.Formats;
@@ -33,8 +35,30 @@ public static class ExposureJson
         document["depegs"] = ConvertCurves(exposure.Depegs, "asset", "move");
         document["pegFailures"] = JsonValues.ToArray(exposure.PegFailures.Select(ConvertPegFailure));
         document["thresholdCuts"] = ConvertCurves(exposure.ThresholdCuts, "asset", "cut");
-        document["warnings"] = ToNode(warnings);
-        return document.ToJsonString(Options);
+        document["reserves"] = ConvertReserves(BookReserves.Get(exposure.Book));
+        return Complete(document, warnings);
+    }
+
+    /// <summary>Returns the document for a book that has only totals.</summary>
+    public static string Serialise(PositionBook book, IEnumerable<Diagnostic> warnings) => Complete(
+        new() { ["schemaVersion"] = SchemaVersion, ["reserves"] = ConvertReserves(BookReserves.Get(book)) }, warnings);
+
+    /// <summary>Returns the document for a proposal, with the figures of every reserve before and after it.</summary>
+    public static string Serialise(BookComparison proposal, IEnumerable<Diagnostic> warnings)
+    {
+        static JsonObject ConvertChange(BookChange change) => new()
+        {
+            ["setting"] = change.Setting.Key,
+            ["current"] = ConvertFigure(change.Current),
+            ["proposed"] = ConvertFigure(change.Proposed),
+        };
+        var document = new JsonObject { ["schemaVersion"] = SchemaVersion };
+        document["changes"] = JsonValues.ToArray(proposal.Changes.Select(ConvertChange));
+        document["liquidatableAtOnce"] =
+            proposal.Current.Book.Accounts.Count > 0 ? ToNode(proposal.ForcedLiquidations) : null;
+        document["current"] = ConvertReserves(proposal.Current);
+        document["proposed"] = ConvertReserves(proposal.Proposed);
+        return Complete(document, warnings);
     }
 
     /// <summary>Converts the failure of a pegged collateral, which the report of a run also contains.</summary>
@@ -44,6 +68,42 @@ public static class ExposureJson
         ["limit"] = peg.Limit,
         ["breachingDiscount"] = peg.BreachingDiscount,
         ["lossIfWorthless"] = peg.LossIfWorthless,
+    };
+
+    private static string Complete(JsonObject document, IEnumerable<Diagnostic> warnings)
+    {
+        document["warnings"] = ToNode(warnings);
+        return document.ToJsonString(Options);
+    }
+
+    /// <summary>Converts a figure. JSON has no infinity, and null means that the figure is not known.</summary>
+    private static JsonValue? ConvertFigure(double? value) =>
+        value is double.PositiveInfinity ? JsonValue.Create("unbounded") : JsonValue.Create(value);
+
+    private static JsonObject ConvertReserves(BookReserves book)
+    {
+        var reserves = new JsonObject();
+        foreach (var reserve in book.All)
+        {
+            var figures = new JsonObject();
+            foreach (var figure in ReserveFigure.All)
+            {
+                figures[figure.Name] = ConvertFigure(figure.Compute(book, reserve));
+            }
+
+            figures["openLoans"] = JsonValues.ToArray(OpenLoan.Find(book, reserve).Select(ConvertLoan));
+            reserves[reserve.Asset.Name] = figures;
+        }
+
+        return reserves;
+    }
+
+    private static JsonObject ConvertLoan(OpenLoan loan) => new()
+    {
+        ["asset"] = loan.Asset.Name,
+        ["mode"] = loan.Mode.Name == BookReserves.OwnTerms ? null : loan.Mode.Name,
+        ["value"] = ConvertFigure(loan.Value),
+        ["bound"] = JsonNamingPolicy.CamelCase.ConvertName(loan.Bound.ToString()),
     };
 
     private static JsonNode? ToNode(object value) => JsonSerializer.SerializeToNode(value, Options);

@@ -1,10 +1,12 @@
 using System.Text;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Html.Sections;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html;
@@ -15,8 +17,28 @@ public sealed class ExposurePage : IDocumentView
     /// <param name="exposure">The figures.</param>
     /// <param name="warnings">The warnings about the input files.</param>
     public ExposurePage(BookExposure exposure, IEnumerable<Diagnostic> warnings)
+        : this(CreateSections(exposure), warnings)
     {
-        var sections = CreateSections(exposure, warnings);
+    }
+
+    /// <summary>Creates the page of a book that has only totals.</summary>
+    public ExposurePage(PositionBook book, IEnumerable<Diagnostic> warnings)
+        : this([CreateReserves(book)], warnings)
+    {
+    }
+
+    /// <summary>Creates the page of a proposal.</summary>
+    public ExposurePage(ChangeSummary change, IEnumerable<Diagnostic> warnings)
+        : this(CreateSections(change), warnings)
+    {
+    }
+
+    private ExposurePage(List<FiguresView> sections, IEnumerable<Diagnostic> warnings)
+    {
+        sections.Insert(1, new FiguresView("warnings", "Warnings", "Warnings about the files")
+        {
+            Sentences = [.. warnings.Select(warning => warning.ToString())],
+        });
         var charts = sections.Select(section => section.Chart).OfType<Chart>();
         Sections = sections.FindAll(section => section.HasContent);
         Charts = new ChartSet(new ChartData([], [], [], null), [], [.. charts]);
@@ -26,7 +48,7 @@ public sealed class ExposurePage : IDocumentView
 
     public string Description => "";
 
-    public string Facts => "Computed account by account, without simulation.";
+    public string Facts => "Computed from the full book, without simulation.";
 
     public required string EngineVersion { get; init; }
 
@@ -38,7 +60,20 @@ public sealed class ExposurePage : IDocumentView
     public void Write(Stream to) =>
         to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, IDocumentView>(this)));
 
-    private static List<FiguresView> CreateSections(BookExposure exposure, IEnumerable<Diagnostic> warnings)
+    private static FiguresView CreateReserves(PositionBook book) =>
+        new("reserves", "Reserves", "Reserves") { Tables = ReserveTables.Create(book) };
+
+    private static List<FiguresView> CreateSections(ChangeSummary change)
+    {
+        var blocks = change.Blocks.Select(block => new FiguresView(block.Id, block.Title, block.Title)
+        {
+            Sentences = [.. block.Notes.Select(note => $"{note.Label}: {note.Text}")],
+            Tables = block.Tables,
+        });
+        return [new FiguresView("summary", "Summary", "Summary") { Sentences = change.Sentences }, .. blocks];
+    }
+
+    private static List<FiguresView> CreateSections(BookExposure exposure)
     {
         var text = new ExposureText(exposure);
         var summary = new FiguresView("summary", "Summary", "Summary")
@@ -46,11 +81,7 @@ public sealed class ExposurePage : IDocumentView
             Sentences = text.Shock is { } shock ? [.. text.Summary, shock] : text.Summary,
             Note = ExposureText.Assumptions,
         };
-        var input = new FiguresView("warnings", "Warnings", "Warnings about the files")
-        {
-            Sentences = [.. warnings.Select(warning => warning.ToString())],
-        };
-        List<FiguresView> sections = [summary, input];
+        List<FiguresView> sections = [summary, CreateReserves(exposure.Book)];
         void Add(string id, string title, Chart? chart, params MemoTable[] tables) =>
             sections.Add(new FiguresView(id, title, title) { Chart = chart, Tables = tables });
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Reporting.Starters.StarterYaml;
 
 namespace ScenarioGrid.Reporting.Starters;
@@ -15,6 +16,9 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
 
     private const double MinDepth = 10_000;
     private const double MaxDepth = 20e6;
+
+    /// <summary>The depth of a stablecoin in which the other depths are quoted (assumed).</summary>
+    private const double QuoteTokenDepth = 100e6;
 
     /// <summary>The source of the depths of ETH and BTC. The data is in github.com/xenophonlabs/crvUSDrisk.</summary>
     private const string DepthSource = "aggregator quotes on Ethereum, 20 November 2023";
@@ -142,6 +146,17 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         if (question.Depths.TryGetValue(factor.Name, out var given))
         {
             return $"{{{venue}, {FormatDepth(given)}}}";
+        }
+
+        if (factor.Assets[0].Asset is { DepthAt2Percent: { } known } sold)
+        {
+            var stated = ExactDollars(known);
+            return $"{{{venue}, depthAt2Percent: {stated}}}  # that of {Quote(sold.Name)} in the file of assets";
+        }
+
+        if (factor is { FileFactor: BookAsset.DollarFactor, Name: "USDC" or "USDT" })
+        {
+            return $"{{{venue}, depthAt2Percent: {Dollars(QuoteTokenDepth)}}}  # ASSUMED: other tokens are sold for it";
         }
 
         var guess = Math.Clamp(DepthShare * Value, MinDepth, MaxDepth);

@@ -22,9 +22,6 @@ public sealed class StarterCampaign
     /// <summary>The share of seized collateral that Compound v2 keeps (protocolSeizeShareMantissa).</summary>
     private const double CompoundSeizeShare = 0.028;
 
-    /// <summary>The longest name of an asset that fits into a label together with the name of its threshold.</summary>
-    private const int MaxLabelledNameLength = 22;
-
     /// <summary>The deepest plausible discount of a pegged token whose oracle ignores it, in percent (assumed).
     /// </summary>
     private const int FailedPegDiscount = 30;
@@ -37,6 +34,7 @@ public sealed class StarterCampaign
     private readonly BookExposure _exposure;
     private readonly StarterFactor[] _factors;
     private readonly StarterFiles _files;
+    private readonly ProposalSettings? _proposal;
 
     private StarterCampaign(
         PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files, StarterQuestion question)
@@ -46,14 +44,17 @@ public sealed class StarterCampaign
         _exposure = exposure;
         _factors = factors;
         _files = files;
+        if (question.Proposal is { } proposal)
+        {
+            var parameters = IsMaker ? ProposalSettings.MakerParameters : [];
+            _proposal = new ProposalSettings(proposal, "lending", parameters) { HasCollateralFactors = IsCompoundV2 };
+        }
     }
 
     private bool IsMaker => _question.Protocol == LendingProtocol.Maker;
 
     private bool IsCompoundV2 =>
         _question.Protocol == LendingProtocol.Compound && _exposure.Assets.Count(total => total.Borrowed > 0) != 1;
-
-    private string ThresholdName => IsCompoundV2 ? "collateral factor" : "liquidation threshold";
 
     /// <summary>Returns the text of the campaign, or null after reporting an error.</summary>
     /// <param name="book">The book, with one row per account.</param>
@@ -68,16 +69,19 @@ public sealed class StarterCampaign
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentNullException.ThrowIfNull(problems);
+        question ??= new StarterQuestion();
         var exposure = new BookExposure(book);
+        var priced = question.FindPricedAssets(book).ToDictionary(asset => asset.Name);
+        var totals = exposure.Assets.Where(total => priced.ContainsKey(total.Asset.Name))
+            .Select(total => total with { Asset = priced[total.Asset.Name] });
         var markets = marketsPath is null ? [] : ReadMarkets(marketsPath, files.Markets!, problems);
-        var factors = StarterFactor.Find(exposure.Assets, markets, problems);
+        var factors = StarterFactor.Find(book, totals, markets, problems);
         if (factors.Length == 0)
         {
             problems.Add(files.Assets, 1, 1, "NO_EFFECT", "every asset that an account holds follows USD, so no price "
                 + "can move; in the column 'follows', give a factor of its own to each asset that may lose its peg");
         }
 
-        question ??= new StarterQuestion();
         if (question.Protocol == LendingProtocol.Maker && factors.Length > 1)
         {
             problems.Add(files.Assets, 1, 1, "RANGE", $"the book has {factors.Length} price factors, but a vault type "
@@ -89,7 +93,14 @@ public sealed class StarterCampaign
             problems.Add(files.Assets, 1, 1, "RANGE", message);
         }
 
-        return problems.HasErrors ? null : new StarterCampaign(book, exposure, factors, files, question).Format();
+        book = book with { Assets = [.. book.Assets.Select(asset => priced.GetValueOrDefault(asset.Name, asset))] };
+        var starter = new StarterCampaign(book, exposure, factors, files, question);
+        if (starter.FindObstacle() is { } obstacle)
+        {
+            problems.Add(files.Assets, 1, 1, "NO_EFFECT", obstacle);
+        }
+
+        return problems.HasErrors ? null : starter.Format();
     }
 
     /// <summary>Returns the reason why the chosen oracle does not fit a factor, or null.</summary>
@@ -127,9 +138,25 @@ public sealed class StarterCampaign
         node is SpecMap map && map.TryGet(key, out var child) ? child : null;
 
     private static string FormatMap(IEnumerable<KeyValuePair<string, string>> pairs) =>
-        $"{{{string.Join(", ", pairs.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"))}}}";
+        FlowMap(pairs.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"));
 
-    private static string Percent(double share) => (100 * share).ToString("G12", CultureInfo.InvariantCulture) + " %";
+    /// <summary>Returns the reason why the proposal cannot be simulated under the protocol's rules, or null.</summary>
+    private string? FindObstacle()
+    {
+        string? Check(BookChange change) => (_question.Protocol, change.Setting.Term) switch
+        {
+            (LendingProtocol.Morpho, BookTerm.LiquidationBonus) =>
+                "in Morpho Blue, the bonus follows from the threshold; change that instead",
+            (LendingProtocol.Morpho or LendingProtocol.Compound, BookTerm.ProtocolFee) when !IsCompoundV2 =>
+                "Morpho Blue and Compound v3 have no protocolFee; remove this change",
+            _ => null,
+        };
+        return _question.Proposal?.Changes.Select(Check).OfType<string>().FirstOrDefault() ?? _proposal?.FindObstacle();
+    }
+
+    /// <summary>Returns the factors of some assets, as far as their prices move.</summary>
+    private List<StarterFactor> GetFactors(IEnumerable<int>? assets) =>
+        [.. _factors.IntersectBy((assets ?? []).Select(asset => _book.Assets[asset].Factor), factor => factor.Name)];
 
     private string FormatFactor(StarterFactor factor) =>
         new FactorInstances(factor, _question, _files.Imported).Format();
@@ -152,27 +179,36 @@ public sealed class StarterCampaign
     /// </remarks>
     private string[] FormatAlternatives(StarterShock[] shocks)
     {
-        var main = Array.Find(shocks, shock => shock.Factor.Name == _question.Proposal?.Asset.Factor);
+        var falling = GetFactors(_proposal?.Risks.Collaterals);
+        var rising = GetFactors(_proposal?.Risks.Debts);
+        if (falling.Count + rising.Count == 0 && _proposal?.Risks.Debts.Count > 0)
+        {
+            // The risk of a dollar loan is that of its collateral.
+            falling.AddRange(shocks.Where(shock => shock.Size < 0).Take(1).Select(shock => shock.Factor));
+        }
 
-        // A threshold must be tested with a fall of its asset, however little debt that puts at risk today.
-        bool MovesAsset(StarterShock shock) => shock == main || shock.Factor.Name == main?.Factor.Underlying?.Name;
-        var opposite = shocks.Where(s => s.IsOppositeHarmful || (MovesAsset(s) && s.Size > 0)).ToList();
-        var hasRally = main is not null && opposite.Exists(shock => shock.IsCrash);
+        // A collateral must fall and a debt must rise, however little debt that puts at risk today.
+        var changed = falling.Union(rising).ToList();
+        bool MovesAsset(StarterShock shock) => changed.Exists(shock.Moves);
+        var opposite = shocks.Where(s => s.IsOppositeHarmful || (s.Size > 0 ? falling : rising).Exists(s.Moves))
+            .ToList();
+        var hasRally = changed.Count > 0 && opposite.Exists(shock => shock.IsCrash);
         var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
         var reversed = Array.FindAll(shocks, CanHarmDrawnAccountInReverse);
         var draws = FormatDraws(shocks, reversed);
         var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
         var labels = FormatLabels([.. varied.Union(reversed).Union(cancelled)]);
-        if (main is null)
+        if (changed.Count == 0)
         {
             return [UncertaintiesHeading, "  cases:", .. draws, .. FormatAssumptions(shocks, opposite), .. labels];
         }
 
-        var depth = $"{main.Factor.Prefix}-venue.depthScale";
+        static string GetDepth(StarterFactor factor) => $"{factor.Prefix}-venue.depthScale";
         string FormatCase(StarterShock shock)
         {
+            var depths = changed.Where(shock.Moves).Select(factor => $", {GetDepth(factor)}: 0.5");
             var move = MovesAsset(shock)
-                ? $"{shock.Name}.size: {Intensify(shock.OppositeSize)} %, {depth}: 0.5"
+                ? $"{shock.Name}.size: {Intensify(shock.OppositeSize)} %{string.Concat(depths)}"
                 : $"{shock.Name}.size: {shock.OppositeSize} %";
             return $"    - {{{move}{FormatUnmoved(shocks, shock)}}}";
         }
@@ -180,7 +216,7 @@ public sealed class StarterCampaign
         return
         [
             UncertaintiesHeading,
-            $"  {depth}: [0.5]",
+            .. changed.Select(factor => $"  {GetDepth(factor)}: [0.5]"),
             .. shocks.Where(MovesAsset)
                 .Select(shock => FormattableString.Invariant($"  {shock.Name}.severity: [{StressSeverity}]")),
             "  cases:", .. opposite.Select(FormatCase), .. draws, .. FormatAssumptions(shocks.Except(varied), []),
@@ -246,15 +282,9 @@ public sealed class StarterCampaign
     private string[] FormatLabels(List<StarterShock> varied)
     {
         var lines = varied.ConvertAll(shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}");
-        if (IsCompoundV2 && _question.Proposal?.Asset.Name is { Length: <= MaxLabelledNameLength } asset)
-        {
-            lines.Add($"  {FormatThresholdKey(asset)}: {Quote($"{asset} {ThresholdName}")}");
-        }
-
+        lines.AddRange(_proposal?.Labels.Select(label => $"  {label}") ?? []);
         return ["labels:", .. lines, "  lending.largestBorrowerDraw: Largest borrower's credit drawn"];
     }
-
-    private static string FormatThresholdKey(string asset) => Quote($"lending.assets.{asset}.liquidationThreshold");
 
     /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
     private static string Intensify(int percent) =>
@@ -280,10 +310,8 @@ public sealed class StarterCampaign
     {
         var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
         var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
-        var question = _question.Proposal is { } proposal
-            ? $"Is it safe to change the {ThresholdName} of {proposal.Asset.Name} from "
-                + $"{Percent(proposal.Asset.Threshold)} to {Percent(proposal.Threshold)}?"
-                + ThresholdCutText.Describe(_book, proposal, Percent(proposal.Threshold))
+        var question = _proposal is not null
+            ? "The current and the proposed terms are tested against a day of large price moves."
             : "Does the lender get through large price moves, and would a lower liquidation threshold help?";
         return $$"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
@@ -330,9 +358,16 @@ public sealed class StarterCampaign
                   {routers}  # where liquidators sell the collateral
                   policy: passive  # ASSUMED: borrowers do not defend their positions
             """;
-        if (_question.Proposal is { } proposal && proposal.Threshold > proposal.Asset.Threshold)
+        if (_proposal is { Risks.RaisesThreshold: true })
         {
             lender += "\n      borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.";
+        }
+
+        var caps = _proposal?.OtherFilledCaps.ToLookup(cap => cap.Asset!, cap => $"fill{cap.Term}: true");
+        if (caps is { Count: > 0 })
+        {
+            var assets = FlowMap(caps.Select(switches => $"{Quote(switches.Key)}: {FlowMap(switches)}"));
+            lender += $"\n      assets: {assets}  # No loan uses the changed terms yet, so new ones are added.";
         }
 
         if (attacks.Length > 0 && !IsMaker)
@@ -392,7 +427,8 @@ public sealed class StarterCampaign
             options.Units == AmountUnits.Tokens ? "units: tokens" : null,
             options.AcceptUnderwater ? "acceptUnderwater: true" : null,
         ];
-        return lines.OfType<string>().Select(line => $"        {line}");
+        var modes = options.ModesName is { } name && _files.Imported is null ? $"modes: {Quote(name)}" : null;
+        return lines.Prepend(modes).OfType<string>().Select(line => $"        {line}");
     }
 
     private string[] FormatCorrelations()
@@ -410,18 +446,18 @@ public sealed class StarterCampaign
     /// <summary>Returns the liquidation ratio, which Maker uses in place of a threshold.</summary>
     private static string Ratio(double threshold) => (1 / threshold).ToString("G8", CultureInfo.InvariantCulture);
 
-    private string FormatProposal(ThresholdProposal proposal)
+    private static string FormatProposal(ProposalSettings proposal)
     {
-        string Setting(double threshold) => IsMaker
-            ? $"lending.liquidationRatio: {Ratio(threshold)}"
-            : $"{FormatThresholdKey(proposal.Asset.Name)}: {Percent(threshold)}";
-        return $$"""
-            current: {{{Setting(proposal.Asset.Threshold)}}}
-            presets:
-              proposal: {{{Setting(proposal.Threshold)}}}
-
-            """;
+        var sweep = proposal.Sweep.Select(caps => $"sweep:  # Larger caps show where the limit breaks.\n  {caps}\n");
+        return $"current: {FlowMap(proposal.Current)}\npresets:\n  proposal: {FlowMap(proposal.Proposed)}\n"
+            + string.Concat(sweep);
     }
+
+    /// <summary>Returns limits on open credit as comments. There is no default, because sound assets have much too.
+    /// </summary>
+    private IEnumerable<string> FormatOpenCreditLimits() => (_proposal?.Risks.LoosenedCollaterals ?? [])
+        .Select(asset => $"\n  # - lending.openCredit.{_book.Assets[asset].Name} < 50M USD"
+            + "  # what stolen or unbacked tokens may borrow");
 
     private string FormatCuts()
     {
@@ -450,21 +486,26 @@ public sealed class StarterCampaign
 
     private string FormatQuestion()
     {
-        var sweep = _question.Proposal is { } proposal ? FormatProposal(proposal) : FormatCuts();
+        var sweep = _proposal is null ? FormatCuts() : FormatProposal(_proposal);
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
         var limit = Dollars(_exposure.DefaultLimit);
         var borrowerCosts = _question.Proposal is null
             ? "disruption: minimise lending.liquidatableAtStart.mean"
             : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";
-        return $"""
-            {sweep}objectives:
-              loss: minimise lending.badDebt.es99  # decides if a change is required
+        var changesLtv = _question.Proposal?.Changes.Any(change =>
+            change is { Setting.Term: BookTerm.Ltv or BookTerm.LiquidationThreshold, Current: > 0, Proposed: > 0 });
+        var ltv = changesLtv == false ? "" : $"""
+
               ltv:
                 maximise: lending.capitalEfficiency.mean
                 worth: {worth} per point  # ASSUMED: 0.03 % of the debt
+            """;
+        return $"""
+            {sweep}objectives:
+              loss: minimise lending.badDebt.es99  # decides if a change is required{ltv}
               {borrowerCosts}
             limits:
               - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral
-            """;
+            """ + string.Concat(FormatOpenCreditLimits());
     }
 }

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reporting.Starters;
 
 /// <summary>A price factor of a <see cref="StarterCampaign"/>.</summary>
 /// <param name="Name">The name in the column <c>follows</c>.</param>
-/// <param name="Assets">The assets that follow it and that an account holds, largest first.</param>
+/// <param name="Assets">The assets that follow it and that an account holds or will hold, largest first.</param>
 internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> Assets)
 {
     /// <summary>The name of its market in the file of markets, or null if the market is assumed.</summary>
@@ -16,14 +16,18 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>The keys that its market has in the file of markets.</summary>
     public IReadOnlyList<string> FittedKeys { get; private init; } = [];
 
+    /// <summary>The factor of its assets in their file. It differs for an asset that is priced separately.</summary>
+    public string? FileFactor { get; private init; }
+
     /// <summary>The factor to which its name suggests a peg, or null.</summary>
     public StarterFactor? NamedUnderlying { get; private init; }
 
     /// <summary>The factor whose market its own market follows, or null. A fitted market follows no other.</summary>
     public StarterFactor? Underlying => FittedMarket is null ? NamedUnderlying : null;
 
-    /// <summary>Whether its name suggests a peg to another factor or to the dollar.</summary>
-    public bool HasKnownPeg => NamedUnderlying is not null || FactorNames.IsDollarToken(Name);
+    /// <summary>Whether its name or its file suggests a peg to another factor or to the dollar.</summary>
+    public bool HasKnownPeg =>
+        NamedUnderlying is not null || FactorNames.IsDollarToken(Name) || FileFactor == BookAsset.DollarFactor;
 
     /// <summary>Whether the campaign models that peg with a <c>peg-market</c>.</summary>
     public bool IsPegged => FittedMarket is null && HasKnownPeg;
@@ -39,18 +43,18 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     public string Market => FittedMarket ?? Prefix;
 
     /// <summary>Returns the factors of a book, largest first.</summary>
-    /// <param name="assets">The totals of the book's assets.</param>
+    /// <param name="book">The book as its files state it.</param>
+    /// <param name="assets">The totals of the assets that need a market.</param>
     /// <param name="markets">The instances of the file of markets. Each must have the name of a factor or an asset.
     /// </param>
     /// <param name="problems">Receives an error for each market that cannot be assigned to a factor.</param>
     public static StarterFactor[] Find(
-        IEnumerable<AssetExposure> assets, IEnumerable<SpecEntry> markets, DiagnosticBag problems)
+        PositionBook book, IEnumerable<AssetExposure> assets, IEnumerable<SpecEntry> markets, DiagnosticBag problems)
     {
-        var factors = assets.Where(total => total.Supplied + total.Borrowed > 0)
-            .Where(total => total.Asset.Factor != BookAsset.DollarFactor)
-            .OrderByDescending(total => total.Supplied + total.Borrowed)
+        string GetFileFactor(BookAsset asset) => book.Assets[book.IndexOfAsset(asset.Name)].Factor;
+        var factors = assets.OrderByDescending(total => total.Supplied + total.Borrowed)
             .GroupBy(total => total.Asset.Factor, (name, totals) => new StarterFactor(name, [.. totals]))
-            .ToArray();
+            .Select(factor => factor with { FileFactor = GetFileFactor(factor.Assets[0].Asset) }).ToArray();
         foreach (var market in markets)
         {
             Assign(factors, market, problems);
@@ -90,6 +94,9 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     private StarterFactor? FindUnderlying(StarterFactor[] factors)
     {
         var name = FactorNames.FindUnderlying(Name, factors.Select(other => other.Name));
+        var isNamedAfterFileFactor = FileFactor is not null && FileFactor != Name
+            && Name.Contains(FileFactor, StringComparison.OrdinalIgnoreCase);
+        name ??= isNamedAfterFileFactor ? FileFactor : null;
         return Array.Find(factors, other => other.Name == name);
     }
 }

@@ -34,6 +34,9 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
         (true, false) => "-premium",
     };
 
+    /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
+    public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;
+
     /// <summary>Chooses the direction that makes more debt liquidatable, or else the one that lowers equity.</summary>
     /// <param name="book">The book.</param>
     /// <param name="factor">The factor.</param>

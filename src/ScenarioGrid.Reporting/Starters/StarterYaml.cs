@@ -17,6 +17,12 @@ internal static class StarterYaml
     public static string Dollars(double value) =>
         $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
 
+    /// <summary>Formats a known share.</summary>
+    public static string Percent(double share) => (100 * share).ToString("G12", CultureInfo.InvariantCulture) + " %";
+
+    /// <summary>Formats entries of the form "key: value" as a map on one line.</summary>
+    public static string FlowMap(IEnumerable<string> entries) => $"{{{string.Join(", ", entries)}}}";
+
     /// <summary>Formats a known amount.</summary>
     public static string ExactDollars(double value) => value.ToString("G12", CultureInfo.InvariantCulture) + " USD";
 }

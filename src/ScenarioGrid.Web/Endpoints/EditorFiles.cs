@@ -44,7 +44,11 @@ internal sealed class EditorFiles : IDisposable
         var examples = _root.CreateSubdirectory("examples").FullName;
         ExampleCampaigns.WriteInputFiles(ExampleCampaigns.InputFileNames, examples);
         _folders = dataFolder is null ? [_uploads.FullName, examples] : [_uploads.FullName, dataFolder, examples];
+        Books = new BookFiles(_folders, catalog);
     }
+
+    /// <summary>The books and campaigns among the files.</summary>
+    public BookFiles Books { get; }
 
     /// <summary>Returns the names of the uploaded files, sorted.</summary>
     public IReadOnlyList<string> List() =>
@@ -125,7 +129,11 @@ internal sealed class EditorFiles : IDisposable
         {
             var positions = FindUpload("position") ?? throw CreateUploadError("position");
             var assets = FindUpload("asset") ?? throw CreateUploadError("asset");
-            var files = new StarterFiles(positions, assets, FindUpload("markets"));
+            var modes = FindUpload("modes");
+            var files = new StarterFiles(positions, assets, FindUpload("markets"))
+            {
+                Options = new() { ModesName = modes, ModesPath = modes is null ? null : GetPath(modes) },
+            };
             var problems = new DiagnosticBag();
             var book = PositionFiles.Read(GetPath(positions), GetPath(assets), files.Options, problems);
             var markets = files.Markets is null ? null : GetPath(files.Markets);

@@ -73,10 +73,7 @@ internal static class EditorRoutes
             try
             {
                 http.RequireSubmitter();
-                var submission = StartAsync(cache, http, text);
-                await (http.RequestServices.GetService<AuditLog>()
-                    ?.LogSubmissionAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
-                return Results.Redirect($"/runs/{Uri.EscapeDataString((await submission).Campaign)}");
+                return await RedirectToRunAsync(http, text, StartAsync(cache, http, text));
             }
             catch (GridException e)
             {
@@ -87,6 +84,15 @@ internal static class EditorRoutes
         {
             MapFiles(app, files);
         }
+    }
+
+    /// <summary>Records a submission in the audit log, and leads to the page of its run.</summary>
+    internal static async Task<IResult> RedirectToRunAsync(
+        HttpContext http, string text, Task<SubmitResponse> submission)
+    {
+        await (http.RequestServices.GetService<AuditLog>()
+            ?.LogSubmissionAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
+        return Results.Redirect(PageUrls.ForRun((await submission).Campaign));
     }
 
     private static void MapFiles(IEndpointRouteBuilder app, EditorFiles files)
@@ -111,7 +117,8 @@ internal static class EditorRoutes
 
     private static EditorFiles? FindFiles(HttpContext http) => http.RequestServices.GetService<EditorFiles>();
 
-    private static async Task<Campaign?> BindAsync(
+    /// <summary>Binds a text with the files, tables and instances that the caller may read.</summary>
+    internal static async Task<Campaign?> BindAsync(
         RunCache cache, HttpContext http, byte[] text, DiagnosticBag problems)
     {
         var yaml = Encoding.UTF8.GetString(text);

@@ -48,6 +48,7 @@ internal static class PageRoutes
             return http.Html(cache.GetOrRenderPage(GetPageKey(http), runs.Revision, Render));
         });
         app.MapEditor(cache);
+        app.MapWhatIf(cache);
         app.MapReference(cache.Source.Catalog);
         app.MapClusterPage(cache);
         app.MapMonitorPages(cache);

@@ -11,7 +11,10 @@ internal static class PageFiles
         ["codemirror.css", "page.css", "path.css", "explore.css", "reference.css", "monitors.css"];
 
     private static readonly string[] Scripts =
-        ["page.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js", "editor.js", "reference.js"];
+    [
+        "page.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js", "editor.js", "reference.js",
+        "what-if.js",
+    ];
 
     /// <summary>All files by name.</summary>
     public static IReadOnlyDictionary<string, PageFile> All { get; } = Load().ToDictionary(file => file.Name);

@@ -43,7 +43,7 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
                 Tab("Explore", PageUrls.Explorer),
                 Tab("Path", PageUrls.Path, pathQuery),
                 Tab("System", PageUrls.SystemMap, pathQuery),
-                new LinkView("What if", $"{PageUrls.Editor}?run={Uri.EscapeDataString(run)}"),
+                new LinkView("What if", $"{PageUrls.WhatIf}?run={Uri.EscapeDataString(run)}"),
             ],
         };
     }

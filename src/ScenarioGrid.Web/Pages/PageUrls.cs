@@ -5,6 +5,7 @@ internal static class PageUrls
 {
     public const string Home = "/";
     public const string Editor = "/try";
+    public const string WhatIf = "/what-if";
     public const string Reference = "/reference";
     public const string Cluster = "/cluster";
     public const string Compare = "/compare";
@@ -24,6 +25,8 @@ internal static class PageUrls
     public const string SystemMap = "/map";
 
     public static string ForRun(string id) => $"/runs/{Uri.EscapeDataString(id)}";
+
+    public static string ForEditor(string run) => $"{Editor}?run={Uri.EscapeDataString(run)}";
 
     public static string ForMonitor(string name) => $"{Monitors}/{Uri.EscapeDataString(name)}";
 

@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -46,11 +47,13 @@ internal sealed class ExposureCommand
     private Command CreateCommand()
     {
         var command = new Command("exposure",
-            "Analyse a lender's positions without simulation.\n\n"
+            "Analyse a lender's book, or a change to it, without simulation.\n\n"
             + "Shows totals, concentration, the largest accounts, health factors, and the debt that becomes "
             + "liquidatable after price moves, depegs and threshold cuts. All --shock moves apply together, and an "
             + "asset's own move takes precedence over that of its factor.\n\n"
-            + "Example: scenariogrid exposure positions.csv --assets assets.csv --shock ETH=-30%");
+            + "With --change, it compares cap usage, open credit, liquidatable debt and rates before and after.\n\n"
+            + "Example: scenariogrid exposure positions.csv --assets assets.csv --shock ETH=-30%\n\n"
+            + "Example: scenariogrid exposure --assets assets.csv --modes modes.csv --change rsETH.supplyCap=530000");
         _input.AddTo(command);
         CommonOptions.AddTo(command, _shocks, _top, _html, _json, _output, _noColor);
         command.SetAction(Run);
@@ -64,28 +67,56 @@ internal sealed class ExposureCommand
         CommonOptions.Require(parsed.GetValue(_html) is not ("" or "-"), "--html needs the name of a file");
         var problems = new DiagnosticBag();
         var book = _input.Read(parsed, problems);
-        var exposure = new BookExposure(book, ParseShock(parsed, book), top);
-        if (parsed.GetValue(_html) is { } path)
+        var proposal = _input.ReadProposal(parsed, book);
+        var describesAccounts = proposal is null && _input.GetPath(parsed) is not null;
+        foreach (var option in new Option[] { _shocks, _top })
         {
-            var page = new ExposurePage(exposure, problems.Warnings)
-            {
-                Name = $"Exposure of {Path.GetFileName(_input.GetPath(parsed))}",
-                EngineVersion = EngineVersion.Compute(parsed.GetCatalog()),
-            };
-            AtomicFile.Write(path, page.Write);
-            Terminal.WriteError($"charts: {path}");
+            CommonOptions.Require(describesAccounts || parsed.GetResult(option) is null or { Implicit: true },
+                $"{option.Name} needs a file of positions, and cannot be combined with --change");
         }
 
-        if (parsed.GetValue(_json) || parsed.GetValue(_output) == "json")
+        var warnings = problems.Warnings;
+        var name = $"Exposure of {Path.GetFileName(_input.GetPath(parsed) ?? _input.GetAssetsPath(parsed))}";
+        if (proposal is not null)
         {
-            Console.Out.WriteLine(ExposureJson.Serialise(exposure, problems.Warnings));
+            var change = ChangeSummary.Create(proposal);
+            WritePage(parsed, version => new(change, warnings) { Name = change.Title, EngineVersion = version });
+            Print(parsed, () => ExposureJson.Serialise(proposal, warnings), to => ExposurePrinter.Print(change, to));
+        }
+        else if (describesAccounts)
+        {
+            var exposure = new BookExposure(book, ParseShock(parsed, book), top);
+            WritePage(parsed, version => new(exposure, warnings) { Name = name, EngineVersion = version });
+            Print(parsed, () => ExposureJson.Serialise(exposure, warnings), to => ExposurePrinter.Print(exposure, to));
         }
         else
         {
-            ExposurePrinter.Print(exposure, new Terminal(parsed.GetValue(_noColor)));
+            WritePage(parsed, version => new(book, warnings) { Name = name, EngineVersion = version });
+            Print(parsed, () => ExposureJson.Serialise(book, warnings), to => ExposurePrinter.Print(book, to));
         }
 
         return ExitCode.Ok;
+    }
+
+    private void WritePage(ParseResult parsed, Func<string, ExposurePage> createForVersion)
+    {
+        if (parsed.GetValue(_html) is { } path)
+        {
+            AtomicFile.Write(path, createForVersion(EngineVersion.Compute(parsed.GetCatalog())).Write);
+            Terminal.WriteError($"charts: {path}");
+        }
+    }
+
+    private void Print(ParseResult parsed, Func<string> serialise, Action<Terminal> printTables)
+    {
+        if (parsed.GetValue(_json) || parsed.GetValue(_output) == "json")
+        {
+            Console.Out.WriteLine(serialise());
+        }
+        else
+        {
+            printTables(new Terminal(parsed.GetValue(_noColor)));
+        }
     }
 
     private PriceShock? ParseShock(ParseResult parsed, PositionBook book)

@@ -19,8 +19,6 @@ internal sealed class InitCommand
     private readonly PositionInput _book = new();
     private readonly FactorOptions _factors = new();
 
-    private readonly Option<string> _threshold = ThresholdOption.Create();
-
     private readonly Argument<string?> _template = new("template")
     {
         Description = "Template, or the name of an example; omit it to choose from a menu",
@@ -73,9 +71,10 @@ internal sealed class InitCommand
             + string.Concat(Template.All.Select(template => $"{template}\n"))
             + "\nWith --positions and --assets, a lender's campaign uses your accounts instead of synthetic ones.\n\n"
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
-            + "Example: scenariogrid init compound --positions positions.csv --assets assets.csv --threshold ETH=80%")
+            + "Example: scenariogrid init aave-v3 --positions positions.csv --assets assets.csv "
+            + "--change wstETH.supplyCap=450000")
         {
-            _template, _folder, _markets, _threshold, _factors.Depth, _factors.Oracle,
+            _template, _folder, _markets, _factors.Depth, _factors.Oracle,
         };
         _book.AddAsOptionsTo(command);
         command.SetAction(Run);
@@ -99,7 +98,7 @@ internal sealed class InitCommand
                 ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}"));
         }
 
-        foreach (var option in new Option[] { _markets, _threshold, _factors.Depth, _factors.Oracle })
+        foreach (var option in new Option[] { _markets, _factors.Depth, _factors.Oracle })
         {
             CommonOptions.Require(
                 parsed.GetResult(option) is null, $"{option.Name} needs --positions FILE and --assets FILE");
@@ -127,25 +126,24 @@ internal sealed class InitCommand
         CommonOptions.Require(markets is null || File.Exists(markets), $"--markets: there is no file '{markets}'");
         var problems = new DiagnosticBag();
         var book = _book.Read(parsed, problems);
-        List<string> paths = [_book.GetPath(parsed), _book.GetAssetsPath(parsed)];
-        if (markets is not null)
-        {
-            paths.Add(markets);
-        }
-
-        var depths = _factors.ReadDepths(parsed, book);
+        var options = _book.GetOptions(parsed);
+        string?[] given = [_book.GetPath(parsed), _book.GetAssetsPath(parsed), markets, options.ModesPath];
+        var paths = given.OfType<string>().ToList();
+        var proposal = _book.ReadProposal(parsed, book);
+        var question = new StarterQuestion(protocol, proposal);
+        var factors = question.FindFactors(book);
+        var depths = _factors.ReadDepths(parsed, factors);
         paths.AddRange(depths.Values.Select(depth => depth.File).OfType<string>().DistinctBy(Path.GetFullPath));
         var names = paths.ConvertAll(path => GetLocalName(path, folder));
         CommonOptions.Require(names.Distinct().Count() == names.Count, "two input files have one name; rename one");
         var files = new StarterFiles(names[0], names[1], markets is null ? null : names[2])
         {
-            Options = _book.GetOptions(parsed),
+            Options = options with { ModesName = options.ModesPath is { } modes ? GetLocalName(modes, folder) : null },
         };
-        var proposal = parsed.GetValue(_threshold) is { } threshold ? ThresholdOption.Parse(threshold, book) : null;
-        var question = new StarterQuestion(protocol, proposal)
+        question = question with
         {
             Depths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder)),
-            Oracles = _factors.ReadOracles(parsed, book),
+            Oracles = _factors.ReadOracles(parsed, factors),
         };
         var text = StarterCampaign.Create(book, files, markets, problems, question)
             ?? throw new CommandException(problems);

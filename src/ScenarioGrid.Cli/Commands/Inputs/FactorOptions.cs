@@ -4,7 +4,6 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Starters;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -27,15 +26,15 @@ internal sealed partial class FactorOptions
     };
 
     /// <summary>Returns the depths by factor, with the paths of files as they were typed.</summary>
-    public Dictionary<string, StarterDepth> ReadDepths(ParseResult parsed, PositionBook book) =>
-        Read(parsed, Depth, book, ParseDepth);
+    public Dictionary<string, StarterDepth> ReadDepths(ParseResult parsed, IReadOnlyList<string> factors) =>
+        Read(parsed, Depth, factors, ParseDepth);
 
     /// <summary>Returns the oracles by factor.</summary>
-    public Dictionary<string, StarterOracle> ReadOracles(ParseResult parsed, PositionBook book) =>
-        Read(parsed, Oracle, book, ParseOracle);
+    public Dictionary<string, StarterOracle> ReadOracles(ParseResult parsed, IReadOnlyList<string> factors) =>
+        Read(parsed, Oracle, factors, ParseOracle);
 
     private static Dictionary<string, T> Read<T>(
-        ParseResult parsed, Option<string[]> option, PositionBook book, Func<string, T> parse)
+        ParseResult parsed, Option<string[]> option, IReadOnlyList<string> factors, Func<string, T> parse)
     {
         var values = new Dictionary<string, T>();
         foreach (var text in parsed.GetValue(option) ?? [])
@@ -43,7 +42,7 @@ internal sealed partial class FactorOptions
             var parts = text.Split('=', 2, StringSplitOptions.TrimEntries);
             CommonOptions.Require(
                 parts.Length == 2, $"{option.Name}: {Diagnostic.Quote(text)} must have the form {option.HelpName}");
-            var factor = FindFactor(parts[0], book, option);
+            var factor = FindFactor(parts[0], factors, option);
             CommonOptions.Require(
                 values.TryAdd(factor, parse(parts[1])), $"{option.Name}: {factor} is given twice; remove one value");
         }
@@ -51,13 +50,9 @@ internal sealed partial class FactorOptions
         return values;
     }
 
-    private static string FindFactor(string name, PositionBook book, Option option)
+    private static string FindFactor(string name, IReadOnlyList<string> factors, Option option)
     {
-        var held = book.Accounts.SelectMany(account => account.Holdings)
-            .Where(holding => holding.Supplied + holding.Borrowed > 0);
-        var factors = held.Select(holding => book.Assets[holding.Asset].Factor)
-            .Except([BookAsset.DollarFactor]).ToList();
-        return factors.Find(factor => factor.Equals(name, StringComparison.OrdinalIgnoreCase))
+        return factors.FirstOrDefault(factor => factor.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new CommandException(ExitCode.Usage, $"{option.Name}: {Diagnostic.Quote(name)} is not a moving "
                 + $"price factor of the book ({string.Join(", ", factors)}); use a name from the column 'follows'");
     }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
@@ -7,7 +8,7 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
-/// <summary>The arguments that name a file of positions and its file of assets, and describe their layout.</summary>
+/// <summary>The arguments that name the files of a book, describe their layout and state changes to it.</summary>
 internal sealed class PositionInput
 {
     private readonly Option<string> _positionsOption = new("--positions")
@@ -16,10 +17,12 @@ internal sealed class PositionInput
         HelpName = "file",
     };
 
-    private readonly Argument<string> _positions = new("positions")
+    private readonly Argument<string?> _positions = new("positions")
     {
-        Description = "File of positions (CSV or Parquet), with one row per account and asset",
+        Description = "File of positions (CSV or Parquet), with one row per account and asset; omit it to use the "
+            + "totals in the file of assets",
         HelpName = "positions",
+        Arity = ArgumentArity.ZeroOrOne,
     };
 
     private readonly Option<string> _assets = new("--assets")
@@ -27,6 +30,19 @@ internal sealed class PositionInput
         Description = "File of assets, with the columns asset, price, threshold, bonus and follows",
         HelpName = "file",
         Required = true,
+    };
+
+    private readonly Option<string> _modes = new("--modes")
+    {
+        Description = "File of modes: e-modes, isolation ceilings or the markets of a vault",
+        HelpName = "file",
+    };
+
+    private readonly Option<string[]> _changes = new("--change")
+    {
+        Description = "Proposed change, such as wstETH.supplyCap=450000 (tokens), WETH.rateKink=94%, CRV.frozen=true "
+            + "or modes.eth.ltv=90%; repeatable",
+        HelpName = "asset.term=value",
     };
 
     private readonly Option<string[]> _columns = new("--column")
@@ -57,35 +73,36 @@ internal sealed class PositionInput
         Description = "Accept a book in which much of the debt is liquidatable at the start",
     };
 
+    private Option[] Options =>
+        [_assets, _modes, _changes, _columns, _assetColumns, _ignored, _units, _acceptUnderwater];
+
     /// <summary>Adds the arguments to a command.</summary>
     public void AddTo(Command command)
     {
         command.Arguments.Add(_positions);
-        CommonOptions.AddTo(command, _assets, _columns, _assetColumns, _ignored, _units, _acceptUnderwater);
+        CommonOptions.AddTo(command, Options);
     }
 
     /// <summary>Adds the arguments to a command for which a book is optional, and is named by an option.</summary>
     public void AddAsOptionsTo(Command command)
     {
         _assets.Required = false;
-        CommonOptions.AddTo(
-            command, _positionsOption, _assets, _columns, _assetColumns, _ignored, _units, _acceptUnderwater);
+        CommonOptions.AddTo(command, [_positionsOption, .. Options]);
     }
 
     /// <summary>Returns true if the options name a book.</summary>
     /// <exception cref="CommandException">An option is given without both files.</exception>
     public bool IsGiven(ParseResult parsed)
     {
-        Option[] options = [_positionsOption, _assets, _columns, _assetColumns, _ignored, _units, _acceptUnderwater];
+        Option[] options = [_positionsOption, .. Options];
         var given = Array.Find(options, option => parsed.GetResult(option) is { Implicit: false });
         var hasFiles = parsed.GetValue(_positionsOption) is not null && parsed.GetValue(_assets) is not null;
         CommonOptions.Require(given is null || hasFiles, "a book needs both --positions FILE and --assets FILE");
         return hasFiles;
     }
 
-    /// <summary>Returns the path of the file of positions.</summary>
-    public string GetPath(ParseResult parsed) =>
-        parsed.GetValue(_positionsOption) ?? parsed.GetRequiredValue(_positions);
+    /// <summary>Returns the path of the file of positions, or null if there is none.</summary>
+    public string? GetPath(ParseResult parsed) => parsed.GetValue(_positionsOption) ?? parsed.GetValue(_positions);
 
     /// <summary>Returns the path of the file of assets.</summary>
     public string GetAssetsPath(ParseResult parsed) => parsed.GetRequiredValue(_assets);
@@ -98,6 +115,7 @@ internal sealed class PositionInput
         IgnoreColumns = parsed.GetValue(_ignored) ?? [],
         Units = parsed.GetValue(_units) is { } units ? Enum.Parse<AmountUnits>(units, ignoreCase: true) : default,
         AcceptUnderwater = parsed.GetValue(_acceptUnderwater),
+        ModesPath = parsed.GetValue(_modes),
         IsFromCommandLine = true,
     };
 
@@ -109,10 +127,25 @@ internal sealed class PositionInput
     {
         var options = GetOptions(parsed);
         var assets = GetAssetsPath(parsed);
-        CommonOptions.Require(GetPath(parsed).Length > 0 && assets.Length > 0, "the name of a file is empty");
+        string?[] paths = [GetPath(parsed), assets, options.ModesPath];
+        CommonOptions.Require(!paths.Contains(""), "the name of a file is empty");
         var book = PositionFiles.Read(GetPath(parsed), assets, options, problems);
         Terminal.WriteWarnings(problems.Warnings);
         return book ?? throw new CommandException(problems);
+    }
+
+    /// <summary>Returns the book before and after the changes, or null if there are none.</summary>
+    /// <exception cref="CommandException">A change is invalid.</exception>
+    public BookComparison? ReadProposal(ParseResult parsed, PositionBook book)
+    {
+        try
+        {
+            return parsed.GetValue(_changes) is { Length: > 0 } changes ? ChangeParser.Parse(book, changes) : null;
+        }
+        catch (FormatException e)
+        {
+            throw new CommandException(ExitCode.Usage, $"{_changes.Name} {e.Message}");
+        }
     }
 
     private static Dictionary<string, string> ParseHeaders(ParseResult parsed, Option<string[]> option)

@@ -256,7 +256,7 @@ public sealed class StarterCampaignTests : IDisposable
     [InlineData("--markets m.yaml")]
     [InlineData("--depth ETH=1M")]
     [InlineData("--oracle ETH=fixed")]
-    [InlineData("aave-v3 --threshold WETH=80%")]
+    [InlineData("aave-v3 --change WETH.threshold=80%")]
     [InlineData("--accept-underwater")]
     [InlineData("oracle-window --positions p.csv --assets a.csv")]
     public async Task An_option_that_would_have_no_effect_is_rejected(string arguments)

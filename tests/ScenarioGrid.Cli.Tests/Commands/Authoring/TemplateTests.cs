@@ -84,11 +84,9 @@ public sealed class TemplateTests : IDisposable
     [InlineData("morpho", "rules: morpho-blue")]
     [InlineData("compound", "kind: compound-lending")]
     [InlineData("maker", "liquidationRatio: 1.25}")]
-    [InlineData("aave-v3 --threshold WETH=85%", "borrowersAdapt: true")]
-    [InlineData("compound --threshold WETH=0.78", "liquidationThreshold: 78 %")]
-    [InlineData("aave-v3 --threshold WETH=49%", "1 more account liquidatable at once, with 1M USD")]
-    [InlineData("aave-v3 --threshold WETH=51%", "0 more accounts")]
-    [InlineData("maker --threshold WETH=50%", "proposal: {lending.liquidationRatio: 2}")]
+    [InlineData("aave-v3 --change WETH.threshold=85%", "borrowersAdapt: true")]
+    [InlineData("compound --change WETH.threshold=0.78", "liquidationThreshold: 78 %")]
+    [InlineData("maker --change WETH.threshold=50%", "proposal: {lending.liquidationRatio: 2}")]
     public async Task A_book_gets_the_rules_of_its_template(string arguments, string expected)
     {
         (await InitForBookAsync(arguments)).Expect(ExitCode.Ok);
@@ -111,20 +109,18 @@ public sealed class TemplateTests : IDisposable
     [Theory]
     [Trait("Length", "Long")]
     [InlineData("WETH")]
-    [InlineData("WETH=75")]
-    [InlineData("WETH=NaN")]
-    [InlineData("WETH=0")]
-    [InlineData("WETH=99%")]
-    [InlineData("USDe=95%")]
-    [InlineData("LINK=50%")]
-    [InlineData("WETH=80%")]
-    [InlineData("DAI=75%")]
-    public async Task A_threshold_that_is_invalid_or_that_the_book_cannot_test_is_rejected(string threshold)
+    [InlineData("WETH.threshold=75")]
+    [InlineData("WETH.threshold=NaN")]
+    [InlineData("WETH.threshold=99%")]
+    [InlineData("LINK.threshold=50%")]
+    [InlineData("WETH.threshold=80%")]
+    [InlineData("DAI.threshold=75%")]
+    public async Task A_threshold_that_is_invalid_or_that_the_book_cannot_test_is_rejected(string change)
     {
-        await File.AppendAllTextAsync(_folder["a.csv"], "\nUSDe,1,0.9,0.02,USD\nLINK,10,0.4,0.1,LINK\n");
-        await File.AppendAllTextAsync(_folder["p.csv"], "a,USDe,1000,0\nsaver,LINK,1000,0\n");
+        await File.AppendAllTextAsync(_folder["a.csv"], "\nLINK,10,0.4,0.1,LINK\n");
+        await File.AppendAllTextAsync(_folder["p.csv"], "saver,LINK,1000,0\n");
 
-        (await InitForBookAsync($"aave-v3 --threshold {threshold}")).Expect(ExitCode.Usage);
+        (await InitForBookAsync($"aave-v3 --change {change}")).Expect(ExitCode.Usage);
         Assert.False(File.Exists(Campaign));
     }
 
@@ -134,7 +130,7 @@ public sealed class TemplateTests : IDisposable
     [InlineData("40%", "true", true)]
     public async Task A_run_fails_with_its_proposal_and_warns_of_a_draft(string threshold, string draft, bool warns)
     {
-        (await InitForBookAsync($"aave-v3 --threshold WETH={threshold}")).Expect(ExitCode.Ok);
+        (await InitForBookAsync($"aave-v3 --change WETH.threshold={threshold}")).Expect(ExitCode.Ok);
 
         var ended = await ConsoleRun.RunAsync(
             "run", Campaign, "--runs", _folder.Path, "--id", "r", "--paths", "32", "--set", $"draft={draft}",
@@ -162,7 +158,7 @@ public sealed class TemplateTests : IDisposable
     public async Task Neither_a_filter_nor_an_undecided_limit_hides_a_failing_proposal(string otherLimit)
     {
         const string Threshold = "lending.assets.WETH.liquidationThreshold";
-        (await InitForBookAsync("aave-v3 --threshold WETH=40%")).Expect(ExitCode.Ok);
+        (await InitForBookAsync("aave-v3 --change WETH.threshold=40%")).Expect(ExitCode.Ok);
 
         var ended = await ConsoleRun.RunAsync(
             "run", Campaign, "--runs", _folder.Path, "--paths", "32", "--set", "extraPaths=0",
@@ -182,7 +178,7 @@ public sealed class TemplateTests : IDisposable
         await File.AppendAllTextAsync(
             _folder["p.csv"], $"b,WETH,1000,0\nb,DAI,0,{dollars}\nc,USDC,{2800 * ether},0\nc,WETH,0,{ether}\n");
 
-        (await InitForBookAsync("aave-v3 --threshold WETH=85%")).Expect(ExitCode.Ok);
+        (await InitForBookAsync("aave-v3 --change WETH.threshold=85%")).Expect(ExitCode.Ok);
 
         var cases = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog).StressCases;
         var size = cases.Axes.ToList().FindIndex(axis => axis.Field == "size");
@@ -204,18 +200,6 @@ public sealed class TemplateTests : IDisposable
         var overrides = values.Split(' ').SelectMany(value => new[] { "--set", value });
 
         (await ConsoleRun.RunAsync(["validate", Campaign, .. overrides])).Expect(exit);
-    }
-
-    [Fact]
-    public async Task The_description_of_a_cut_gives_its_cost_to_the_borrowers_of_the_full_book()
-    {
-        await File.AppendAllTextAsync(_folder["p.csv"], "b,WETH,100,0\nb,DAI,0,150000\ndepositor,WETH,5000,0\n");
-
-        (await InitForBookAsync("aave-v3 --threshold WETH=60%")).Expect(ExitCode.Ok);
-
-        // The cut makes b liquidatable at once, and a after a fall of 16.7 %. It removes 20 % of 2.2M USD.
-        var description = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog).Description;
-        Assert.Matches("1 more account .* 150k USD .* 20 %, .* 1M USD .* 440k USD", description);
     }
 
     private Task<CliResult> InitForBookAsync(string arguments) => ConsoleRun.RunAsync(

@@ -1,0 +1,32 @@
+using System.Net;
+using ScenarioGrid.Cli.Tests.Commands;
+
+namespace ScenarioGrid.Cli.Tests.Pages;
+
+/// <summary>The form that assesses a change to a book.</summary>
+public sealed partial class WhatIfTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [SkippableFact]
+    public async Task The_form_reads_only_listed_files_and_bounded_fields()
+    {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
+        ReserveBook.Write(_folder);
+        var data = Directory.CreateDirectory(_folder["data"]).FullName;
+        File.CreateSymbolicLink(_folder["data/assets.csv"], _folder["assets.csv"]);
+        File.Copy(_folder["assets.csv"], _folder["data/own-assets.csv"]);
+        await using var site = await PageSite.StartAsync(dataFolder: data);
+
+        foreach (var name in new[] { "own-assets.csv", "assets.csv", "../assets.csv", _folder["assets.csv"] })
+        {
+            var page = await site.Client.GetStringAsync($"/what-if?book={Uri.EscapeDataString(name)}");
+            Assert.Equal(name == "own-assets.csv", page.Contains("rsETH", StringComparison.Ordinal));
+        }
+
+        var tooLong = await site.Client.GetAsync($"/what-if?value={new string('1', 1000)}");
+        Assert.InRange(tooLong.StatusCode, HttpStatusCode.BadRequest, HttpStatusCode.UnprocessableEntity);
+    }
+}
