@@ -104,9 +104,18 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
 
     private IEnumerable<string> FormatSwitches(ProposalSettings settings)
     {
-        string[] adaptation = settings.Risks.RaisesThreshold ? [WellKnownNames.Parameters.BorrowersAdapt] : [];
-        return settings.OtherFilledCaps.Select(cap => cap.FillKey).Concat(adaptation)
-            .Select(name => $"scenario.instances.{Instance.Name}.{name}=true");
+        var lender = $"scenario.instances.{Instance.Name}";
+        foreach (var cap in settings.OtherFilledCaps)
+        {
+            yield return $"{lender}.{cap.FillKey}=true";
+        }
+
+        // Borrowers who adapted to a cut would hide the liquidations that it causes.
+        if (settings.Risks.ThresholdChanges.Any())
+        {
+            var adapts = settings.Risks.RaisesThreshold ? "true" : "false";
+            yield return $"{lender}.{WellKnownNames.Parameters.BorrowersAdapt}={adapts}";
+        }
     }
 
     /// <summary>Returns the settings in which the current configuration may differ from the scenario.</summary>

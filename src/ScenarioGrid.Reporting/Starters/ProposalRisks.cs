@@ -52,8 +52,11 @@ internal sealed class ProposalRisks
     }
 
     /// <summary>True if some accounts get a higher liquidation threshold.</summary>
-    public bool RaisesThreshold => _proposal.Changes.Any(change =>
-        change.Setting.Term is BookTerm.LiquidationThreshold or BookTerm.Collateral && Loosens(change));
+    public bool RaisesThreshold => ThresholdChanges.Any(Loosens);
+
+    /// <summary>The changes that give some accounts another liquidation threshold.</summary>
+    public IEnumerable<BookChange> ThresholdChanges =>
+        _proposal.Changes.Where(change => change.Setting.Term is BookTerm.LiquidationThreshold or BookTerm.Collateral);
 
     /// <summary>Returns today's book, in which each loosened collateral has a price and a venue of its own.</summary>
     /// <remarks>Otherwise it could not lose its peg, and would be sold with the liquidity of another token.</remarks>

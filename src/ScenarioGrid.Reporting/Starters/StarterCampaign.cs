@@ -143,8 +143,11 @@ public sealed class StarterCampaign
     /// <summary>Returns the reason why the proposal cannot be simulated under the protocol's rules, or null.</summary>
     private string? FindObstacle()
     {
+        var addsDebt = _proposal?.Risks.UnusedCaps.Any(cap => cap.Term == BookTerm.BorrowCap) == true;
         string? Check(BookChange change) => (_question.Protocol, change.Setting.Term) switch
         {
+            (LendingProtocol.Compound, _) when addsDebt && !IsCompoundV2 =>
+                "a market of Compound v3 lends one asset; assess loans in another as a market of their own",
             (LendingProtocol.Morpho, BookTerm.LiquidationBonus) =>
                 "in Morpho Blue, the bonus follows from the threshold; change that instead",
             (LendingProtocol.Morpho or LendingProtocol.Compound, BookTerm.ProtocolFee) when !IsCompoundV2 =>

@@ -10,6 +10,24 @@ public sealed partial class WhatIfTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_simulation_starts_from_the_files_of_a_book_and_again_from_its_run()
+    {
+        ReserveBook.Write(_folder);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        async Task<string> SimulateAsync(string book, string change)
+        {
+            using var form = new FormUrlEncodedContent([new("book", book), new("change", change)]);
+            using var response = await site.Client.PostAsync("/what-if", form);
+            return response.RequestMessage!.RequestUri!.AbsolutePath;
+        }
+
+        Assert.Equal("/what-if", await SimulateAsync("assets.csv", "NEW.supplyCap=none"));
+        Assert.Equal("/runs/my-lender-01", await SimulateAsync("assets.csv", "NEW.supplyCap=1000"));
+        Assert.Equal("/runs/my-lender-02", await SimulateAsync("run/my-lender-01", "NEW.threshold=80%"));
+    }
+
     [SkippableFact]
     public async Task The_form_reads_only_listed_files_and_bounded_fields()
     {
