@@ -50,6 +50,12 @@ public static class QuantityFormat
                 : Number(value * 100) + " %";
         }
 
+        var rate = ChooseRateSuffix(unit, Math.Abs(value));
+        if (rate is { Suffix: not null, Factor: not 1 })
+        {
+            return Text(value, unit, rate);
+        }
+
         var (scaled, magnitude) = Math.Abs(value) switch
         {
             >= 1e9 => (value / 1e9, "B"),
@@ -57,7 +63,7 @@ public static class QuantityFormat
             >= 1e4 => (value / 1e3, "k"),
             _ => (value, ""),
         };
-        return (Number(scaled) + magnitude + (unit.Symbol.Length > 0 ? " " + unit.Symbol : "")).Trim();
+        return $"{Number(scaled)}{magnitude} {rate.Suffix ?? unit.Symbol}".Trim();
     }
 
     /// <summary>Formats the value of a parameter, which is "none" for a limit that is not set.</summary>
@@ -70,7 +76,6 @@ public static class QuantityFormat
         double.NaN => NoData,
         double.PositiveInfinity => "\u221e",
         double.NegativeInfinity => "\u2212\u221e",
-        _ when ChooseRateSuffix(unit, Math.Abs(value)) is { Suffix: not null } suffix => Text(value, unit, suffix),
         _ => Text(value, unit),
     };
 

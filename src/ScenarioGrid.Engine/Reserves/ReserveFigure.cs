@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
@@ -14,9 +15,6 @@ namespace ScenarioGrid.Engine.Reserves;
 public sealed record ReserveFigure(
     string Name, string Label, UnitInfo? Unit, string Definition, Func<BookReserves, Reserve, double?> Compute)
 {
-    /// <summary>The sale that lowers the price of a constant-product pool by 2 %, per unit of its tokens.</summary>
-    private static readonly double DepthPerReserve = 1 / Math.Sqrt(0.98) - 1;
-
     public static ReserveFigure SupplyCapUsage { get; } = new(
         "supplyCapUsage", "supply cap used", Fraction.Info,
         "The deposits divided by the supply cap.",
@@ -110,6 +108,10 @@ public sealed record ReserveFigure(
         CashAtKink,
     ];
 
+    /// <summary>Returns the bonus on the largest position or, without one, on a new loan at the highest LTV.</summary>
+    public static double GetSaleBonus(BookReserves book, Reserve reserve) => FindLargest(book, reserve)?.Bonus
+        ?? book.GetOpenModes(reserve.Index).FirstOrDefault()?.Bonus ?? reserve.Asset.Bonus;
+
     /// <summary>Returns the unit of the figure for an asset.</summary>
     public UnitInfo GetUnit(BookAsset asset) => Unit ?? BookSetting.GetTokenUnit(asset);
 
@@ -121,9 +123,11 @@ public sealed record ReserveFigure(
     private static Pledge? FindLargest(BookReserves book, Reserve reserve) => Pledge.Find(book.Book, reserve.Index)
         .Where(pledge => pledge is { DebtBacked: > 0, Account.Count: 1 }).MaxBy(pledge => pledge.Value);
 
-    /// <summary>In a pool with x tokens, a sale of bonus * x has the mean impact bonus / (1 + bonus).</summary>
+    /// <summary>The depth has the shape that aggregator-venue gives it by default.</summary>
     private static double? GetSaleWithinBonus(BookReserves book, Reserve reserve) =>
-        reserve.Asset.DepthAt2Percent / DepthPerReserve * (FindLargest(book, reserve)?.Bonus ?? reserve.Asset.Bonus);
+        reserve.Asset.DepthAt2Percent is { } depth
+            ? DepthProfile.GetSaleWithinBonus(new DepthProfile(depth).CreateBands(false), GetSaleBonus(book, reserve))
+            : null;
 
     private static double? GetDebtBacked(BookReserves book, Reserve reserve)
     {

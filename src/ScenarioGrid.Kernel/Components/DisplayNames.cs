@@ -18,10 +18,27 @@ public static class DisplayNames
         // The name of an asset keeps its spelling: "assets.wstETH.thresholdCut" becomes "wstETH threshold cut".
         if (name.Split('.') is ["assets", .. var asset, var term] && asset.Length > 0)
         {
-            return $"{string.Join('.', asset)} {FromIdentifier(term)}";
+            return $"{string.Join('.', asset)} {FromTerm(term)}";
+        }
+
+        if (name.Split('.', 4) is ["modes", var mode, var modeTerm, .. var member])
+        {
+            return $"{string.Concat(member)} {FromTerm(modeTerm)} in mode {mode}".TrimStart();
         }
 
         return string.Concat(name.Select(c => char.IsAsciiLetterUpper(c) ? $" {char.ToLowerInvariant(c)}" : $"{c}"))
             .TrimStart();
     }
+
+    /// <summary>Returns the name that risk teams use for a term of an asset or a mode.</summary>
+    private static string FromTerm(string term) => term switch
+    {
+        "ltv" => "LTV",
+        "collateral" => "as collateral",
+        "rateBase" => "base rate",
+        "rateKink" => "optimal utilisation",
+        "rateSlope" => "rate slope 1",
+        "rateSlopeHigh" => "rate slope 2",
+        _ => FromIdentifier(term),
+    };
 }

@@ -52,13 +52,6 @@ public sealed class AggregatorVenue : Venue
 {
     private const double ReferenceDistance = 0.02;
 
-    /// <summary>The distances from the market price at which the power law is evaluated.</summary>
-    private static readonly double[] Distances =
-    [
-        0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.0035, 0.005, 0.0075, 0.01, 0.015, ReferenceDistance, 0.03, 0.05, 0.07,
-        0.1, 0.15, 0.2, 0.3, 0.5,
-    ];
-
     private readonly Parameters _p;
     private readonly DepthCurve _bids;
     private readonly DepthCurve _asks;
@@ -92,7 +85,7 @@ public sealed class AggregatorVenue : Venue
         /// </summary>
         [Sourced("Coinbase order books", IsEstimate = true)]
         [Plausible(0.6, 1.9)]
-        [Bounds(0.2, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
+        [Bounds(0.2, 4)] public Quantity<Number> DepthPower { get; init; } = new(DepthProfile.DefaultPower);
 
         /// <summary>
         /// Exponent with which the depth grows from 2 % to 50 %. Use 0 for no depth beyond 2 %. The default is at the
@@ -100,7 +93,7 @@ public sealed class AggregatorVenue : Venue
         /// </summary>
         [Sourced("Coinbase order books", IsEstimate = true)]
         [Plausible(0.17, 1.04)]
-        [Bounds(0, 2)] public Quantity<Number> TailPower { get; init; } = new(0.2);
+        [Bounds(0, 2)] public Quantity<Number> TailPower { get; init; } = new(DepthProfile.DefaultTailPower);
 
         /// <summary>Multiplier on the depth at every distance, with or without a table.</summary>
         [DisplayName("depth multiplier")]
@@ -220,13 +213,8 @@ public sealed class AggregatorVenue : Venue
     private Vec GetScale(int i) =>
         _p.DepthScale * VenuePorts.TargetLiquidityMultiple(i) * Vec.Min(VenuePorts.MarketPrice[i] / InitialPrice[i], 1);
 
-    private static IReadOnlyList<DepthBand> CreateBands(Parameters p, bool isAsk)
-    {
-        double ValueWithin(double distance) => p.DepthAt2Percent
-            * LaneMath.Pow(distance / ReferenceDistance, distance < ReferenceDistance ? p.DepthPower : p.TailPower);
-
-        return MarketDepth.FromCumulative(Distances.Select(distance => (distance, ValueWithin(distance))), isAsk);
-    }
+    private static IReadOnlyList<DepthBand> CreateBands(Parameters p, bool isAsk) =>
+        new DepthProfile(p.DepthAt2Percent, p.DepthPower, p.TailPower).CreateBands(isAsk);
 
     private Flows ExecuteOrders(int i, Vec scale, in Recovery recovery)
     {

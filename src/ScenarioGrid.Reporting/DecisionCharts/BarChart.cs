@@ -64,13 +64,42 @@ internal sealed class BarChart
 
     /// <summary>Adds the bars, the axis and the footnotes of the verdicts to a picture.</summary>
     public static void Add(Picture picture, DecidingFigure figure, IReadOnlyList<BarGroup> groups) =>
-        new BarChart(picture, figure, groups).Draw();
+        new BarChart(picture, figure, Merge(figure, groups)).Draw();
+
+    /// <summary>Draws identical bars once: those within every group, and then adjacent groups.</summary>
+    private static List<BarGroup> Merge(DecidingFigure figure, IReadOnlyList<BarGroup> groups)
+    {
+        string GetLook(Bar bar) => $"{(bar.Estimate is { } e ? figure.Format(e.Value) : "")} {bar.Verdict?.Text}";
+        string GetKey(BarGroup group) => string.Join('|', group.Bars.Select(bar => $"{bar.Role} {GetLook(bar)}"));
+        static Bar Widen(Bar a, Bar b) => b.Estimate?.High > a.Estimate?.High ? b : a;
+
+        if (groups.All(group => group.Bars.Count > 1 && group.Bars.DistinctBy(GetLook).Count() == 1))
+        {
+            var role = Prose.List(groups[0].Bars.Select(bar => bar.Role));
+            groups = [.. groups.Select(g => g with { Bars = [g.Bars.Aggregate(Widen) with { Role = role }] })];
+        }
+
+        List<BarGroup> merged = [];
+        var start = 0;
+        while (start < groups.Count)
+        {
+            var key = GetKey(groups[start]);
+            var run = groups.Skip(start).TakeWhile(group => GetKey(group) == key).ToList();
+            var names = Prose.List(run.Select(group => group.Label));
+            var fits = run.Count == 1 || ChartFont.Measure(names, Size) < MaxStretch * MaxLabelWidth;
+            var bars = run[0].Bars.Select((_, index) => run.Select(group => group.Bars[index]).Aggregate(Widen));
+            merged.Add(new BarGroup(fits ? names : $"{run[0].Label} and {run.Count - 1} more", [.. bars]));
+            start += run.Count;
+        }
+
+        return merged;
+    }
 
     private static double GetWidth(IEnumerable<string> texts) =>
         texts.Max(text => text.Length == 0 ? 0 : Math.Ceiling(ChartFont.Measure(text, Size)) + Gap);
 
     /// <summary>Returns the smallest of 1, 2 or 5 times a power of ten that is at least a positive number.</summary>
-    private static double RoundUp(double length)
+    public static double RoundUp(double length)
     {
         var power = 1.0;
         while (power > length)

@@ -46,6 +46,11 @@ internal sealed class ChartContext
     /// <summary>True if the base case would not explain the verdicts, because stress cases or tactics decide.</summary>
     public bool ShowsWorstCase { get; }
 
+    /// <summary>True if the figure looks the same in every configuration and in the compared stress cases.</summary>
+    public bool IsFlat => Compared
+        .SelectMany(entry => entry.Cell.StressCases.Select(result => GetEstimate(entry.Cell, result)))
+        .Concat(Data.Cells.Select(GetEstimate)).DistinctBy(estimate => Figure.Format(estimate.Value)).Count() == 1;
+
     /// <summary>The chart's title. It names the median if that is the figure shown for any configuration.</summary>
     public string Title
     {

@@ -44,6 +44,10 @@ internal sealed class PngWriter
             {
                 writer.Fill(box);
             }
+            else if (shape is Segment segment)
+            {
+                writer.Draw(segment);
+            }
             else
             {
                 writer.Print((Caption)shape);
@@ -82,6 +86,35 @@ internal sealed class PngWriter
         for (var y = Math.Max(ToPixels(box.Top), 0); y < bottom; y++)
         {
             line.CopyTo(_rows, y * Stride + 1 + left * Channels);
+        }
+    }
+
+    /// <summary>Covers each pixel according to its distance from a line.</summary>
+    private void Draw(Segment line)
+    {
+        static (int First, int End) GetRange(double a, double b, int size) =>
+            (Math.Max(ToPixels(Math.Min(a, b) - 2), 0), Math.Min(ToPixels(Math.Max(a, b) + 2), size));
+
+        var (left, right) = GetRange(line.X1, line.X2, Width);
+        var (top, bottom) = GetRange(line.Y1, line.Y2, _height);
+        var length = line.Length;
+        var cosine = (line.X2 - line.X1) / length;
+        var sine = (line.Y2 - line.Y1) / length;
+        for (var y = top; y < bottom; y++)
+        {
+            for (var x = left; x < right; x++)
+            {
+                var dx = (x + 0.5) / Scale - line.X1;
+                var dy = (y + 0.5) / Scale - line.Y1;
+                var along = Math.Clamp(dx * cosine + dy * sine, 0, length);
+                dx -= along * cosine;
+                dy -= along * sine;
+                var coverage = Math.Min((Segment.Radius - Math.Sqrt(dx * dx + dy * dy)) * Scale + 0.5, 1);
+                if (coverage > 0)
+                {
+                    Blend(_rows.AsSpan(y * Stride + 1 + x * Channels), line.Paint.Rgb, (int)(coverage * byte.MaxValue));
+                }
+            }
         }
     }
 

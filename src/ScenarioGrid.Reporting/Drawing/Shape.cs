@@ -6,6 +6,15 @@ internal abstract record Shape(Paint Paint);
 /// <summary>A filled rectangle.</summary>
 internal sealed record Box(double Left, double Top, double Width, double Height, Paint Paint) : Shape(Paint);
 
+/// <summary>A straight line between two different points.</summary>
+internal sealed record Segment(double X1, double Y1, double X2, double Y2, Paint Paint) : Shape(Paint)
+{
+    /// <summary>Half of the line's thickness.</summary>
+    public const double Radius = 1;
+
+    public double Length => Math.Sqrt((X2 - X1) * (X2 - X1) + (Y2 - Y1) * (Y2 - Y1));
+}
+
 /// <summary>One line of text with a font size in pixels.</summary>
 internal sealed record Caption(string Text, double X, double Baseline, int Size, Paint Paint) : Shape(Paint)
 {

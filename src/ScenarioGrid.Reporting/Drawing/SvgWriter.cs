@@ -26,7 +26,12 @@ internal static class SvgWriter
 
     private static XElement Convert(Shape shape)
     {
-        var element = shape is Box box ? ConvertBox(box) : ConvertCaption((Caption)shape);
+        var element = shape switch
+        {
+            Box box => ConvertBox(box),
+            Segment segment => ConvertSegment(segment),
+            _ => ConvertCaption((Caption)shape),
+        };
         var colour = shape.Paint.Rgb.ToString("x6", CultureInfo.InvariantCulture);
         element.Add(new XAttribute("fill", $"#{colour}"), new XAttribute("class", $"paint-{shape.Paint.Name}"));
         return element;
@@ -35,6 +40,20 @@ internal static class SvgWriter
     private static XElement ConvertBox(Box box) => new(
         Svg + "rect", CreateLength("x", box.Left), CreateLength("y", box.Top), CreateLength("width", box.Width),
         CreateLength("height", box.Height));
+
+    /// <summary>Writes a line as a polygon, because the report's themes replace only the colours of fills.</summary>
+    private static XElement ConvertSegment(Segment line)
+    {
+        var dx = Segment.Radius * (line.Y2 - line.Y1) / line.Length;
+        var dy = Segment.Radius * (line.X1 - line.X2) / line.Length;
+        double[] corners =
+        [
+            line.X1 + dx, line.Y1 + dy, line.X2 + dx, line.Y2 + dy,
+            line.X2 - dx, line.Y2 - dy, line.X1 - dx, line.Y1 - dy,
+        ];
+        var points = corners.Select(value => value.ToString("0.#", CultureInfo.InvariantCulture));
+        return new XElement(Svg + "polygon", new XAttribute("points", string.Join(' ', points)));
+    }
 
     /// <summary>Writes a text with its measured width, so that it also fits in a wider font.</summary>
     private static XElement ConvertCaption(Caption caption) => new(

@@ -16,30 +16,51 @@ internal sealed class MarkdownReport : ReportFormat
     {
         var memo = DecisionMemo.Create(data);
         string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
-        string[] loss = memo.UncoveredLoss is { } uncovered ? [Format(uncovered)] : [];
         List<string> paragraphs =
         [
             $"## {Escape(data.Campaign.Name)}",
             $"**{Escape($"{VerdictText.Label(memo.Status)}: {memo.Title}")}**",
             Escape(string.Join(' ', memo.Verdict)),
             .. morePaths,
-            .. memo.Caveats.Select(caveat => $"> **Caveat:** {Escape(caveat)}"),
-            .. loss,
-            $"*Scenario:* {Escape($"{data.Campaign.Description.Trim()} ({memo.Scope})".TrimStart())}",
+            .. FormatIntroduction(memo),
         ];
         paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));
-        paragraphs.Add($"![Results by configuration]({DecisionMemo.ChartFileName}.png)");
+        paragraphs.Add($"![Chart]({DecisionMemo.ChartFileName}.png)");
         paragraphs.AddRange(memo.BlocksAfterChart.SelectMany(Format));
+        if (memo.IsPost && FormatCaveats(memo, "- ") is [_, ..] caveats)
+        {
+            paragraphs.AddRange("### Caveats", string.Join('\n', caveats));
+        }
+
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
+        paragraphs.AddRange(memo.IsPost ? memo.AppendixBlocks.SelectMany(Format).Append("### Notes") : []);
         paragraphs.Add(string.Join('\n', MemoAppendix.GetSentences(data, memo).Select(text => $"- {Escape(text)}")));
         paragraphs.AddRange(MemoAppendix.GetTables(data).Select(Format));
         paragraphs.Add("</details>\n");
         to.Write(Encoding.UTF8.GetBytes(string.Join("\n\n", paragraphs)));
     }
 
+    private static IEnumerable<string> FormatIntroduction(DecisionMemo memo)
+    {
+        if (!memo.IsPost)
+        {
+            var scenario = Escape($"{memo.Description} ({memo.Scope})".TrimStart());
+            return [.. FormatCaveats(memo, "> **Caveat:** "), $"*Scenario:* {scenario}"];
+        }
+
+        return new[] { string.Join(' ', memo.Effects), memo.Description }.Where(text => text.Length > 0)
+            .Select(text => text == memo.Description ? $"*Scenario:* {Escape(text)}" : Escape(text));
+    }
+
+    private static string[] FormatCaveats(DecisionMemo memo, string prefix)
+    {
+        string[] loss = memo.UncoveredLoss is { } uncovered ? [Format(uncovered)] : [];
+        return [.. memo.Caveats.Select(caveat => prefix + Escape(caveat)), .. loss];
+    }
+
     private static IEnumerable<string> Format(MemoBlock block)
     {
-        yield return $"### {block.Title}";
+        yield return $"### {Escape(block.Title)}";
         foreach (var table in block.Tables)
         {
             yield return Format(table);

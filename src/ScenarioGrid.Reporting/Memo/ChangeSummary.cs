@@ -1,26 +1,109 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
 /// <summary>The exact figures of a proposal, as the memo, the command exposure and the form What if show them.
 /// </summary>
-/// <param name="Title">The change in words.</param>
-/// <param name="Sentences">The main effects.</param>
-/// <param name="Blocks">The tables.</param>
+/// <param name="Title">The change in words, such as "rsETH supply cap from 480,000 to 530,000".</param>
+/// <param name="Sentences">The effects. The first is the main one, and has fewer than 20 words.</param>
+/// <param name="Blocks">The tables that matter for the type of change, with their notes.</param>
 public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences, IReadOnlyList<MemoBlock> Blocks)
 {
-    /// <summary>Describes a comparison.</summary>
-    public static ChangeSummary Create(BookComparison comparison)
-    {
-        static string Format(ComparedFigure row, double? value) =>
-            value is { } known ? Figures.Format(known, row.Figure.GetUnit(row.Asset)) : "";
+    /// <summary>The identifier of the block that lists the terms of a proposal with several changes.</summary>
+    internal const string SpecificationId = "specification";
 
-        var table = new TableBuilder<ComparedFigure>(comparison.Figures.Where(row => row.Differs));
-        table.AddText("Figure", row => $"{row.Asset.Name} {row.Figure.Label}");
-        table.AddFigures("Current", row => Format(row, row.Current));
-        table.AddFigures("Proposed", row => Format(row, row.Proposed));
-        var title = string.Join(", ", comparison.Changes.Select(change => change.Setting.Key));
-        return new ChangeSummary(title, [], [new MemoBlock("exact", "Exact figures", table.Build(), [])]);
+    private const int MaxTitleWords = 16;
+
+    /// <summary>Describes a comparison, with the depths in the file of assets.</summary>
+    public static ChangeSummary Create(BookComparison comparison) => Create(comparison, AssetLiquidity.FromFile);
+
+    /// <summary>Describes a comparison, with the depths that a function finds.</summary>
+    internal static ChangeSummary Create(BookComparison comparison, Func<BookAsset, AssetLiquidity?> findLiquidity)
+    {
+        var assets = ChangedAsset.List(comparison);
+        MemoBlock[] blocks =
+        [
+            ExactBlocks.CreateFigures(comparison, assets), ExactBlocks.CreateCredit(assets),
+            HolderBlocks.CreateHolders(assets), HolderBlocks.CreateLiquidity(assets, findLiquidity),
+            CreateSpecification(comparison),
+        ];
+        var sentences = ChangeEffects.Describe(comparison, assets);
+        return new ChangeSummary(GetTitle(comparison, assets), sentences, [.. blocks.Where(block => !block.IsEmpty)]);
+    }
+
+    /// <summary>Returns the most specific title that is short enough.</summary>
+    private static string GetTitle(BookComparison comparison, IReadOnlyList<ChangedAsset> assets)
+    {
+        // The other terms of a new asset belong to its listing.
+        var listed = assets.Where(asset => asset.IsListing).Select(asset => asset.Name).ToHashSet<string?>();
+        var changes = comparison.Changes
+            .Where(change => !listed.Contains(change.Setting.Asset) || change.Setting.Term == BookTerm.SupplyCap)
+            .ToList();
+
+        string Join(Func<BookChange, string> describe) => Prose.List(changes.Select((change, index) =>
+        {
+            var text = describe(change);
+            var repeated = index > 0 ? $"{changes[index - 1].Setting.Asset} " : " ";
+            return text.StartsWith(repeated, StringComparison.Ordinal) ? text[repeated.Length..] : text;
+        }));
+
+        var book = comparison.Current.Book;
+        var count = Prose.Count(comparison.Changes.Count, "change");
+        string[] titles =
+        [
+            Join(change => Describe(book, change, listed.Contains(change.Setting.Asset), hasOrigin: true)),
+            Join(change => Describe(book, change, listed.Contains(change.Setting.Asset), hasOrigin: false)),
+            $"{count} to {Prose.List(assets.Select(asset => asset.Name))}",
+        ];
+        var title = Array.Find(titles, text => Prose.GetWords(text).Length <= MaxTitleWords)
+            ?? $"{count} to {Prose.Count(assets.Count, "asset")}";
+        return changes.Count == 0 ? "No change" : Capitalise(book, title);
+    }
+
+    private static string Describe(PositionBook book, BookChange change, bool isListing, bool hasOrigin)
+    {
+        var setting = change.Setting;
+        if (setting.GetUnit(book) is not { } unit)
+        {
+            var state = change.Proposed != 0 ? "enabled" : "disabled";
+            return setting.Term switch
+            {
+                BookTerm.Frozen => $"{setting.Asset} {(change.Proposed != 0 ? "frozen" : "unfrozen")}",
+                BookTerm.Collateral => $"{setting.Asset} {state} as collateral in mode {setting.Mode}",
+                _ => $"{setting.Asset} borrowing {state}{(setting.Mode is null ? "" : $" in mode {setting.Mode}")}",
+            };
+        }
+
+        string Format(double value) => BookFigures.IsAssetUnit(unit)
+            ? BookFigures.RemoveSymbol(BookFigures.FormatTerm(value, unit), unit)
+            : BookFigures.FormatTerm(value, unit);
+
+        var label = DisplayNames.FromIdentifier(setting.Key);
+        return (change.Current, change.Proposed) switch
+        {
+            (_, Quantity.None) => isListing ? $"{setting.Asset} listing without a supply cap" : $"{label} removed",
+            (_, var to) when isListing => $"{setting.Asset} listing with a supply cap of {Format(to)}",
+            (Quantity.None, var to) => $"{label} set to {Format(to)}",
+            var (old, to) => $"{label} {(hasOrigin ? $"from {Format(old)} " : "")}to {Format(to)}",
+        };
+    }
+
+    /// <summary>Capitalises a text, unless it starts with the symbol of an asset.</summary>
+    private static string Capitalise(PositionBook book, string text) =>
+        book.IndexOfAsset(text.Split(' ')[0]) >= 0 ? text : Prose.Capitalise(text);
+
+    private static MemoBlock CreateSpecification(BookComparison comparison)
+    {
+        var book = comparison.Current.Book;
+        var table = new TableBuilder<BookChange>(comparison.Changes.Count > 1 ? comparison.Changes : []);
+        table.AddText("Parameter", change => Capitalise(book, SettingLabels.GetName(change.Setting.Key, null)));
+        table.AddFigures("Current", change => BookFigures.FormatTerm(change.Current, change.Setting.GetUnit(book)));
+        table.AddFigures("Proposed", change => BookFigures.FormatTerm(change.Proposed, change.Setting.GetUnit(book)));
+        return new MemoBlock(SpecificationId, "Specification", table.Build(), []);
     }
 }

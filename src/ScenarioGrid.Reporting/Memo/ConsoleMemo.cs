@@ -35,7 +35,7 @@ public sealed class ConsoleMemo
         _runFolder = runFolder;
         _width = Math.Clamp(width, MinWidth, MaxWidth);
         _layout = new TextLayout(_width);
-        var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart);
+        var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).Concat(memo.AppendixBlocks);
         _sections = [.. blocks.SelectMany(block => block.Tables.Append(null).Select(t => new Section(block, t)))];
     }
 
@@ -48,6 +48,7 @@ public sealed class ConsoleMemo
             lines.AddRange("", StyledText.Bold(block.Key.Title));
             lines.AddRange(block.SelectMany(section => LayOut(section, section.Count, isSummary: false).Prepend(""))
                 .Skip(1));
+            lines.AddRange(_memo.IsPost && block.Key == _memo.Parameters ? LayOutCaveats().Prepend("") : []);
         }
 
         return lines;
@@ -57,7 +58,7 @@ public sealed class ConsoleMemo
     public IReadOnlyList<StyledText> LayOutSummary()
     {
         var counts = _sections.ToDictionary(section => section, _ => 0);
-        foreach (var (section, target) in GetPriorities())
+        foreach (var (section, target) in _memo.IsPost ? GetPostPriorities() : GetPriorities())
         {
             while (counts[section] < Math.Min(target, section.Count))
             {
@@ -76,13 +77,8 @@ public sealed class ConsoleMemo
     /// <summary>Returns the order in which sections receive space, and the rows or notes that each may reach.</summary>
     private IEnumerable<(Section Section, int Count)> GetPriorities()
     {
-        IEnumerable<(Section, int)> Allow(MemoBlock block, bool isTable, int count) => _sections
-            .Where(section => section.Block == block && section.Table is not null == isTable)
-            .Select(section => (section, count));
-        IEnumerable<(Section, int)> Rows(MemoBlock block, int count) => Allow(block, isTable: true, count);
-        IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => Allow(block, isTable: false, count);
-
         List<(Section, int)> order = [.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)];
+        order.AddRange(Rows(_memo.Caps, MaxLines));
         order.AddRange([.. Notes(_memo.Failures, 1), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
         order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
@@ -91,6 +87,30 @@ public sealed class ConsoleMemo
         order.AddRange([.. Rows(_memo.Failures, 3), .. Rows(_memo.Options, 4)]);
         return order.Concat(_sections.Where(s => s.Block != _memo.Method).Select(section => (section, MaxLines)));
     }
+
+    /// <summary>Returns the priorities of a memo on a proposal, whose title already names a single change.</summary>
+    private List<(Section Section, int Count)> GetPostPriorities()
+    {
+        var figures = _memo.ExactFigures is [var first, ..] ? first : _memo.Parameters;
+        var impact = _memo.FoldsSimulation ? MemoBlock.Empty : _memo.Impact;
+        var hasSweep = !_memo.Caps.IsEmpty;
+        var hasAlternative = _memo.Parameters.Tables.Any(table => table.Columns.Count > 3);
+        var body = _memo.BlocksBeforeChart.Concat(_memo.BlocksAfterChart).ToList();
+
+        List<(Section, int)> order = [.. Rows(_memo.Caps, MaxLines), .. Rows(figures, 3)];
+        order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Rows(_memo.Parameters, hasAlternative ? 3 : 0)]);
+        order.AddRange([.. Rows(figures, 6), .. Notes(impact, 2), .. Rows(impact, 4)]);
+        order.AddRange(Rows(_memo.Parameters, _memo.Parameters.Tables is [{ Rows.Count: 1 }] ? 0 : MaxLines));
+        order.AddRange(body.SelectMany(block => Rows(block, 3)));
+        order.AddRange(body.SelectMany(block => Rows(block, MaxLines).Concat(Notes(block, MaxLines))));
+        return order;
+    }
+
+    private IEnumerable<(Section, int)> Rows(MemoBlock block, int count) => _sections
+        .Where(section => section.Block == block && section.Table is not null).Select(section => (section, count));
+
+    private IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => _sections
+        .Where(section => section.Block == block && section.Table is null).Select(section => (section, count));
 
     private List<StyledText> LayOutSummary(Dictionary<Section, int> counts)
     {
@@ -110,6 +130,7 @@ public sealed class ConsoleMemo
             lines.AddRange(LayOut(section, counts[section], isSummary: true));
         }
 
+        lines.AddRange(_memo.IsPost ? LayOutCaveats().Prepend("") : []);
         var byPath = ShellCommand.Format(["show", _runFolder ?? _run, "--details"]);
         var command = byPath.Length <= _width - LabelWidth ? byPath : ShellCommand.Format(["show", _run, "--details"]);
         lines.AddRange(_layout.LayOutParagraph(CreateLabel("Full memo"), command));
@@ -117,7 +138,7 @@ public sealed class ConsoleMemo
     }
 
     private bool IsLateNotes(Section section) =>
-        section.Table is null && _memo.BlocksAfterChart.Contains(section.Block);
+        section.Table is null && (_memo.IsPost || _memo.BlocksAfterChart.Contains(section.Block));
 
     private List<StyledText> LayOutVerdict()
     {
@@ -129,16 +150,22 @@ public sealed class ConsoleMemo
         };
         var status = StyledText.From(new MemoValue($"{VerdictText.Label(_memo.Status)}: ", verdict));
         var morePaths = _memo.MorePaths is { } note ? LayOut(note, isSummary: false) : [];
-        var loss = _memo.UncoveredLoss is { } uncovered ? LayOut(uncovered, isSummary: false) : [];
-        var label = StyledText.Yellow("Caveat: ");
-        var notes = morePaths.Concat(_memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text))));
+        var notes = morePaths.Concat(_memo.IsPost ? [] : LayOutCaveats());
+        var sentences = _memo.Verdict.Concat(_memo.Effects);
         return
         [
             .. _layout.LayOutParagraph("", StyledText.Faint(JoinLines($"{_run}: {_memo.Scope}"))),
             .. _layout.LayOutParagraph(status, StyledText.Bold(JoinLines(_memo.Title))),
-            .. _layout.LayOutParagraph("", JoinLines(string.Join(' ', _memo.Verdict))),
-            .. notes, .. loss,
+            .. _layout.LayOutParagraph("", JoinLines(string.Join(' ', sentences))),
+            .. notes,
         ];
+    }
+
+    private IEnumerable<StyledText> LayOutCaveats()
+    {
+        var loss = _memo.UncoveredLoss is { } uncovered ? LayOut(uncovered, isSummary: false) : [];
+        var label = StyledText.Yellow("Caveat: ");
+        return _memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text))).Concat(loss);
     }
 
     /// <summary>Lays out the first rows or notes of a section, and counts important omissions.</summary>

@@ -16,6 +16,9 @@ internal sealed class Criterion
     /// <summary>The relative standard error of a mean that rests on about six equal losses.</summary>
     private const double RoughError = 0.4;
 
+    /// <summary>The size from which a stored exact figure stands for one that nothing bounds.</summary>
+    public const double MinUnlimited = 1e29;
+
     private readonly double[] _limitValues;
     private readonly bool _isApproximate;
     private readonly bool _isLoss;
@@ -29,7 +32,8 @@ internal sealed class Criterion
         var name = MeasureLabels.Get(campaign, measure);
         var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
         StatisticLabel = GetStatisticLabel(campaign);
-        Label = $"{Prose.Capitalise(noun)}, {StatisticLabel}";
+        IsExact = campaign.Measures[measure].Figure is not null;
+        Label = IsExact ? Prose.Capitalise(noun) : $"{Prose.Capitalise(noun)}, {StatisticLabel}";
         _limitValues = Figures.GetLimits(campaign, measure, statistic);
         _isApproximate = StatisticCatalog.Find(statistic) is TailMean
             && !campaign.Limits.Any(limit => limit.Measure == measure && CaseExposure.AppliesTo(campaign, limit));
@@ -52,6 +56,9 @@ internal sealed class Criterion
 
     /// <summary>The measure followed by the statistic, such as "Bad debt, VaR 99".</summary>
     public string Label { get; }
+
+    /// <summary>True for a figure that is computed from a book, and therefore has no interval.</summary>
+    public bool IsExact { get; }
 
     /// <summary>The limit, or null for an objective.</summary>
     public LimitSpec? Limit { get; private init; }
@@ -94,9 +101,13 @@ internal sealed class Criterion
 
     /// <summary>Formats a value without rounding it across a limit on the same statistic.</summary>
     /// <remarks>An infinite duration is one that has not ended at the horizon.</remarks>
-    public string Format(double value) => double.IsPositiveInfinity(value) && Unit.Symbol == "s"
-        ? "beyond horizon"
-        : Figures.Format(value, Unit, _limitValues);
+    public string Format(double value) => value switch
+    {
+        double.PositiveInfinity when Unit.Symbol == "s" => "beyond horizon",
+        >= MinUnlimited when IsExact => BookFigures.Format(Quantity.None, Unit),
+        _ when BookFigures.IsAssetUnit(Unit) && double.IsFinite(value) => BookFigures.Format(value, Unit),
+        _ => Figures.Format(value, Unit, _limitValues),
+    };
 
     /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
     public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues)

@@ -43,8 +43,9 @@ internal static class DataNotes
             : [];
     }
 
-    /// <summary>Returns true if a book is simulated with fewer rows than it has borrowers.</summary>
-    public static bool HasMergedAccounts(Campaign campaign) => campaign.Inputs.Any(IsMerged);
+    /// <summary>Returns true if costs of change come from merged rows, as for a large book with one pair.</summary>
+    public static bool HasMergedAccounts(Campaign campaign) => campaign.Inputs.Any(IsMerged)
+        && campaign.Instances.SelectMany(spec => spec.Kind.Data).Any(data => data is PositionBook { Pricing: null });
 
     private static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
 

@@ -21,6 +21,9 @@ public sealed record DecisionMemo
     /// <summary>The largest number of words in the status, the title and the verdict together.</summary>
     public const int MaxHeadlineWords = 50;
 
+    /// <summary>The largest number of words outside the tables and the appendix of a memo on a proposal.</summary>
+    public const int MaxPostWords = 450;
+
     /// <summary>The status of the run, which is that of the current configuration if there is one.</summary>
     public required RunStatus Status { get; init; }
 
@@ -36,7 +39,7 @@ public sealed record DecisionMemo
     /// <summary>The paths that would settle the status or the recommendation, or null if none are needed.</summary>
     public MemoNote? MorePaths { get; init; }
 
-    /// <summary>The caveats with the largest effect on the answer. They belong directly below the verdict.</summary>
+    /// <summary>The caveats with the largest effect on the answer.</summary>
     public IReadOnlyList<string> Caveats { get; init; } = [];
 
     /// <summary>The largest losses that no limit covers, or null if there are none.</summary>
@@ -67,12 +70,37 @@ public sealed record DecisionMemo
     /// <summary>The sentences of the verdict and the caveats for which the memo has no room.</summary>
     public IReadOnlyList<string> Appendix { get; init; } = [];
 
+    /// <summary>The description of the campaign. It is empty if it has moved to the appendix.</summary>
+    public string Description { get; init; } = "";
+
+    /// <summary>True for the memo on a proposal, which starts with exact figures and ends with the caveats.</summary>
+    public bool IsPost { get; init; }
+
+    /// <summary>The effects of a proposal that the verdict does not state.</summary>
+    public IReadOnlyList<string> Effects { get; init; } = [];
+
+    /// <summary>The exact figures, holders and liquidity of the assets that a proposal changes.</summary>
+    public IReadOnlyList<MemoBlock> ExactFigures { get; init; } = [];
+
+    /// <summary>The loss and the verdict at each value of a swept cap.</summary>
+    public MemoBlock Caps { get; init; } = MemoBlock.Empty;
+
     /// <summary>The blocks between the verdict and the chart, without empty ones.</summary>
-    public IEnumerable<MemoBlock> BlocksBeforeChart => new[] { Parameters, Impact }.Where(block => !block.IsEmpty);
+    public IEnumerable<MemoBlock> BlocksBeforeChart => IsPost
+        ? Keep([.. ExactFigures, FoldsSimulation ? MemoBlock.Empty : Impact, Caps])
+        : Keep([Parameters, Impact, Caps]);
 
     /// <summary>The blocks between the chart and the appendix, without empty ones.</summary>
-    public IEnumerable<MemoBlock> BlocksAfterChart =>
-        new[] { Options, Failures, Assumptions, Method, Reproduction }.Where(block => !block.IsEmpty);
+    public IEnumerable<MemoBlock> BlocksAfterChart => Keep(IsPost ? [Parameters] : Evidence);
+
+    /// <summary>The blocks with which the appendix starts, without empty ones.</summary>
+    public IEnumerable<MemoBlock> AppendixBlocks =>
+        Keep(IsPost ? [FoldsSimulation ? Impact : MemoBlock.Empty, .. Evidence] : []);
+
+    /// <summary>True if <see cref="Impact"/> is in the appendix, because the proposal does not affect it.</summary>
+    internal bool FoldsSimulation { get; init; }
+
+    private MemoBlock[] Evidence => [Options, Failures, Assumptions, Method, Reproduction];
 
     /// <summary>Creates the memo of a run.</summary>
     /// <param name="data">The run.</param>
@@ -91,7 +119,9 @@ public sealed record DecisionMemo
             reproduction = reproduction with { Notes = [.. reproduction.Notes, note] };
         }
 
-        List<MemoNote> notes = [];
+        var change = ProposedChange.Find(context);
+        var post = change is null ? null : new ProposalPost(context, change);
+        List<MemoNote> notes = [.. post?.GetCaveats() ?? []];
         MemoBlock TakeCaveats(MemoBlock block)
         {
             notes.AddRange(block.Notes);
@@ -113,11 +143,15 @@ public sealed record DecisionMemo
             Assumptions = TakeCaveats(AssumptionsBlock.Create(context)),
             Method = TakeCaveats(MethodBlock.Create(context)),
             Reproduction = reproduction,
+            Description = context.Campaign.Description.Trim(),
+            Caps = CapSweep.Find(context)?.CreateBlock(context) ?? MemoBlock.Empty,
         };
         var caveats = MemoCaveats.Rank(context, notes);
-        var shown = Math.Min(MaxCaveats, caveats.Count(caveat => caveat.Rank != CaveatRank.Background));
+        var lowestRank = change is { ChangesOnlyRates: true } ? CaveatRank.Status : CaveatRank.Scope;
+        var shown = Math.Min(MaxCaveats, caveats.Count(caveat => caveat.Rank <= lowestRank));
         var texts = caveats.ConvertAll(caveat => caveat.Text);
-        return (memo with { Caveats = texts[..shown], Appendix = texts[shown..] }).FitHeadline();
+        memo = (memo with { Caveats = texts[..shown], Appendix = texts[shown..] }).FitHeadline();
+        return post?.Arrange(memo) ?? memo;
     }
 
     /// <summary>Moves the text that exceeds <see cref="MaxHeadlineWords"/> to the appendix.</summary>
@@ -137,14 +171,20 @@ public sealed record DecisionMemo
         return this with { Title = title, Verdict = kept, Appendix = [.. moved, .. Appendix] };
     }
 
+    private static IEnumerable<MemoBlock> Keep(MemoBlock[] blocks) => blocks.Where(block => !block.IsEmpty);
+
     /// <summary>Describes the largest uncovered loss of each of the two parties that lose most.</summary>
     private static MemoNote? DescribeUncoveredLosses(MemoContext context)
     {
         string GetLabel(UncoveredLoss loss) =>
             MeasureLabels.Get(context.Campaign, context.Campaign.IndexOfMeasure(loss.Measure.Name));
-        var losses = context.Data.UncoveredLosses.DistinctBy(loss => loss.Bearer).Take(2).Select(loss =>
+        var proposal = ProposalSummary.Find(context);
+        var all = proposal is null
+            ? context.Data.UncoveredLosses
+            : Analysis.Assessment.UncoveredLoss.Find(context.Data, proposal);
+        var losses = all.DistinctBy(loss => loss.Bearer).Take(2).Select(loss =>
             $"{Figures.FormatDollars(loss.ExpectedShortfall)} for {loss.Bearer} ({GetLabel(loss)})").ToList();
-        var owner = context.Cells is [_, var reported] ? $" of {context.Name(reported)}" : "";
+        var owner = proposal is null && context.Cells is [_, var reported] ? $" of {context.Name(reported)}" : "";
         var text = $"{Prose.List(losses)}. This is the mean of the worst 1 % of paths in the base case{owner}.";
         return losses.Count == 0 ? null : new MemoNote("No limit covers", text);
     }

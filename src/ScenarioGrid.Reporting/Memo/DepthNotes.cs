@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
 using static ScenarioGrid.Kernel.Components.WellKnownNames;
@@ -24,6 +25,43 @@ internal sealed class DepthNotes(MemoContext context, long cell)
                 + $"{Round(debt.Multiple)} times the modelled depth at 2 %.");
             yield return new MemoNote("Largest debt", string.Join(' ', texts));
         }
+    }
+
+    /// <summary>Returns the venues on which a lender sells an asset or, without any, the market in its file.</summary>
+    public AssetLiquidity? FindLiquidity(InstanceSpec lender, BookAsset asset)
+    {
+        var book = lender.Kind.Data.OfType<PositionBook>().First();
+        var isPledged = BookReserves.Get(book)[asset.Name].ListedSupply > 0 && asset.Threshold > 0;
+        var slot = book.Pricing is null && isPledged ? Slots.Router : $"{FactorPricing.RoutersKey}.{asset.Factor}";
+        var markets = FindVenues(lender.Slots.GetValueOrDefault(slot) ?? []).Select(GetLiquidity).ToList();
+        double? GetSale(double bonus) => markets.Select(market => market.GetSale(bonus)).Aggregate((a, b) => a + b);
+
+        return markets.Sum(market => market.DepthAt2Percent) is > 0 and var depth
+            ? new AssetLiquidity(depth, GetSale)
+            : AssetLiquidity.FromFile(asset);
+    }
+
+    /// <summary>Returns the depth of a venue, with its curve if a table or a power law gives it.</summary>
+    private AssetLiquidity GetLiquidity(string name)
+    {
+        var (index, venue) = context.Campaign.Instances.Index().First(entry => entry.Item.Name == name);
+        var values = context.Data.Plan.GetParameterValues(index, context.Data.FindCell(cell)!.Settings);
+        double? Find(string parameter) => venue.Kind.IndexOf(parameter) is >= 0 and var at ? values[at] : null;
+
+        var measured = GetMean(name, Ports.InitialDepthAt2Percent);
+        var scale = Find("depthScale") ?? 1;
+        if (venue.Kind.Data.OfType<MarketDepth>().FirstOrDefault() is { } table)
+        {
+            return AssetLiquidity.FromBids(measured, table.Bids, scale);
+        }
+
+        if (Find("depthAt2Percent") is { } depth && Find("depthPower") is { } power && Find("tailPower") is { } tail)
+        {
+            var bids = new DepthProfile(depth, power, tail).CreateBands(isAsk: false);
+            return AssetLiquidity.FromBids(scale * depth, bids, scale);
+        }
+
+        return new AssetLiquidity(measured, _ => null);
     }
 
     private static string Round(double value) =>

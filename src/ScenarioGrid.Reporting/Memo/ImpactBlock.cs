@@ -22,18 +22,29 @@ internal sealed class ImpactBlock(MemoContext context)
         }
 
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
-        MemoNote[] notes =
-        [
-            .. GetIntervals(), .. GetPeaks(), .. GetNotes(),
-            .. ProposalConditions.GetNotes(context.Campaign), .. new DepthNotes(context, _cells[0].Index).Create(),
-        ];
-        return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), notes);
+        var tables = hasCriteria ? CreateTable() : CreateMeasureTable();
+        var depths = new DepthNotes(context, _cells[0].Index).Create();
+        MemoNote[] precision = [.. GetIntervals(), .. GetPeaks(), .. GetNotes()];
+        if (ProposedChange.Find(context) is not { } change)
+        {
+            return new MemoBlock("impact", "Impact", tables, [.. precision, .. depths]);
+        }
+
+        List<MemoNote> notes = [ProposalConditions.DescribeSimulation(context)];
+        notes.AddRange([.. new FillNotes(context, change).DescribeFill(), .. precision]);
+        notes.AddRange(ProposalConditions.GetNotes(context.Campaign));
+        notes.AddRange(depths.Select(note => change.Books.Count > 0 ? ToBackground(note) : note));
+        var shown = notes.Select((note, index) => change.ChangesOnlyRates && index > 0 ? ToBackground(note) : note);
+        return new MemoBlock("impact", "Simulation", tables, [.. shown]);
     }
+
+    private static MemoNote ToBackground(MemoNote note) => note with { Rank = CaveatRank.Background };
 
     private IReadOnlyList<MemoTable> CreateTable()
     {
         var limits = context.Limits.Select(GetRows).OrderBy(rows => rows.Min(Rank)).SelectMany(rows => rows);
-        var objectives = context.Objectives.Where(objective => !objective.IsLimited);
+        var objectives = context.Objectives.Where(objective => !objective.IsLimited)
+            .Where(objective => !objective.IsExact || ProposedChange.Find(context) is null);
         var table = new TableBuilder<Row>([.. limits, .. objectives.Select(objective => new Row(objective, false))]);
         table.AddText("Measure (base case)", row => row.Criterion.Label + (row.IsUnderAttack ? ", best attack" : ""));
         foreach (var cell in _cells)
@@ -48,9 +59,9 @@ internal sealed class ImpactBlock(MemoContext context)
         table.Add(new MemoColumn($"{scope} stress", IsNumeric: true), row => FormatWorstCase(stressed, row));
         table.AddFigures("Limit", row => row.Criterion.LimitText);
         table.Add(new MemoColumn("Verdict"), FormatVerdicts);
-        foreach (var proposal in ProposalSummary.AppendToCells(context).Skip(_cells.Count))
+        foreach (var other in context.Cells.Where(cell => _cells.All(shown => shown.Index != cell.Index)))
         {
-            table.AddFigures(context.GetRole(proposal), row => FormatValue(proposal, row), isOptional: true);
+            table.AddFigures(context.GetRole(other), row => FormatValue(other, row), isOptional: true);
         }
 
         return table.Build();
@@ -76,7 +87,7 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <summary>Notes the intervals for which a comparison has no column, those of undecided limits first.</summary>
     private IEnumerable<MemoNote> GetIntervals()
     {
-        var limits = context.Limits.DistinctBy(limit => limit.Label).Where(_ => _cells.Count > 1)
+        var limits = context.Limits.DistinctBy(limit => limit.Label).Where(limit => _cells.Count > 1 && !limit.IsExact)
             .OrderByDescending(limit => _cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided)
             .ThenBy(limit => Rank(new Row(limit, false)));
         foreach (var limit in limits)
@@ -179,6 +190,8 @@ internal sealed class ImpactBlock(MemoContext context)
     private string FormatChangeOrInterval(Row row) =>
         _cells.Select(cell => GetEstimate(cell, row)).ToList() switch
         {
+            [_] when row.Criterion.IsExact => "exact",
+            _ when row.Criterion.IsExact => "",
             [{ } only] => row.Criterion.FormatInterval(only),
             [{ } from, { } to] => Figures.FormatChange(from.Value, to.Value, row.Criterion.Unit),
             _ => "",
@@ -186,7 +199,7 @@ internal sealed class ImpactBlock(MemoContext context)
 
     private static MemoValue FormatWorstCase(List<EvaluatedCell> cells, Row row)
     {
-        if (row.IsUnderAttack || cells.Count == 0 || !row.Criterion.HasDirection)
+        if (row.IsUnderAttack || cells.Count == 0 || row.Criterion is { HasDirection: false } or { IsExact: true })
         {
             return new MemoValue("");
         }

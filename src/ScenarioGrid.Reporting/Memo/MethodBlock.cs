@@ -82,7 +82,8 @@ internal static class MethodBlock
         return $"Figures cover {FormatHorizon(context.Campaign)}{condition}.{string.Concat(definitions)}";
     }
 
-    private static string Define(Criterion criterion) => criterion.StatisticLabel switch
+    /// <summary>Returns a sentence that defines a tail statistic, after a space, or an empty text.</summary>
+    public static string Define(Criterion criterion) => criterion.StatisticLabel switch
     {
         ['V', 'a', 'R', ' ', .. var level] => $" VaR {level} is the loss that {level} % of the paths do not exceed.",
         ['E', 'S', ' ', .. var level] => $" ES {level} is the mean of the values above percentile {level}.",

@@ -16,11 +16,14 @@ internal static class ParametersBlock
             return MemoBlock.Empty;
         }
 
+        if (ProposedChange.Find(context) is { } change)
+        {
+            return CreateSpecification(context, change);
+        }
+
         var first = context.Cells[0];
         var last = context.Cells[^1];
         var changed = MemoContext.GetDifferences(first, last).ToHashSet();
-        var proposal = ProposalSummary.Find(context);
-        changed.UnionWith(MemoContext.GetDifferences(first, proposal ?? first));
         var axes = context.Data.Axes.Index()
             .Where(axis => axis.Item.IsSwept || changed.Contains(axis.Index) || IsSet(context, axis.Index))
             .Select(axis => axis.Index)
@@ -28,10 +31,6 @@ internal static class ParametersBlock
         var table = new TableBuilder<int>(axes);
         table.AddText("Parameter", context.GetLabel);
         table.AddFigures(context.GetRole(first), axis => context.FormatSetting(axis, first.Settings[axis]));
-        if (proposal is not null && context.GetRole(first) != "Proposed")
-        {
-            table.AddFigures("Proposed", axis => context.FormatSetting(axis, proposal.Settings[axis]));
-        }
 
         var unchanged = context.RecommendsChange || IsKept(context) ? "keep" : "same";
         string FormatTarget(int axis, double[] settings) =>
@@ -43,8 +42,7 @@ internal static class ParametersBlock
             table.AddFigures("Next step", axis => FormatTarget(axis, nextStep));
         }
 
-        var repeatsProposal = context.Cells.Count > 1 && last.Index == proposal?.Index && !context.RecommendsChange;
-        if (!repeatsProposal && (context.Cells.Count > 1 || IsKept(context)))
+        if (context.Cells.Count > 1 || IsKept(context))
         {
             var role = context.Cells.Count > 1 ? context.GetRole(last) : "Recommended";
             table.AddFigures(role, axis => FormatTarget(axis, last.Settings));
@@ -52,14 +50,49 @@ internal static class ParametersBlock
 
         var changes = recommendation?.Changes ?? [];
         table.AddText("If reverted", axis => DescribeReversion(context, changes, axis), isOptional: true);
-        MemoNote[] notes = [.. ProposalSummary.GetNotes(context), .. GetNotes(context, recommendation)];
-        return new MemoBlock("parameters", "Parameters", table.Build(), notes);
+        return new MemoBlock("parameters", "Parameters", table.Build(), [.. GetNotes(context, recommendation)]);
+    }
+
+    /// <summary>Lists the terms of a proposal, and those of another configuration that is recommended.</summary>
+    private static MemoBlock CreateSpecification(MemoContext context, ProposedChange change)
+    {
+        var recommendation = context.RecommendsChange ? context.Data.Recommendation : null;
+        var isOther = recommendation is not null && recommendation.Cell.Index != change.Proposal.Index;
+        EvaluatedCell[] cells = [change.Current, change.Proposal, .. isOther ? new[] { recommendation!.Cell } : []];
+
+        var axes = cells.SelectMany(cell => MemoContext.GetDifferences(change.Current, cell));
+        var table = new TableBuilder<int>(axes.Distinct());
+        table.AddText("Parameter", context.GetLabel);
+        foreach (var cell in cells)
+        {
+            table.AddFigures(context.GetRole(cell), axis => context.FormatSetting(axis, cell.Settings[axis]));
+        }
+
+        List<MemoNote> notes = [];
+        if (isOther && context.HasChangeCost(cells[^1]))
+        {
+            var cost = context.FormatChangeCost(cells[^1]);
+            notes.Add(new MemoNote("Cost of change", $"The recommended values make {cost} liquidatable at once."));
+        }
+
+        if (recommendation?.NextStepSettings is { } nextStep)
+        {
+            table.AddFigures("Next step", axis => context.FormatSetting(axis, nextStep[axis]));
+            notes.Add(DescribeSteps(context, recommendation));
+        }
+
+        return new MemoBlock("parameters", "Specification", table.Build(), notes);
+    }
+
+    private static MemoNote DescribeSteps(MemoContext context, Recommendation recommendation)
+    {
+        var steps = $"The change takes {Prose.Count(recommendation.StepCount, "step")}.";
+        return new MemoNote("Next step", $"{steps} {DescribeNextStep(context, recommendation.NextStep)}");
     }
 
     private static bool IsKept(MemoContext context) =>
         context.Current is not null
-        && (context.Status is RunStatus.Pass or RunStatus.Conditional or RunStatus.NoLimits
-            || ProposalSummary.FindDecisive(context) is not null)
+        && context.Status is RunStatus.Pass or RunStatus.Conditional or RunStatus.NoLimits
         && context.Data.Recommendation?.Action == RecommendedAction.Keep;
 
     /// <summary>Returns true if a configuration of the memo departs from the scenario's value of a parameter.</summary>
@@ -113,8 +146,7 @@ internal static class ParametersBlock
 
         if (recommendation.NextStepSettings is not null)
         {
-            var steps = $"The change takes {Prose.Count(recommendation.StepCount, "step")}.";
-            yield return new MemoNote("Next step", $"{steps} {DescribeNextStep(context, recommendation.NextStep)}");
+            yield return DescribeSteps(context, recommendation);
         }
     }
 

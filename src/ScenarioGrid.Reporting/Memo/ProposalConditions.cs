@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -17,11 +18,31 @@ internal static class ProposalConditions
     /// <summary>The rules that were compared with the protocols' contracts (docs/validation.md).</summary>
     private static readonly string[] CheckedRules = ["aave-3.0", "aave-3.6", "morpho-blue"];
 
-    /// <summary>Returns notes on the price moves, main inputs and rules, or none if there is no proposal.</summary>
+    /// <summary>States the paths, price moves, other shocks and attacks, and defines the limited statistics.</summary>
+    public static MemoNote DescribeSimulation(MemoContext context)
+    {
+        const int MaxEvents = 3;
+        var campaign = context.Campaign;
+        var shocks = campaign.Shocks.Where(shock => shock.Time.Severity > 0).ToLookup(s => s.Kind.Name == "price-jump");
+        List<string> sentences = [$"{campaign.PathsText} random paths of {Prose.Duration(campaign.Grid.Horizon)}."];
+        sentences.AddRange(shocks[true].Take(MaxEvents).Select(shock => DescribeMove(campaign, shock)));
+        void Add(string label, IEnumerable<string> kinds)
+        {
+            var names = kinds.CountBy(kind => SettingLabels.ToLowerCase(SettingLabels.FromName(kind)))
+                .Select(kind => kind.Value > 1 ? $"{kind.Key} ({kind.Value})" : kind.Key).ToList();
+            sentences.AddRange(names.Count == 0 ? [] : [$"{label}: {Prose.Shorten(Prose.List(names), 16)}."]);
+        }
+
+        var others = shocks[true].Skip(MaxEvents).Concat(shocks[false]);
+        Add(shocks[true].Any() ? "Other shocks" : "Shocks", others.Select(shock => shock.Kind.Name));
+        Add("Attacks", campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Kind.Name));
+        var definitions = context.Limits.Concat(context.Objectives).Select(MethodBlock.Define).Distinct();
+        return new MemoNote("Simulated", string.Join(' ', sentences) + string.Concat(definitions));
+    }
+
+    /// <summary>Returns notes on the main inputs and the lending rules.</summary>
     public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
     {
-        var moves = campaign.Shocks.Where(shock => shock is { Kind.Name: "price-jump", Time.Severity: > 0 })
-            .Select(shock => DescribeMove(campaign, shock)).ToList();
         var lenders = campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending).ToList();
         var rules = lenders.SelectMany(spec => DescribeInputs(campaign, spec).Prepend(DescribeRules(campaign, spec)));
         var inputs = campaign.Instances.Where(spec => spec.Kind.Family is Family.Markets or Family.Venues)
@@ -30,16 +51,24 @@ internal static class ProposalConditions
             .Select(spec => $"Borrowers of {Prose.Quote(spec.Name)} never repay or add collateral.");
         MemoNote[] notes =
         [
-            new("Base case", Join(moves)),
             new("Main inputs", Join([.. borrowers, .. inputs])),
             new("Lending rules", Join([.. rules])) { Rank = CaveatRank.Background },
         ];
-        return notes.Where(note => campaign.Proposal is not null && note.Text.Length > 0);
+        return notes.Where(note => note.Text.Length > 0);
+    }
+
+    /// <summary>Returns the label of an instance, in which the assets of books keep their spelling.</summary>
+    private static string Name(Campaign campaign, string instance)
+    {
+        var symbols = campaign.Instances.SelectMany(spec => spec.Kind.Data).OfType<PositionBook>()
+            .SelectMany(book => book.Assets).Select(asset => asset.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var words = Prose.GetWords(SettingLabels.FromName(instance));
+        return string.Join(' ', words.Select(word => symbols.TryGetValue(word, out var symbol) ? symbol : word));
     }
 
     private static string DescribeMove(Campaign campaign, ShockSpec shock)
     {
-        var market = SettingLabels.FromName(shock.Target);
+        var market = Name(campaign, shock.Target);
         var isAsWritten = shock is { Time: { Severity: 1, IsNested: false, Scale: 1 } }
             && campaign.Sweep.Axes.All(axis => axis.Owner != shock.Name);
         if (!isAsWritten)
@@ -102,7 +131,7 @@ internal static class ProposalConditions
 
     private static IEnumerable<string> DescribeInputs(Campaign campaign, InstanceSpec spec)
     {
-        var owner = SettingLabels.FromName(spec.Name);
+        var owner = Name(campaign, spec.Name);
         foreach (var name in spec.WrittenParameters.Intersect(KeyInputs).Where(name => IsFixed(campaign, spec, name)))
         {
             var index = spec.Kind.IndexOf(name);

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
@@ -26,44 +25,5 @@ internal static class ProposalSummary
 
     /// <summary>Returns the configurations whose figures are compared side by side, at most two.</summary>
     public static IReadOnlyList<EvaluatedCell> GetComparedCells(MemoContext context) =>
-        context.Current is null ? context.Cells : [.. AppendToCells(context).Take(2)];
-
-    /// <summary>Returns a note with the proposal's verdict, its figures and the cost of adopting it.</summary>
-    public static IEnumerable<MemoNote> GetNotes(MemoContext context)
-    {
-        if (Find(context) is not { } cell || context.Limits.Count == 0)
-        {
-            yield break;
-        }
-
-        var text = $"Verdict: {FormatVerdict(context, cell)}. {context.DescribeTightestLimit(cell.Limits)} "
-            + "in the base case.";
-        var worst = cell.StressCases.Where(result => result.Limits.Length > 0)
-            .OrderByDescending(result => result.Fails).ThenBy(result => result.Limits.Min(limit => limit.Margin));
-        if (worst.FirstOrDefault() is { } stress)
-        {
-            text += $" {context.DescribeTightestLimit(stress.Limits)} in {context.NameCase(stress.Name)}.";
-        }
-
-        if (context.FormatChangeCost(cell) is { } cost)
-        {
-            text += (DataNotes.HasMergedAccounts(context.Campaign), context.HasChangeCost(cell)) switch
-            {
-                (true, false) => " It makes no simulated account liquidatable at once, but merging can hide some.",
-                (true, true) => $" It makes about {cost} liquidatable at once, measured with small accounts merged.",
-                _ => $" It makes {cost} liquidatable at once.",
-            };
-        }
-
-        yield return new MemoNote("Proposal", text);
-    }
-
-    private static bool DependsOnTimeStep(MemoContext context, EvaluatedCell cell) =>
-        context.GetFindings(FindingCode.TimeStepChangesVerdict, FindingCode.TimeStepNotChecked)
-            .Any(finding => finding.Cell == cell.Index);
-
-    private static string FormatVerdict(MemoContext context, EvaluatedCell cell) =>
-        cell.Passes && DependsOnTimeStep(context, cell)
-            ? "undecided (time step)"
-            : context.FormatQualifiedVerdict(cell).Text;
+        ProposedChange.Find(context) is { } change ? [change.Current, change.Proposal] : context.Cells;
 }

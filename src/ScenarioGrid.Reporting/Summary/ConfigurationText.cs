@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -86,7 +87,28 @@ public static class ConfigurationText
     private static string DescribeField(Axis axis) => $"the {DisplayNames.FromIdentifier(axis.Field)}";
 
     /// <summary>Formats a value of a parameter. Durations are spelled out, as in "15 minutes".</summary>
-    public static string FormatValue(Axis axis, double value) => axis.Unit?.Symbol == "s" && double.IsFinite(value)
-        ? Prose.Duration(value)
-        : axis.FormatValue(value);
+    /// <remarks>All values of an axis have the same unit, however the file writes them.</remarks>
+    public static string FormatValue(Axis axis, double value) => axis.Unit switch
+    {
+        null when axis.Field.Split('.') is ["assets" or "modes", _, ..] => BookFigures.FormatTerm(value, null),
+        { } unit when double.IsFinite(value) => FormatQuantity(axis, unit, value),
+        _ => axis.FormatValue(value),
+    };
+
+    private static string FormatQuantity(Axis axis, UnitInfo unit, double value)
+    {
+        var suffixes = axis.ExtraLabels.Values.Concat(axis.LevelLabels ?? []).Where(text => text != Quantity.NoneText)
+            .Select(text => text.TrimStart([.. "+-.0123456789 "]));
+        var isMixed = suffixes.Distinct().Count() > 1;
+        var rate = QuantityFormat.ChooseRateSuffix(unit, axis.Bounds.High);
+        var needsDigits = unit == Number.Info && !axis.IsSwept;
+        return unit switch
+        {
+            { Symbol: "s" } => Prose.Duration(value),
+            _ when BookFigures.IsAssetUnit(unit) || needsDigits => BookFigures.FormatTerm(value, unit),
+            _ when isMixed && rate.Suffix is not null => QuantityFormat.Text(value, unit, rate),
+            _ when isMixed && unit == Fraction.Info => Figures.FormatExact(value, unit),
+            _ => axis.FormatValue(value),
+        };
+    }
 }

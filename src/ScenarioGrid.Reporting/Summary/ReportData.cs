@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -33,6 +34,9 @@ public sealed class ReportData : ResultLookup
     }
 
     public RunOutcome Outcome { get; }
+
+    /// <summary>The plan from which reports read the parameters of a configuration.</summary>
+    internal ScenarioPlan Plan => field ??= new ScenarioPlan(Campaign with { RareEvent = null });
 
     public Frontier Frontier => Outcome.Frontier;
 

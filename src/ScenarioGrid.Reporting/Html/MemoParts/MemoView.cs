@@ -41,7 +41,10 @@ public sealed class MemoView
     /// <summary>The reason why there is no chart, or null.</summary>
     public string? ChartError { get; }
 
-    public IEnumerable<LinkView> Menu => Memo.BlocksAfterChart
+    /// <summary>True if the caveats follow the blocks instead of the verdict.</summary>
+    public bool HasCaveatSection => Memo.IsPost && (Memo.Caveats.Count > 0 || Memo.UncoveredLoss is not null);
+
+    public IEnumerable<LinkView> Menu => (Memo.IsPost ? Memo.BlocksBeforeChart : []).Concat(Memo.BlocksAfterChart)
         .Select(block => new LinkView(block.Title, $"#{GetId(block)}")).Prepend(new LinkView("Verdict", "#verdict"));
 
     /// <summary>Returns the element id of a block, which differs from those of the appendix.</summary>

@@ -90,6 +90,19 @@ public class DecisionChartTests
     }
 
     [Fact]
+    public void Identical_bars_are_drawn_once()
+    {
+        var picture = new Picture("Title");
+        var bar = new Bar("current", Estimate.Exact(1e6, 8), new VerdictLabel(Verdict.Pass));
+        var group = new BarGroup("A", [bar, bar with { Role = "proposed" }]);
+        var figure = DecidingFigure.Choose(new ReportData(SampleOutcome.TwoAxes()));
+
+        BarChart.Add(picture, figure, [group, group with { Label = "B" }]);
+
+        Assert.Equal("A and B, current and proposed, 1M USD, pass.", picture.Description);
+    }
+
+    [Fact]
     public void Costs_are_shown_by_cause_below_their_total()
     {
         var outcome = SampleOutcome.FourAxes();

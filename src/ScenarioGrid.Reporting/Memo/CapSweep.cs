@@ -1,0 +1,87 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The configurations of a run that differ only in one cap.</summary>
+/// <param name="Axis">The index of the cap among the settings.</param>
+/// <param name="Cells">At least three configurations, by ascending cap.</param>
+/// <param name="Criteria">The limits, with the one that most caps miss first, or else the objectives.</param>
+internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<Criterion> Criteria)
+{
+    private const int MinCaps = 3;
+    private const int MaxRows = 8;
+
+    /// <summary>Returns true for a supply cap, a borrow cap or a debt cap.</summary>
+    public static bool IsCap(Axis axis) => axis.Field.Split('.')[^1] is "supplyCap" or "borrowCap" or "debtCap";
+
+    /// <summary>Returns the first cap for which the run has enough values, or null.</summary>
+    public static CapSweep? Find(MemoContext context)
+    {
+        var data = context.Data;
+        var marked = ProposalSummary.AppendToCells(context).Reverse().ToList();
+        foreach (var (index, axis) in data.Axes.Index().Where(entry => IsCap(entry.Item)))
+        {
+            List<EvaluatedCell> GetLine(EvaluatedCell through) => [.. marked.Concat(data.Cells)
+                .Where(cell => MemoContext.GetDifferences(cell, through).All(other => other == index))
+                .DistinctBy(cell => cell.Settings[index]).OrderBy(cell => cell.Settings[index])];
+
+            var anchors = marked.Concat(data.Cells.Where(cell => cell.IsSwept && axis.IsSwept).Take(1));
+            if (anchors.Select(GetLine).FirstOrDefault(line => line.Count >= MinCaps) is { } cells
+                && RankCriteria(context, cells) is { Count: > 0 } criteria)
+            {
+                return new CapSweep(index, cells, criteria);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the role of a configuration in lower case, or an empty text if it has none.</summary>
+    public static string GetRole(MemoContext context, EvaluatedCell cell) =>
+        ProposalSummary.AppendToCells(context).Any(marked => marked.Index == cell.Index)
+            ? context.GetRole(cell).ToLowerInvariant()
+            : "";
+
+    /// <summary>Returns the first criterion in the worst stress case, or NaN if there is none.</summary>
+    public double GetStressedValue(EvaluatedCell cell) =>
+        Criteria[0] is { IsExact: false } first && first.FindWorstCase(cell) is { } worst && first.IsComparable(worst)
+            ? first.GetValue(worst)
+            : double.NaN;
+
+    /// <summary>Tabulates the caps. A long sweep keeps those with a role and those where the verdict changes.</summary>
+    public MemoBlock CreateBlock(MemoContext context)
+    {
+        bool Differs(int row, int other) => Cells.ElementAtOrDefault(other)?.Verdict != Cells[row].Verdict;
+        bool HasRole(int row) => GetRole(context, Cells[row]).Length > 0;
+        string Name(EvaluatedCell cell) => context.FormatSetting(Axis, cell.Settings[Axis])
+            + (GetRole(context, cell) is { Length: > 0 } role ? $" ({role})" : "");
+
+        var rows = Enumerable.Range(0, Cells.Count).OrderByDescending(HasRole)
+            .ThenByDescending(row => Differs(row, row - 1) || Differs(row, row + 1)).Take(MaxRows).Order();
+        var table = new TableBuilder<EvaluatedCell>(rows.Select(row => Cells[row]));
+        table.AddText(context.GetLabel(Axis), Name);
+        void Add(Criterion criterion) => table.AddFigures(
+            criterion.Label, cell => criterion.Format(context.GetEstimate(cell, criterion).Value),
+            isOptional: criterion != Criteria[0]);
+
+        Add(Criteria[0]);
+        table.AddFigures(
+            "Worst stress", cell => GetStressedValue(cell) is not double.NaN and var v ? Criteria[0].Format(v) : "");
+        Criteria.Skip(1).Take(1).ToList().ForEach(Add);
+        table.Add(new MemoColumn("Verdict"), context.FormatQualifiedVerdict);
+        return new MemoBlock("caps", "Results by cap", table.Build(cell => cell.Index), []);
+    }
+
+    private static IReadOnlyList<Criterion> RankCriteria(MemoContext context, List<EvaluatedCell> cells)
+    {
+        int CountMisses(Criterion limit) => cells.Count(cell => cell.StressCases.Select(result => result.Limits)
+            .Append(cell.Limits).Any(limits => limits.Length > 0 && limits[limit.Position].Verdict != Verdict.Pass));
+
+        return context.Limits.Count == 0
+            ? [.. context.Objectives.OrderBy(objective => objective.IsExact)]
+            : [.. context.Limits.OrderByDescending(CountMisses).ThenBy(limit => limit.IsExact)];
+    }
+}

@@ -1,0 +1,117 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The parts of a memo that make it a post about a proposal.</summary>
+internal sealed class ProposalPost
+{
+    /// <summary>The words of the campaign's name, the chart's caption and other fixed text of a layout.</summary>
+    private const int LayoutWords = 15;
+
+    /// <summary>The length above which the campaign's description moves to the appendix.</summary>
+    private const int MaxDescriptionWords = 60;
+
+    private readonly MemoContext _context;
+    private readonly ProposedChange _change;
+    private readonly List<(string Lender, ChangeSummary Summary)> _summaries;
+
+    public ProposalPost(MemoContext context, ProposedChange change)
+    {
+        _context = context;
+        _change = change;
+        var depths = new DepthNotes(context, change.Proposal.Index);
+        _summaries = [.. change.Books.Select(book => (book.Lender.Name,
+            ChangeSummary.Create(book.Comparison, asset => depths.FindLiquidity(book.Lender, asset))))];
+    }
+
+    /// <summary>True if the simulation neither depends on the proposal nor stands in its way.</summary>
+    public bool FoldsSimulation => _change is { ChangesOnlyRates: true, Proposal.Verdict: Verdict.Pass }
+        && !_change.Proposal.IsConditional && !_context.Limits.Any(limit => limit.IsExact);
+
+    /// <summary>Returns the caveats that follow from the type of change.</summary>
+    public IEnumerable<MemoNote> GetCaveats()
+    {
+        var notes = _summaries.SelectMany(entry => entry.Summary.Blocks).SelectMany(block => block.Notes);
+        var withoutRuns = _context.Campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending)
+            .Where(spec => spec.Kind.IndexOf("depositRunSpeed") is >= 0 and var index && spec.Values[index] == 0);
+        var changesRates = _change.Axes.Any(axis =>
+            axis.Field.StartsWith("rate", StringComparison.Ordinal) && withoutRuns.Any(s => s.Name == axis.Owner));
+        return notes.Concat(changesRates ? [ExactBlocks.RunNotTested with { Text = "A run on deposits." }] : [])
+            .Concat(new FillNotes(_context, _change).DescribeDollarLoans());
+    }
+
+    /// <summary>Adds the exact figures to a memo, and moves notes to the appendix until it is short enough.</summary>
+    public DecisionMemo Arrange(DecisionMemo memo)
+    {
+        var headline = string.Join(' ', memo.Verdict);
+        var sentences = _summaries.SelectMany(entry => entry.Summary.Sentences).ToList();
+        var effects = sentences.FindAll(text => !headline.Contains(text.TrimEnd('.'), StringComparison.Ordinal));
+        effects.AddRange(DescribeSimulatedEffect());
+
+        var isLong = Prose.GetWords(memo.Description).Length > MaxDescriptionWords;
+        var appendix = memo.Appendix.Except(sentences).Concat(isLong ? [memo.Description] : []);
+        memo = memo with
+        {
+            IsPost = true,
+            FoldsSimulation = FoldsSimulation,
+            Description = isLong ? "" : memo.Description,
+            Effects = effects,
+            ExactFigures = [.. _summaries.SelectMany(GetBlocks)],
+            UncoveredLoss = _change.ChangesOnlyRates ? null : memo.UncoveredLoss,
+            Appendix = [.. appendix],
+        };
+
+        // The first two notes state what was simulated.
+        while (CountWords(memo) > DecisionMemo.MaxPostWords && memo.Impact.Notes is [_, _, .., var last])
+        {
+            var impact = memo.Impact with { Notes = [.. memo.Impact.Notes.SkipLast(1)] };
+            memo = memo with { Impact = impact, Appendix = [.. memo.Appendix, $"{last.Label}: {last.Text}"] };
+        }
+
+        return memo;
+    }
+
+    private static int CountWords(DecisionMemo memo)
+    {
+        var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).ToList();
+        var notes = blocks.SelectMany(block => block.Notes).Append(memo.MorePaths).Append(memo.UncoveredLoss);
+        List<string> texts = [VerdictText.Label(memo.Status), memo.Title, memo.Description, .. memo.Verdict];
+        texts.AddRange([.. memo.Effects, .. memo.Caveats, .. blocks.Select(block => block.Title)]);
+        texts.AddRange(notes.Select(note => $"{note?.Label} {note?.Text} {note?.Command}"));
+        return LayoutWords + texts.Sum(text => Prose.GetWords(text).Length);
+    }
+
+    private IEnumerable<MemoBlock> GetBlocks((string Lender, ChangeSummary Summary) entry, int position)
+    {
+        foreach (var block in entry.Summary.Blocks.Where(block => block.Id != ChangeSummary.SpecificationId))
+        {
+            var shown = block with { Notes = [.. block.Notes.Where(note => note.Rank is null)] };
+            yield return _summaries.Count == 1
+                ? shown
+                : shown with { Id = $"{block.Id}-{position}", Title = $"{block.Title} ({entry.Lender})" };
+        }
+    }
+
+    /// <summary>Describes the liquidations of a change that no book shows, or the lack of any effect.</summary>
+    private IEnumerable<string> DescribeSimulatedEffect()
+    {
+        if (_change.ChangesOnlyRates)
+        {
+            yield return "These rates do not enter the simulation of losses.";
+        }
+
+        var costs = _context.Data.Outcome.Evidence.ChangeCosts.Where(cost =>
+            cost.Cell == _change.Proposal.Index && !_summaries.Exists(entry => entry.Lender == cost.Instance)).ToList();
+        if (costs.Sum(cost => cost.Liquidatable) is > 0 and var amount)
+        {
+            yield return $"{Figures.FormatDollars(amount)} of the simulated positions becomes liquidatable at once.";
+        }
+        else if (costs.Count > 0 && _summaries.Count == 0)
+        {
+            yield return "No simulated position becomes liquidatable at once.";
+        }
+    }
+}

@@ -1,0 +1,49 @@
+using System.Runtime.CompilerServices;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The current and the proposed configuration of a run, with the books that differ between them.</summary>
+internal sealed class ProposedChange
+{
+    /// <summary>Every format and chart of a run needs the comparison, which reads all accounts.</summary>
+    private static readonly ConditionalWeakTable<ReportData, ProposedChange> Known = [];
+
+    private ProposedChange(ReportData data, EvaluatedCell current, EvaluatedCell proposal)
+    {
+        Current = current;
+        Proposal = proposal;
+        Axes = [.. MemoContext.GetDifferences(current, proposal).Select(axis => data.Axes[axis])];
+
+        var instances = data.Campaign.Instances;
+        var hasBook = instances.Any(spec => spec.Kind.Data.OfType<PositionBook>().Any());
+        var books = hasBook ? BookComparison.Find(data.Plan, current.Settings, proposal.Settings) : [];
+        Books = [.. books.Select(book => (instances.First(spec => spec.Name == book.Lender), book.Comparison))];
+        Assets = [.. Books.SelectMany(book => ChangedAsset.List(book.Comparison))];
+    }
+
+    public EvaluatedCell Current { get; }
+
+    public EvaluatedCell Proposal { get; }
+
+    /// <summary>The settings that the proposal changes.</summary>
+    public IReadOnlyList<Axis> Axes { get; }
+
+    public IReadOnlyList<(InstanceSpec Lender, BookComparison Comparison)> Books { get; }
+
+    public IReadOnlyList<ChangedAsset> Assets { get; }
+
+    /// <summary>True if only the rates of a book's assets change, which the simulation does not use.</summary>
+    public bool ChangesOnlyRates => Axes.Count > 0 && Axes.Count == Books.SelectMany(book => book.Comparison.Changes)
+        .Count(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
+
+    /// <summary>Returns the change, or null unless both configurations have reliable results.</summary>
+    public static ProposedChange? Find(MemoContext context) =>
+        context.Current is { } current && ProposalSummary.Find(context) is { } cell && cell.Index != current.Index
+            ? Known.GetValue(context.Data, data => new ProposedChange(data, current, cell))
+            : null;
+}
