@@ -26,7 +26,8 @@ internal static class CapChart
             Trace("Worst stress case", Paint.Unsure, sweep.GetStressedValue),
             Trace(figure.IsExact ? "Exact figure" : "Base case", Paint.Accent, GetBaseValue),
         ];
-        curves.RemoveAll(curve => CountValues(curve) == 0);
+        var isStressHidden = cells.All(c => figure.Format(sweep.GetStressedValue(c)) == figure.Format(GetBaseValue(c)));
+        curves.RemoveAll(curve => CountValues(curve) == 0 || (isStressHidden && curve.Paint == Paint.Unsure));
         if (curves.TrueForAll(curve => CountValues(curve) == 1))
         {
             return null;

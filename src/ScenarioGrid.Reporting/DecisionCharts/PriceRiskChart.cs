@@ -71,10 +71,16 @@ internal static class PriceRiskChart
             return new Curve(name, paint, [.. debts.Select((debt, percent) => ((double)percent / MaxPercent, debt))]);
         }
 
-        Curve[] Compare(string name, double[] current, double[] proposed, Paint before, Paint after) =>
-            current.SequenceEqual(proposed)
-                ? [Trace(name, after, proposed)]
-                : [Trace($"{name}, current", before, current), Trace($"{name}, proposed", after, proposed)];
+        IEnumerable<Curve> Compare(string name, double[] current, double[] proposed, Paint before, Paint after)
+        {
+            var differs = !current.SequenceEqual(proposed);
+            if (differs && current.Max() > 0)
+            {
+                yield return Trace($"{name}, current", before, current);
+            }
+
+            yield return Trace(differs ? $"{name}, proposed" : name, after, proposed);
+        }
 
         Curve[] curves =
         [

@@ -94,12 +94,11 @@ public sealed class ConsoleMemo
         var figures = _memo.ExactFigures is [var first, ..] ? first : _memo.Parameters;
         var impact = _memo.FoldsSimulation ? MemoBlock.Empty : _memo.Impact;
         var hasSweep = !_memo.Caps.IsEmpty;
-        var hasAlternative = _memo.Parameters.Tables.Any(table => table.Columns.Count > 3);
         var body = _memo.BlocksBeforeChart.Concat(_memo.BlocksAfterChart).ToList();
 
         List<(Section, int)> order = [.. Rows(_memo.Caps, MaxLines), .. Rows(figures, 3)];
-        order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Rows(_memo.Parameters, hasAlternative ? 3 : 0)]);
-        order.AddRange([.. Rows(figures, 6), .. Notes(impact, 2), .. Rows(impact, 4)]);
+        order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Notes(impact, 2)]);
+        order.AddRange([.. Rows(figures, 6), .. Rows(impact, 4)]);
         order.AddRange(Rows(_memo.Parameters, _memo.Parameters.Tables is [{ Rows.Count: 1 }] ? 0 : MaxLines));
         order.AddRange(body.SelectMany(block => Rows(block, 3)));
         order.AddRange(body.SelectMany(block => Rows(block, MaxLines).Concat(Notes(block, MaxLines))));

@@ -23,8 +23,8 @@ internal static class DataNotes
         .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.");
 
     /// <summary>Returns a caveat if a lender's oracle does not follow the market of its token.</summary>
-    public static IEnumerable<string> DescribeFixedOracles(Campaign campaign) =>
-        from names in ListUsedByLenders(campaign, spec => FixedOracles.Contains(spec.Kind.Name))
+    public static IEnumerable<string> DescribeFixedOracles(Campaign campaign, Func<string, bool> isSelected) =>
+        from names in ListUsedByLenders(campaign, s => FixedOracles.Contains(s.Kind.Name) && isSelected(s.Name))
         select $"The oracle price of {names} ignores the token's market. A discount triggers no liquidation, "
             + "so the loss depends on the discount that is assumed.";
 

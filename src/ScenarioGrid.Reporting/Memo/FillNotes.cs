@@ -24,7 +24,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
             new MemoNote("Caps", (lenders.Count > 1 ? $"{entry.Item.Name}: " : "") + Describe(entry.Index)));
     }
 
-    /// <summary>Returns the largest exposure to new deposits that borrow more dollars than today's do.</summary>
+    /// <summary>Returns the exposure to new deposits that borrow more dollars than today's do.</summary>
     public IEnumerable<MemoNote> DescribeDollarLoans()
     {
         var raised = change.Assets.Where(asset => asset.Proposed.SupplyRoom > asset.Current.SupplyRoom)
@@ -73,9 +73,10 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         double GetDebt(ScenarioPlan of, EvaluatedCell cell) => new CaseExposure(of, cell.Settings).GetLargest([lender]);
 
         // The switch "assets.WETH.fillSupplyCap" belongs to the cap "assets.WETH.supplyCap".
+        var caps = spec.FilledCaps.Select(name => name.Replace("fill", "", StringComparison.Ordinal)).ToList();
+        bool IsFilled(string name) => caps.Exists(cap => name.EndsWith(cap, StringComparison.OrdinalIgnoreCase));
         bool HasCap(EvaluatedCell cell) => spec.Kind.Parameters.Zip(plan.GetParameterValues(lender, cell.Settings))
-            .Any(cap => cap.Second < Quantity.None && spec.FilledCaps.Any(name => cap.First.Name.EndsWith(
-                name.Replace("fill", "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase)));
+            .Any(cap => !cap.First.IsSwitch && cap.Second < Quantity.None && IsFilled(cap.First.Name));
 
         EvaluatedCell[] cells = [change.Current, change.Proposal];
         var debts = Array.ConvertAll(cells, cell => GetDebt(plan, cell));
@@ -84,7 +85,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         {
             true when change.Assets.Any(asset => asset.IsListing) => "New accounts fill the cap at the maximum LTV.",
             true => "Today's loans grow at the same health factors until the caps are full.",
-            _ when !spec.FilledCaps.Any() => "The campaign does not fill the caps.",
+            _ when caps.Count == 0 => "The campaign does not fill the caps.",
             _ => cells.Any(HasCap) ? "The caps add no loans." : "There is no cap to fill.",
         };
         var uncapped = cells.Where(cell => !HasCap(cell)).ToList() is [var open]

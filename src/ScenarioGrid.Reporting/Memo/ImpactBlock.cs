@@ -30,8 +30,8 @@ internal sealed class ImpactBlock(MemoContext context)
             return new MemoBlock("impact", "Impact", tables, [.. precision, .. depths]);
         }
 
-        List<MemoNote> notes = [ProposalConditions.DescribeSimulation(context)];
-        notes.AddRange([.. new FillNotes(context, change).DescribeFill(), .. precision]);
+        List<MemoNote> notes = [.. new FillNotes(context, change).DescribeFill()];
+        notes.AddRange([ProposalConditions.DescribeSimulation(context, change), .. precision]);
         notes.AddRange(ProposalConditions.GetNotes(context.Campaign));
         notes.AddRange(depths.Select(note => change.Books.Count > 0 ? ToBackground(note) : note));
         var shown = notes.Select((note, index) => change.ChangesOnlyRates && index > 0 ? ToBackground(note) : note);
@@ -59,11 +59,6 @@ internal sealed class ImpactBlock(MemoContext context)
         table.Add(new MemoColumn($"{scope} stress", IsNumeric: true), row => FormatWorstCase(stressed, row));
         table.AddFigures("Limit", row => row.Criterion.LimitText);
         table.Add(new MemoColumn("Verdict"), FormatVerdicts);
-        foreach (var other in context.Cells.Where(cell => _cells.All(shown => shown.Index != cell.Index)))
-        {
-            table.AddFigures(context.GetRole(other), row => FormatValue(other, row), isOptional: true);
-        }
-
         return table.Build();
     }
 

@@ -35,16 +35,21 @@ internal static class MemoCaveats
         var proposed = context.Proposed is { } other ? context.Name(other) : null;
         var timeStepRank = TimeStepText.FindReason(assessment) is null ? CaveatRank.Contradiction : CaveatRank.Status;
         var attacks = new AttackSummary(context);
-        var pegs = PegText.Describe(campaign);
+        var change = ProposedChange.Find(context);
+        var pegs = PegText.Describe(campaign).ToLookup(peg => change?.Concerns(peg.Factor) ?? true, peg => peg.Text);
+        IEnumerable<string> DescribeOracles(bool areRelevant) =>
+            DataNotes.DescribeFixedOracles(campaign, name => (change?.ConcernsOracle(name) ?? true) == areRelevant);
+
         Add(CaveatRank.Contradiction, [.. DescribeWorstCircumstance(context), .. attacks.DescribeBreachAtLoss()]);
         Add(timeStepRank, TimeStepText.GetWarnings(campaign, assessment, proposed));
         Add(CaveatRank.Unchecked, attacks.DescribeMissingSearch());
         Add(CaveatRank.Unchecked, TimeStepText.GetUnresolved(campaign, assessment));
-        Add(CaveatRank.Input, [.. DataNotes.DescribeFixedOracles(campaign), .. pegs.Take(1)]);
+        Add(CaveatRank.Input, [.. DescribeOracles(areRelevant: true), .. pegs[true].Take(1)]);
         Add(CaveatRank.Input, [.. DataNotes.DescribeStatedDepth(campaign), .. DataNotes.GetWarnings(campaign)]);
         Add(CaveatRank.Choice, [.. DescribeAddedDowntime(context), .. DescribeUndecidedOption(context)]);
         Add(CaveatRank.Choice, DescribeRangeEnds(context));
-        Add(CaveatRank.Scope, pegs.Skip(1));
+        Add(CaveatRank.Scope, pegs[true].Skip(1));
+        Add(CaveatRank.Background, [.. DescribeOracles(areRelevant: false), .. pegs[false]]);
         foreach (var note in notes.Where(note => note.Rank is not null))
         {
             Add(note.Rank!.Value, $"{note.Label}: {note.Text}");

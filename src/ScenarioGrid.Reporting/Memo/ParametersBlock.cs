@@ -53,29 +53,17 @@ internal static class ParametersBlock
         return new MemoBlock("parameters", "Parameters", table.Build(), [.. GetNotes(context, recommendation)]);
     }
 
-    /// <summary>Lists the terms of a proposal, and those of another configuration that is recommended.</summary>
+    /// <summary>Lists the terms that a proposal changes.</summary>
     private static MemoBlock CreateSpecification(MemoContext context, ProposedChange change)
     {
-        var recommendation = context.RecommendsChange ? context.Data.Recommendation : null;
-        var isOther = recommendation is not null && recommendation.Cell.Index != change.Proposal.Index;
-        EvaluatedCell[] cells = [change.Current, change.Proposal, .. isOther ? new[] { recommendation!.Cell } : []];
-
-        var axes = cells.SelectMany(cell => MemoContext.GetDifferences(change.Current, cell));
-        var table = new TableBuilder<int>(axes.Distinct());
+        var table = new TableBuilder<int>(MemoContext.GetDifferences(change.Current, change.Proposal));
         table.AddText("Parameter", context.GetLabel);
-        foreach (var cell in cells)
-        {
-            table.AddFigures(context.GetRole(cell), axis => context.FormatSetting(axis, cell.Settings[axis]));
-        }
+        table.AddFigures("Current", axis => context.FormatSetting(axis, change.Current.Settings[axis]));
+        table.AddFigures("Proposed", axis => context.FormatSetting(axis, change.Proposal.Settings[axis]));
 
         List<MemoNote> notes = [];
-        if (isOther && context.HasChangeCost(cells[^1]))
-        {
-            var cost = context.FormatChangeCost(cells[^1]);
-            notes.Add(new MemoNote("Cost of change", $"The recommended values make {cost} liquidatable at once."));
-        }
-
-        if (recommendation?.NextStepSettings is { } nextStep)
+        var recommendation = context.RecommendsChange ? context.Data.Recommendation : null;
+        if (recommendation?.NextStepSettings is { } nextStep && recommendation.Cell.Index == change.Proposal.Index)
         {
             table.AddFigures("Next step", axis => context.FormatSetting(axis, nextStep[axis]));
             notes.Add(DescribeSteps(context, recommendation));

@@ -13,17 +13,19 @@ internal static class ProposalConditions
     private const string Depth = "depthAt2Percent";
     private const string ProtocolFee = "protocolFee";
 
-    private static readonly string[] KeyInputs = ["volatility", Depth, "liquidity", "closeFactor", ProtocolFee];
+    private static readonly string[] KeyInputs =
+        ["volatility", Depth, "depthScale", "liquidity", "closeFactor", ProtocolFee];
 
     /// <summary>The rules that were compared with the protocols' contracts (docs/validation.md).</summary>
     private static readonly string[] CheckedRules = ["aave-3.0", "aave-3.6", "morpho-blue"];
 
     /// <summary>States the paths, price moves, other shocks and attacks, and defines the limited statistics.</summary>
-    public static MemoNote DescribeSimulation(MemoContext context)
+    public static MemoNote DescribeSimulation(MemoContext context, ProposedChange change)
     {
         const int MaxEvents = 3;
         var campaign = context.Campaign;
-        var shocks = campaign.Shocks.Where(shock => shock.Time.Severity > 0).ToLookup(s => s.Kind.Name == "price-jump");
+        var shocks = campaign.Shocks.Where(shock => shock.Time.Severity > 0)
+            .OrderByDescending(shock => change.Concerns(shock.Target)).ToLookup(s => s.Kind.Name == "price-jump");
         List<string> sentences = [$"{campaign.PathsText} random paths of {Prose.Duration(campaign.Grid.Horizon)}."];
         sentences.AddRange(shocks[true].Take(MaxEvents).Select(shock => DescribeMove(campaign, shock)));
         void Add(string label, IEnumerable<string> kinds)

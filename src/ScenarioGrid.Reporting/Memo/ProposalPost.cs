@@ -1,15 +1,14 @@
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
 /// <summary>The parts of a memo that make it a post about a proposal.</summary>
 internal sealed class ProposalPost
 {
-    /// <summary>The words of the campaign's name, the chart's caption and other fixed text of a layout.</summary>
-    private const int LayoutWords = 15;
+    /// <summary>The words of the status, the campaign's name and other fixed text of a layout.</summary>
+    private const int LayoutWords = 20;
 
     /// <summary>The length above which the campaign's description moves to the appendix.</summary>
     private const int MaxDescriptionWords = 60;
@@ -47,9 +46,8 @@ internal sealed class ProposalPost
     public DecisionMemo Arrange(DecisionMemo memo)
     {
         var headline = string.Join(' ', memo.Verdict);
-        var sentences = _summaries.SelectMany(entry => entry.Summary.Sentences).ToList();
+        var sentences = _summaries.SelectMany(entry => entry.Summary.Sentences).Concat(DescribeSimulation()).ToList();
         var effects = sentences.FindAll(text => !headline.Contains(text.TrimEnd('.'), StringComparison.Ordinal));
-        effects.AddRange(DescribeSimulatedEffect());
 
         var isLong = Prose.GetWords(memo.Description).Length > MaxDescriptionWords;
         var appendix = memo.Appendix.Except(sentences).Concat(isLong ? [memo.Description] : []);
@@ -71,6 +69,16 @@ internal sealed class ProposalPost
             memo = memo with { Impact = impact, Appendix = [.. memo.Appendix, $"{last.Label}: {last.Text}"] };
         }
 
+        if (CountWords(memo) > DecisionMemo.MaxPostWords && memo.Description.Length > 0)
+        {
+            memo = memo with { Description = "", Appendix = [.. memo.Appendix, memo.Description] };
+        }
+
+        while (CountWords(memo) > DecisionMemo.MaxPostWords && memo.Caveats is [_, .., var least])
+        {
+            memo = memo with { Caveats = [.. memo.Caveats.SkipLast(1)], Appendix = [least, .. memo.Appendix] };
+        }
+
         return memo;
     }
 
@@ -78,7 +86,7 @@ internal sealed class ProposalPost
     {
         var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).ToList();
         var notes = blocks.SelectMany(block => block.Notes).Append(memo.MorePaths).Append(memo.UncoveredLoss);
-        List<string> texts = [VerdictText.Label(memo.Status), memo.Title, memo.Description, .. memo.Verdict];
+        List<string> texts = [memo.Title, memo.Description, .. memo.Verdict];
         texts.AddRange([.. memo.Effects, .. memo.Caveats, .. blocks.Select(block => block.Title)]);
         texts.AddRange(notes.Select(note => $"{note?.Label} {note?.Text} {note?.Command}"));
         return LayoutWords + texts.Sum(text => Prose.GetWords(text).Length);
@@ -96,7 +104,7 @@ internal sealed class ProposalPost
     }
 
     /// <summary>Describes the liquidations of a change that no book shows, or the lack of any effect.</summary>
-    private IEnumerable<string> DescribeSimulatedEffect()
+    private IEnumerable<string> DescribeSimulation()
     {
         if (_change.ChangesOnlyRates)
         {
@@ -105,9 +113,9 @@ internal sealed class ProposalPost
 
         var costs = _context.Data.Outcome.Evidence.ChangeCosts.Where(cost =>
             cost.Cell == _change.Proposal.Index && !_summaries.Exists(entry => entry.Lender == cost.Instance)).ToList();
-        if (costs.Sum(cost => cost.Liquidatable) is > 0 and var amount)
+        if (costs.Exists(cost => cost.Liquidatable > 0))
         {
-            yield return $"{Figures.FormatDollars(amount)} of the simulated positions becomes liquidatable at once.";
+            yield return $"The change makes {_context.FormatChangeCost(_change.Proposal)} liquidatable at once.";
         }
         else if (costs.Count > 0 && _summaries.Count == 0)
         {

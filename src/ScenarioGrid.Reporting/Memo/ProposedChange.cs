@@ -41,6 +41,15 @@ internal sealed class ProposedChange
     public bool ChangesOnlyRates => Axes.Count > 0 && Axes.Count == Books.SelectMany(book => book.Comparison.Changes)
         .Count(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
 
+    /// <summary>Returns false for a price factor if the proposal changes only the terms of other collateral.</summary>
+    public bool Concerns(string factor) => Axes.Count > Books.Sum(book => book.Comparison.Changes.Count)
+        || Assets.Any(asset => asset is { ChangesBorrowing: true, IsListing: false })
+        || Assets.Any(asset => asset.Current.Asset.Factor.Equals(factor, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns false for an oracle that prices only factors which the proposal does not concern.</summary>
+    public bool ConcernsOracle(string oracle) => Books.Count == 0 || Books.SelectMany(book => book.Lender.Slots)
+        .Any(s => s.Value.Contains(oracle) && (s.Key.Split('.', 2) is not [_, var factor] || Concerns(factor)));
+
     /// <summary>Returns the change, or null unless both configurations have reliable results.</summary>
     public static ProposedChange? Find(MemoContext context) =>
         context.Current is { } current && ProposalSummary.Find(context) is { } cell && cell.Index != current.Index

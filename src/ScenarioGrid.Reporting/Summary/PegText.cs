@@ -10,11 +10,11 @@ internal static class PegText
     private const int SignificantDigits = 2;
 
     /// <summary>Returns a paragraph for each pegged collateral of a campaign, most fragile first.</summary>
-    public static IReadOnlyList<string> Describe(Campaign campaign)
+    public static IReadOnlyList<(string Factor, string Text)> Describe(Campaign campaign)
     {
         var pegs = PeggedCollateral.Find(campaign);
         var namesLender = pegs.Any(peg => peg.Lender != pegs[0].Lender);
-        return [.. pegs.Select(peg => Describe(peg, namesLender))];
+        return [.. pegs.Select(peg => (peg.Failure.Factor, Describe(peg, namesLender)))];
     }
 
     /// <summary>Returns a table of the pegged collateral of a book, or no table if there is none.</summary>

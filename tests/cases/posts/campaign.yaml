@@ -6,7 +6,7 @@ seed: 1
 paths: 8
 extraPaths: 0
 scenario:
-  horizon: 6h
+  horizon: 1h
   tick: 6m
   instances:
     eth: {kind: gbm-market, spot: 2309 USD, volatility: 60 %/yr}
@@ -25,9 +25,9 @@ scenario:
       policy: passive
       positions: {file: positions.csv, assets: assets.csv, modes: modes.csv}
   stress:
-    - {at: 1h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 2h, recovery: 0s}
-    - {at: 1h, name: link-crash, shock: price-jump, market: link, size: -40 %, fall: 2h, recovery: 0s}
-    - {at: 1h, name: depeg, shock: price-jump, market: rseth, size: -10 %, fall: 2h, recovery: 0s}
+    - {at: 6m, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 30m, recovery: 0s}
+    - {at: 6m, name: link-crash, shock: price-jump, market: link, size: -40 %, fall: 30m, recovery: 0s}
+    - {at: 6m, name: depeg, shock: price-jump, market: rseth, size: -10 %, fall: 30m, recovery: 0s}
 uncertainties:
   eth-venue.depthScale: [0.5]
 limits:

@@ -54,6 +54,16 @@ public class ProposalPostTests
     }
 
     [Fact]
+    public void A_post_states_that_there_is_no_cap_and_leaves_the_risks_of_other_assets_to_the_appendix()
+    {
+        var memo = DecisionMemo.Create(Run("WETH.ltv", "80.5 %", "0 %", "lending.assets.WETH.supplyCap=none"));
+
+        Assert.Contains("no cap to fill", memo.Impact.Notes[0].Text, StringComparison.Ordinal);
+        Assert.Contains(memo.Appendix, text => text.StartsWith("Peg failure", StringComparison.Ordinal));
+        Assert.DoesNotContain(memo.Caveats, text => text.Contains("oracle", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void The_values_of_a_setting_have_one_unit_and_all_their_digits()
     {
         var axes = TestCampaigns.Parse(TestCampaigns.ReadCase("proposals/capo")).Sweep.Axes;
