@@ -178,9 +178,21 @@ internal sealed class ImpactBlock(MemoContext context)
 
     private string FormatValue(EvaluatedCell cell, Row row) => GetEstimate(cell, row) switch
     {
+        { } estimate when row.Criterion.IsExact => FormatExact(row.Criterion, estimate.Value),
         { } estimate => row.Criterion.FormatEstimate(estimate),
         null => context.HasTacticSearch(cell) ? "no attack" : "",
     };
+
+    /// <summary>Writes a figure as the table of exact figures does, unless its limit requires more digits.</summary>
+    private string FormatExact(Criterion criterion, double value)
+    {
+        const double MinDistance = 0.1;
+        var largest = _cells.Max(cell => context.GetEstimate(cell, criterion).Value);
+        var isNearLimit = criterion.Limit is { } limit && Math.Abs(value - limit.Limit) < MinDistance * value;
+        return value < largest && !isNearLimit
+            ? BookFigures.FormatPair(value, largest, criterion.Unit).Current
+            : criterion.Format(value);
+    }
 
     private string FormatChangeOrInterval(Row row) =>
         _cells.Select(cell => GetEstimate(cell, row)).ToList() switch

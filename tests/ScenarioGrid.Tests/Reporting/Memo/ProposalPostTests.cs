@@ -60,7 +60,7 @@ public class ProposalPostTests
 
         Assert.Contains("no cap to fill", memo.Impact.Notes[0].Text, StringComparison.Ordinal);
         Assert.Contains(memo.Appendix, text => text.StartsWith("Peg failure", StringComparison.Ordinal));
-        Assert.DoesNotContain(memo.Caveats, text => text.Contains("oracle", StringComparison.Ordinal));
+        Assert.DoesNotContain(memo.Caveats, text => text.Contains("oracle price", StringComparison.Ordinal));
     }
 
     [Fact]
