@@ -23,8 +23,8 @@ internal static class DataNotes
         .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.");
 
     /// <summary>Returns a caveat if a lender's oracle does not follow the market of its token.</summary>
-    public static IEnumerable<string> DescribeFixedOracles(Campaign campaign) =>
-        from names in ListUsedByLenders(campaign, spec => FixedOracles.Contains(spec.Kind.Name))
+    public static IEnumerable<string> DescribeFixedOracles(Campaign campaign, Func<string, bool> isSelected) =>
+        from names in ListUsedByLenders(campaign, s => FixedOracles.Contains(s.Kind.Name) && isSelected(s.Name))
         select $"The oracle price of {names} ignores the token's market. A discount triggers no liquidation, "
             + "so the loss depends on the discount that is assumed.";
 
@@ -43,8 +43,9 @@ internal static class DataNotes
             : [];
     }
 
-    /// <summary>Returns true if a book is simulated with fewer rows than it has borrowers.</summary>
-    public static bool HasMergedAccounts(Campaign campaign) => campaign.Inputs.Any(IsMerged);
+    /// <summary>Returns true if costs of change come from merged rows, as for a large book with one pair.</summary>
+    public static bool HasMergedAccounts(Campaign campaign) => campaign.Inputs.Any(IsMerged)
+        && campaign.Instances.SelectMany(spec => spec.Kind.Data).Any(data => data is PositionBook { Pricing: null });
 
     private static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
 
