@@ -26,4 +26,7 @@ internal sealed class AssessmentContext(DecisionState state) : ResultLookup(stat
 
     /// <summary>The current configuration, the reported one and the proposal, in that order and each once.</summary>
     public IReadOnlyList<EvaluatedCell> AssessedCells { get; } = [.. state.Frontier.FindAssessed(state.Campaign)];
+
+    /// <summary>Those of <see cref="AssessedCells"/> on which the status depends.</summary>
+    public IReadOnlyList<EvaluatedCell> DecidingCells { get; } = [.. state.Frontier.FindDeciding(state.Campaign)];
 }

@@ -12,9 +12,13 @@ internal static class ConditionAssessment
         var wouldPass = assessment.Status == RunStatus.Pass;
         var severity = wouldPass ? FindingSeverity.Error : FindingSeverity.Warning;
         var findings = FindConditions(context).Select(finding => finding with { Severity = severity }).ToList();
+
+        // A reduction of risk need not meet the limits, so only a draft withholds its pass.
+        var isReduction = context.Reported is { IsRiskReduction: true };
+        var isConditional = isReduction ? context.Campaign.IsDraft : findings.Count > 0;
         return assessment with
         {
-            Status = wouldPass && findings.Count > 0 ? RunStatus.Conditional : assessment.Status,
+            Status = wouldPass && isConditional ? RunStatus.Conditional : assessment.Status,
             Findings = [.. assessment.Findings, .. findings],
         };
     }

@@ -57,7 +57,7 @@ public enum FindingCode
     OnlySuccessLimited,
     PeakExceedsLimit,
     Draft,
-    ProposalNotSupported,
+    ChangeNotTested,
 
     /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>
     ProposalOmitted,

@@ -9,7 +9,7 @@ internal static class PeakBadDebtRule
 {
     public static IEnumerable<Finding> Apply(AssessmentContext context)
     {
-        foreach (var cell in context.AssessedCells)
+        foreach (var cell in context.DecidingCells)
         {
             foreach (var (limit, result) in context.Campaign.Limits.Zip(cell.Limits))
             {

@@ -1,68 +1,51 @@
+using System.Text.Json;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>The effect of the preset named "proposal" on a run's status and findings.</summary>
-/// <remarks>
-/// Readers and CI jobs take a pass as approval of the proposal, so a run passes only if its proposal does.
-/// </remarks>
+/// <summary>The findings about the preset named "proposal".</summary>
 internal static class ProposalAssessment
 {
-    /// <summary>Returns an assessment that takes the proposal into account.</summary>
-    /// <remarks>The finding is an error if the proposal determines the status, and otherwise a warning.</remarks>
+    /// <summary>Returns an assessment with the changes that the run does not test.</summary>
     public static RunAssessment Apply(RunAssessment assessment, AssessmentContext context)
     {
-        // Monitors and searches evaluate parts of a sweep on purpose, so the omission does not change the status.
+        // Searches evaluate parts of a sweep on purpose, so the omission does not change the status.
         if (context.Campaign.Sweep.OmitsProposal)
         {
             var omission = new Finding(FindingCode.ProposalOmitted, FindingSeverity.Warning);
             return assessment with { Findings = [.. assessment.Findings, omission] };
         }
 
-        if (context.Campaign is not { Proposal: { } index, Limits.Count: > 0 })
+        if (context.Reported is not { Change: { } check } cell)
         {
             return assessment;
         }
 
-        var proposal = context.Frontier.FindProposal(context.Campaign);
-        var status = proposal switch
+        Finding Describe(UntestedChange change) => new(FindingCode.ChangeNotTested, FindingSeverity.Error)
         {
-            _ when !HoldsAtShorterTick(context, index) => RunStatus.Undecided,
-            { Verdict: Verdict.Fail } => RunStatus.Fail,
-            { Passes: true, IsTested: false } => RunStatus.NotTested,
-            { Passes: true } when IsChallenged(context, index) => RunStatus.Pass,
-            _ => RunStatus.Undecided,
+            Subject = change.Axis is { } axis ? context.Grid.Axes[axis].Name : null,
+            Parent = JsonNamingPolicy.KebabCaseLower.ConvertName(change.Reason.ToString()),
+            Cell = cell.Index,
         };
-        if (status == RunStatus.Pass && !proposal!.StressCases.Any(result => result.Fails || result.IsInconclusive))
-        {
-            return assessment;
-        }
 
-        var isDecisive = assessment.Status switch
-        {
-            RunStatus.Pass => status != RunStatus.Pass,
-            RunStatus.Undecided or RunStatus.NotTested => status == RunStatus.Fail,
-            _ => false,
-        };
-        var severity = isDecisive ? FindingSeverity.Error : FindingSeverity.Warning;
-        var finding = new Finding(FindingCode.ProposalNotSupported, severity) { Cell = index };
+        // These two answers do not rest on the verdict of a limit, so the time step cannot unsettle them.
+        var status = cell.GetStatus();
+        var stands = cell.IsRiskReduction || (status == RunStatus.NotTested && check.Untested.Count > 0);
+        var isRestored = stands && assessment is { JudgesProposal: true, Status: RunStatus.Undecided };
         return assessment with
         {
-            Status = isDecisive ? status : assessment.Status,
-            Findings = isDecisive ? [finding, .. assessment.Findings] : [.. assessment.Findings, finding],
+            Status = isRestored ? status : assessment.Status,
+            Findings = [.. check.Untested.Select(Describe), .. assessment.Findings],
         };
     }
 
-    /// <summary>Returns true unless the check of the time step failed for a cell or changed a verdict.</summary>
-    private static bool HoldsAtShorterTick(AssessmentContext context, long cell) =>
-        (context.Evidence.TimeStep?.Cases ?? []).Where(result => result.Cell == cell)
-        .All(result => result.Error is null && result.Limits.All(limit => limit.FineVerdict == limit.Verdict));
-
-    /// <summary>Returns true unless attackers' tactics were searched only against other cells.</summary>
-    private static bool IsChallenged(AssessmentContext context, long cell)
-    {
-        var searched = context.Evidence.TacticSearches.Where(search => search.TacticsTried > 0).ToList();
-        return searched.Count == 0 || searched.Exists(search => search.Cell == cell);
-    }
+    /// <summary>Turns an error into a warning if it is no reason against the proposal.</summary>
+    public static Finding SetSeverity(Finding finding, AssessmentContext context) =>
+        context.Frontier.Recommendation is { IsProposal: true, Cell: var proposal }
+        && finding is { Severity: FindingSeverity.Error, Cell: { } cell }
+        && (cell != proposal.Index || proposal.IsRiskReduction)
+            ? finding with { Severity = FindingSeverity.Warning }
+            : finding;
 }

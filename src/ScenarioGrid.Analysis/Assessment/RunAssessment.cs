@@ -13,6 +13,9 @@ namespace ScenarioGrid.Analysis.Assessment;
 public sealed record RunAssessment(
     RunStatus Status, Verdict? Current, CellCounts Counts, IReadOnlyList<Finding> Findings)
 {
+    /// <summary>True if the status describes the proposal, so that a pass means "adopt".</summary>
+    public bool JudgesProposal { get; init; }
+
     /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>
 /// Derives the status of a run from its results. Only the check of the time step
-/// (<see cref="RunAssessment.Given"/>), the proposal and the assumed inputs can change that status afterwards.
+/// (<see cref="RunAssessment.Given"/>) and the assumed inputs can change that status afterwards.
 /// </summary>
 /// <remarks>
 /// Results are added one at a time and in any order, each cell once. Memory use is constant, so this class also serves
@@ -25,16 +25,23 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     private long _passingAndTested;
     private long _undecided;
     private EvaluatedCell? _current;
+    private EvaluatedCell? _judged;
     private EvaluatedCell? _firstPassingUntested;
 
     /// <summary>True if the campaign sets at least one limit.</summary>
     public bool HasLimits => evaluate is not null;
 
+    /// <summary>The cell of the proposal, which the status describes in place of the current one, or null.</summary>
+    private long? ProposalCell { get; init; }
+
     /// <summary>Creates the assessor for a campaign.</summary>
     public static RunAssessor Create(Campaign campaign, CellGrid grid) => new(
         grid.Count,
         campaign.Current,
-        campaign.Limits.Count == 0 ? null : result => Frontier.EvaluateCell(campaign, grid, result));
+        campaign.Limits.Count == 0 ? null : result => Frontier.EvaluateCell(campaign, grid, result))
+    {
+        ProposalCell = campaign.JudgedProposal,
+    };
 
     /// <summary>Assesses a run whose cells are all in memory, and applies every <see cref="IFindingRule"/>.</summary>
     /// <param name="state">The results with the evidence for the decision.</param>
@@ -68,7 +75,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
         assessment = ConditionAssessment.Apply(ProposalAssessment.Apply(assessment, context), context);
         if (assessment.Status == RunStatus.Undecided
-            && context.AssessedCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
+            && context.DecidingCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
         {
             var paths = PathForecast.Compute(context.Campaign, open, context.Results[open.Index]);
             assessment = assessment with { PathsNeeded = paths };
@@ -76,7 +83,8 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
 
         var horizons = context.AssessedCells.Where(cell => cell.NeededHorizon is not null).Select(cell =>
             Error(FindingCode.HorizonTooShort).With("horizon", cell.NeededHorizon) with { Cell = cell.Index });
-        return assessment with { Findings = [.. assessment.Findings, .. horizons, .. FindingRules.Apply(context)] };
+        Finding[] findings = [.. assessment.Findings, .. horizons, .. FindingRules.Apply(context)];
+        return assessment with { Findings = [.. findings.Select(f => ProposalAssessment.SetSeverity(f, context))] };
     }
 
     /// <summary>Adds the result of one cell.</summary>
@@ -105,6 +113,11 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         if (cell.Index == currentCell && HasLimits)
         {
             _current = cell;
+        }
+
+        if (cell.Index == (ProposalCell ?? currentCell))
+        {
+            _judged = cell;
         }
 
         if (cell.Verdict == Verdict.Undecided)
@@ -139,7 +152,10 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var status = GetStatusOfResults().GivenProgress(hasEnded, disputedCells);
         var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
         Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status)];
-        return new RunAssessment(status, _current?.Verdict, counts, findings);
+        return new RunAssessment(status, _current?.Verdict, counts, findings)
+        {
+            JudgesProposal = ProposalCell is not null,
+        };
     }
 
     private void CopyCounts(RunAssessor other, bool passesAreUndecided)
@@ -170,16 +186,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             return RunStatus.NoLimits;
         }
 
-        if (currentCell is not null)
+        if ((ProposalCell ?? currentCell) is not null)
         {
-            return _current switch
-            {
-                null => RunStatus.Incomplete,
-                { Verdict: Verdict.Fail } => RunStatus.Fail,
-                { Verdict: Verdict.Undecided } => RunStatus.Undecided,
-                { IsTested: false } => RunStatus.NotTested,
-                _ => RunStatus.Pass,
-            };
+            return _judged?.GetStatus() ?? RunStatus.Incomplete;
         }
 
         if (_passing > 0)
@@ -223,7 +232,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
 
         if (status == RunStatus.NotTested)
         {
-            var cell = _current ?? _firstPassingUntested!;
+            var cell = _judged ?? _firstPassingUntested!;
             foreach (var attack in cell.InfeasibleAttacks)
             {
                 yield return Error(FindingCode.AttackNotTested) with { Subject = attack, Cell = cell.Index };

@@ -14,7 +14,8 @@ internal static class TimeStepAssessment
     /// </remarks>
     public static RunAssessment Apply(RunAssessment assessment, Campaign campaign, TimeStepCheck check)
     {
-        var decidingCell = campaign.Current ?? check.Cases.Select(c => c.Cell).FirstOrDefault();
+        var judgedCell = assessment.JudgesProposal ? campaign.Proposal : campaign.Current;
+        var decidingCell = judgedCell ?? check.Cases.Select(c => c.Cell).FirstOrDefault();
         var failsOnBothGrids = check.Cases.Where(c => c.Cell == decidingCell).Any(FailsOnBothGrids);
         var canChange = assessment.Status is RunStatus.Pass or RunStatus.NotTested or RunStatus.Undecided
             || (assessment.Status == RunStatus.Fail && !failsOnBothGrids);

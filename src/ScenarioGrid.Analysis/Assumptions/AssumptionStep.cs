@@ -6,7 +6,7 @@ using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Analysis.Assumptions;
 
-/// <summary>The check of the assumed inputs in the current, the proposed and the recommended configuration.</summary>
+/// <summary>The check of the assumed inputs in the configurations on which the answer depends.</summary>
 /// <remarks>If the rule's choice is conditional, the step looks for a configuration that passes.</remarks>
 internal sealed class AssumptionStep : IDecisionStep
 {
@@ -19,7 +19,7 @@ internal sealed class AssumptionStep : IDecisionStep
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
-        var cell = state.Frontier.FindAssessed(state.Campaign).FirstOrDefault(LacksCheck) ?? FindNext(state);
+        var cell = state.Frontier.FindDeciding(state.Campaign).FirstOrDefault(LacksCheck) ?? FindNext(state);
         if (cell is null || state.Campaign.Limits.Count == 0)
         {
             return null;
@@ -40,7 +40,7 @@ internal sealed class AssumptionStep : IDecisionStep
             return state.Campaign is { Current: null, Limits.Count: > 0 } ? FindCircumstance(state) : null;
         }
 
-        if (!cells.Any(cell => cell.IsConditional))
+        if (recommendation.IsProposal || !cells.Any(cell => cell.IsConditional))
         {
             return null;
         }

@@ -34,7 +34,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// <summary>The attacks without which the limits of a case were tested.</summary>
     internal IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
 
-    /// <summary>Simulates the current and the reported configuration on both grids.</summary>
+    /// <summary>Simulates the configurations on which the answer depends on both grids.</summary>
     /// <param name="options">The number of workers and the cancellation token.</param>
     /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
     public TimeStepCheck? Run(ParallelOptions options)
@@ -50,7 +50,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             return new TimeStepCheck(own.LongestTick, own.ShortestTick, Paths: 0, []);
         }
 
-        Case[] cases = [.. SelectCells().SelectMany(SelectCases)];
+        Case[] cases = [.. frontier.FindDeciding(campaign).SelectMany(SelectCases)];
         var budget = GetBudget(campaign, Racing.CountExhaustivePaths(campaign, results));
         if (ChooseSize(campaign, budget, cases.Length) is not var (fineGrid, paths))
         {
@@ -161,13 +161,6 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         var limits = judged.Zip(selected.Criteria.Skip(campaign.Objectives.Count), (limit, estimate) =>
             new LimitExtrapolation(limit, estimate, PairedValues.Create(campaign, limit.Measure, paths)).Compare());
         return new CheckedCase(selected.Cell, selected.Name, [.. means], [.. limits], Error: null);
-    }
-
-    private IEnumerable<EvaluatedCell> SelectCells()
-    {
-        var proposal = frontier.FindPassingProposal(campaign);
-        long?[] numbers = [campaign.Current, frontier.FindReported(campaign.Current)!.Index, proposal?.Index];
-        return numbers.Distinct().SelectMany(n => frontier.Cells.Where(cell => cell.Index == n));
     }
 
     /// <summary>

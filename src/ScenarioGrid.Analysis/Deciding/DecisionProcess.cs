@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assumptions;
+using ScenarioGrid.Analysis.Changes;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
@@ -64,12 +65,14 @@ public static class DecisionProcess
     [
         .. CreateVerdictSteps(sampling),
         new MissingCellsStep(),
+        new ChangeEffectStep(),
         new HorizonStep(),
         new AssumptionStep(),
         new ConfirmationStep(),
         new EqualPathsStep(sampling),
         new NeighbourPathsStep(),
         new ChangeCostStep(),
+        new RiskReductionStep(),
         new ConditionStep(),
         new BreakEvenStep(),
     ];

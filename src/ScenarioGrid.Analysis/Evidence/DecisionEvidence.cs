@@ -40,6 +40,9 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>The tests of chosen configurations on fresh paths, in the order in which they were made.</summary>
     public IReadOnlyList<CellCheck> Confirmations { get; init; } = [];
 
+    /// <summary>The comparisons of the proposal, or of the largest safe cap, with the current configuration.</summary>
+    public IReadOnlyList<ChangeCheck> ChangeChecks { get; init; } = [];
+
     /// <summary>The costs of moving to the recommended configuration, the next step and the options.</summary>
     public IReadOnlyList<ChangeCost> ChangeCosts { get; init; } = [];
 
@@ -54,7 +57,7 @@ public sealed record DecisionEvidence : ICellEvidence
 
     /// <inheritdoc/>
     public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells) =>
-        AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => !cell.Passes ? cell : cell with
+        AttackConstraints.Apply(campaign, cells, AttackCases).Select(AddChange).Select(cell => !cell.Passes ? cell : cell with
         {
             Assumptions = AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index),
             NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
@@ -66,4 +69,9 @@ public sealed record DecisionEvidence : ICellEvidence
     {
         Results = [.. results.Concat(Results).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)],
     };
+
+    private EvaluatedCell AddChange(EvaluatedCell cell) =>
+        ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change
+            ? cell with { Change = change }
+            : cell;
 }

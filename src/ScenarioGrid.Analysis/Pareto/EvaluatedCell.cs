@@ -75,8 +75,14 @@ public sealed record EvaluatedCell(
     /// <summary>A sufficient horizon in seconds if losses after the campaign's breach a limit, or null.</summary>
     public double? NeededHorizon { get; init; }
 
-    /// <summary>True if the scenario lets every attack take effect in this cell, and lasts long enough.</summary>
-    public bool IsTested => InfeasibleAttacks.Count == 0 && NeededHorizon is null;
+    /// <summary>The comparison with the current configuration, or null if none was made.</summary>
+    public ChangeCheck? Change { get; init; }
+
+    /// <summary>True if the cell is a proposal that is adopted whether or not it meets the limits.</summary>
+    public bool IsRiskReduction => Change is { LowersRisk: true, Untested.Count: 0 };
+
+    /// <summary>True if the scenario lets every attack and change take effect, and lasts long enough.</summary>
+    public bool IsTested => InfeasibleAttacks.Count == 0 && NeededHorizon is null && Change?.Untested is null or [];
 
     /// <summary>True if fresh paths did not confirm the pass in the sweep. The cell is then undecided.</summary>
     public bool LacksConfirmation { get; init; }

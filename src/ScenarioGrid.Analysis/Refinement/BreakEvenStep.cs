@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
@@ -23,9 +22,7 @@ internal sealed class BreakEvenStep : IDecisionStep
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;
-        var isChanged = state.Frontier.Recommendation?.Action == RecommendedAction.Change;
-        var proposal = isChanged ? null : state.Frontier.FindProposal(campaign);
-        if ((proposal ?? state.Frontier.FindReported(campaign.Current)) is not { Limits.Length: > 0 } cell
+        if (state.Frontier.FindReported(campaign.Current) is not { Limits.Length: > 0 } cell
             || state.Evidence.BreakEven?.Cell == cell.Index)
         {
             return null;

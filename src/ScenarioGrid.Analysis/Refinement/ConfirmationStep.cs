@@ -25,7 +25,7 @@ internal sealed class ConfirmationStep : IDecisionStep
         var checks = state.Evidence.Confirmations;
         var chosen = state.Frontier.FindReported(campaign.Current);
         var alternatives = state.Grid.Count - (campaign.Current is null ? 0 : 1);
-        if (alternatives < 2 || chosen?.Index == campaign.Current
+        if (alternatives < 2 || chosen?.Index == campaign.Current || chosen?.Index == campaign.Proposal
             || checks.FindNext([chosen], state.Frontier.Cells) is not { } cell)
         {
             return null;

@@ -24,12 +24,8 @@ internal static class DecidingCases
         CaseAddress Locate(UndecidedCase undecided) => new(undecided.Cell, undecided.StressCase is { } name
             ? campaign.StressCases.All.Index().First(entry => entry.Item.Name == name).Index
             : null);
-        var proposal = frontier.FindProposal(campaign);
         CaseAddress[] cases =
-        [
-            .. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep),
-            .. GetRequired(campaign, proposal),
-        ];
+            [.. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep)];
         var byPriority = cases.Distinct().ToLookup(
             address => address.Cell == recommendation.Current?.Index || address.Cell == recommendation.Cell.Index);
         return ([.. byPriority[true]], [.. byPriority[false]]);

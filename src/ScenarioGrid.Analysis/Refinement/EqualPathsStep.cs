@@ -32,7 +32,7 @@ internal sealed class EqualPathsStep(MorePathsStep sampling) : IDecisionStep
 
     private static IEnumerable<EvaluatedCell> FindRivals(DecisionState state)
     {
-        if (state.Frontier.Recommendation is not { } recommendation)
+        if (state.Frontier.Recommendation is not { IsProposal: false } recommendation)
         {
             return [];
         }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
@@ -27,10 +28,11 @@ internal sealed class HorizonStep : IDecisionStep
     {
         var frontier = state.Frontier;
         var checks = state.Evidence.HorizonChecks;
-        var options = checks.All(check => check.Holds) ? [] : frontier.Recommendation?.Options ?? [];
+        var needsNoOption = checks.All(check => check.Holds) || frontier.Recommendation is { IsProposal: true };
+        var options = needsNoOption ? [] : frontier.Recommendation?.Options ?? [];
         EvaluatedCell?[] wanted =
         [
-            .. frontier.FindAssessed(state.Campaign).OrderBy(cell => cell.Name is null),
+            .. frontier.FindDeciding(state.Campaign).OrderBy(cell => cell.Name is null),
             frontier.Recommendation?.NextStep, .. options.Select(option => option.Cell),
         ];
         if (checks.FindNext(wanted, frontier.Cells) is not { } next)

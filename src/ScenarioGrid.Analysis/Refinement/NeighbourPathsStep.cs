@@ -14,7 +14,7 @@ internal sealed class NeighbourPathsStep : IDecisionStep
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
-        if (state.Frontier.Recommendation is not { } recommendation)
+        if (state.Frontier.Recommendation is not { IsProposal: false } recommendation)
         {
             return null;
         }

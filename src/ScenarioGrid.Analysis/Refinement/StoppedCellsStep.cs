@@ -22,7 +22,7 @@ internal sealed class StoppedCellsStep : IDecisionStep
         var frontier = state.Frontier;
         EvaluatedCell?[] reported = [frontier.FindReported(state.Campaign.Current), frontier.Recommendation?.NextStep];
         var needed = frontier.Cells.Where(cell => cell.Verdict != Verdict.Fail)
-            .Concat(reported.Append(frontier.FindProposal(state.Campaign)).OfType<EvaluatedCell>());
+            .Concat(reported.OfType<EvaluatedCell>());
         if (frontier.Recommendation is { Reason: DecisionReason.NonePasses, Cell.Verdict: Verdict.Fail })
         {
             // The rule compares confidence bounds, which are wider for stopped cells. Point estimates are comparable.

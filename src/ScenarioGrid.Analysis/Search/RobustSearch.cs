@@ -104,10 +104,13 @@ public static class RobustSearch
         Campaign campaign, RoundRunner runRound, ParallelOptions options)
     {
         var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
-        var search = new AdaptiveSearch(campaign, (cells, isScreening, phase) =>
+
+        // The search looks for the best configuration, whereas a run with a proposal judges only that.
+        var open = campaign.WithoutProposal();
+        var search = new AdaptiveSearch(open, (cells, isScreening, phase) =>
             runRound(isScreening ? screening : campaign, cells, phase))
         {
-            Challenge = CreateChallenge(campaign, options),
+            Challenge = CreateChallenge(open, options),
         };
         var results = await search.RunAsync();
 

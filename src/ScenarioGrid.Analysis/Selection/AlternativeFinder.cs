@@ -59,7 +59,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
             yield return (holding.MinBy(ranking.GetChangeSize), OptionKind.Unconditional);
         }
 
-        if (recommendation.Action != RecommendedAction.Change)
+        if (recommendation.Action != RecommendedAction.Change || !choice.Passes)
         {
             yield return (ranking.Choose(_passing), OptionKind.BestPassing);
         }
@@ -103,7 +103,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
     /// <summary>Returns the undecided cells that would be recommended if they passed, best first.</summary>
     private List<EvaluatedCell> FindContenders(Recommendation recommendation)
     {
-        if (recommendation.Current is { Verdict: not Verdict.Fail })
+        if (recommendation is { IsProposal: true } or { Current.Verdict: not Verdict.Fail })
         {
             return [];
         }
@@ -122,7 +122,8 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
     private static IEnumerable<UndecidedCase> ListUndecided(Recommendation choice, List<EvaluatedCell> contenders)
     {
         var reverted = choice.Changes.Where(change => change.Reason == ChangeReason.Undecided).Select(c => c.Reverted);
-        EvaluatedCell?[] deciding = [choice.Current, choice.Cell, .. reverted, .. contenders];
+        EvaluatedCell?[] deciding =
+            choice.IsProposal ? [choice.Cell] : [choice.Current, choice.Cell, .. reverted, .. contenders];
         return deciding.OfType<EvaluatedCell>().SelectMany(GetUndecidedRequirements);
     }
 }

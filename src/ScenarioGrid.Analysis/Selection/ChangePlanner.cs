@@ -18,6 +18,13 @@ internal sealed class ChangePlanner(DecisionRule rule, CellRanking ranking)
 
         var choice = recommendation.Cell;
         List<ParameterChange> changes = [.. ranking.GetChangedAxes(choice).Select(axis => Explain(choice, axis))];
+        if (recommendation.IsProposal)
+        {
+            // A proposal is adopted as it is written.
+            var whole = changes.ConvertAll(change => change with { NextStep = change.Recommended });
+            return recommendation with { Changes = whole, StepCount = 1 };
+        }
+
         var stepCount = changes.Select(CountSteps).DefaultIfEmpty().Max();
         double GetNextValue(double value, int axis) => changes.Find(change => change.Axis == axis)?.NextStep ?? value;
         double[]? nextSettings = stepCount > 1 ? [.. choice.Settings.Select(GetNextValue)] : null;

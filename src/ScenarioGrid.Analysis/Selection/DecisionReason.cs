@@ -28,4 +28,16 @@ public enum DecisionReason
 
     /// <summary>Change: the campaign declares no current configuration, so the best one is recommended.</summary>
     NoCurrent,
+
+    /// <summary>Change: only a cap is swept, and this is the largest that holds.</summary>
+    LargestSafeCap,
+
+    /// <summary>Change: the proposal meets every limit.</summary>
+    ProposalPasses,
+
+    /// <summary>Change: the proposal lowers the risk, although it is not shown to meet every limit.</summary>
+    ProposalLowersRisk,
+
+    /// <summary>None: the proposal breaches a limit, is undecided or is not tested.</summary>
+    ProposalNotSupported,
 }

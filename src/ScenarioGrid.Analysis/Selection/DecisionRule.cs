@@ -40,6 +40,12 @@ public sealed class DecisionRule(
     /// </summary>
     public long? CurrentCell { get; init; }
 
+    /// <summary>The number of the proposal's cell, or null. The rule then only judges that cell.</summary>
+    internal long? ProposalCell { get; init; }
+
+    /// <inheritdoc cref="Campaign.SweptCap"/>
+    internal int? SweptCap { get; init; }
+
     /// <summary>Creates the rule of a campaign.</summary>
     public static DecisionRule Create(Campaign campaign, CellGrid grid)
     {
@@ -55,7 +61,12 @@ public sealed class DecisionRule(
             Worth = o.Worth,
         });
         var current = campaign.Current is { } cell ? grid.Settings(cell) : null;
-        return new DecisionRule([.. objectives], grid.Axes, current) { CurrentCell = campaign.Current };
+        return new DecisionRule([.. objectives], grid.Axes, current)
+        {
+            CurrentCell = campaign.Current,
+            ProposalCell = campaign.JudgedProposal,
+            SweptCap = campaign.SweptCap,
+        };
     }
 
     /// <summary>Applies the rule.</summary>
@@ -75,7 +86,7 @@ public sealed class DecisionRule(
             ? ranking.Find(settings)
             : Array.Find(ordered, cell => cell.Index == CurrentCell);
         List<EvaluatedCell> passing = [.. ordered.Where(cell => cell.Passes)];
-        var decision = Decide(ranking, passing, current);
+        var decision = JudgeProposal(ordered) ?? ChooseCap(ordered, current) ?? Decide(ranking, passing, current);
         var steps =
             from axis in axes.Index()
             from neighbour in ranking.Neighbourhood.GetNeighbours(decision.Cell, axis.Index)
@@ -91,6 +102,23 @@ public sealed class DecisionRule(
         };
         recommendation = new ChangePlanner(this, ranking).Plan(recommendation);
         return new AlternativeFinder(this, ranking, ordered).AddTo(recommendation);
+    }
+
+    private Recommendation? JudgeProposal(EvaluatedCell[] cells) =>
+        Array.Find(cells, cell => cell.Index == ProposalCell) switch
+        {
+            null => null,
+            { Passes: true, IsTested: true } proposal => new(proposal, DecisionReason.ProposalPasses),
+            { IsRiskReduction: true } proposal => new(proposal, DecisionReason.ProposalLowersRisk),
+            var proposal => new(proposal, DecisionReason.ProposalNotSupported),
+        };
+
+    /// <summary>Returns the largest safe cap, unless it is the current one or that has no verdict.</summary>
+    private Recommendation? ChooseCap(EvaluatedCell[] cells, EvaluatedCell? current)
+    {
+        var isDecided = CurrentSettings is null || current?.GetStatus() is RunStatus.Pass or RunStatus.Fail;
+        var largest = isDecided && SweptCap is { } axis ? new CapLadder(cells, axis).LargestSafe : null;
+        return largest is null || largest.Index == current?.Index ? null : new(largest, DecisionReason.LargestSafeCap);
     }
 
     private Recommendation Decide(CellRanking ranking, List<EvaluatedCell> passing, EvaluatedCell? current)

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Sensitivity;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Selection;
 
@@ -156,7 +157,13 @@ public sealed record Frontier(
     {
         var rule = DecisionRule.Create(campaign, grid);
         var hasCriteria = rule.Goal.PrimaryObjective is not null || campaign.Limits.Count > 0;
-        var recommendation = cells.Count > 0 && hasCriteria && campaign.VariesOnlyDecisions ? rule.Apply(cells) : null;
+        var isDecision = campaign.VariesOnlyDecisions || cells.Exists(cell => cell.Index == rule.ProposalCell);
+        var recommendation = cells.Count > 0 && hasCriteria && isDecision ? rule.Apply(cells) : null;
+        if (recommendation is not null && !campaign.VariesOnlyDecisions)
+        {
+            recommendation = recommendation with { Options = [], Steps = [] };
+        }
+
         return new Frontier(
             rule.Objectives, cells, new bool[cells.Count], new double[cells.Count], recommendation, [], []);
     }
@@ -183,10 +190,26 @@ public sealed record Frontier(
             IsStopped = result.IsStopped,
             StressCases = cases,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
+            Change = FindRemovedCap(campaign, grid, result.Cell),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
             PassesRequiredCases = cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
             FailsRequiredCases = cases.Count(c => c.Fails) > campaign.StressCases.MaxFailures,
         };
+    }
+
+    /// <summary>Marks a cell without a cap that other cells fill, because it would look safer than they do.</summary>
+    private static ChangeCheck? FindRemovedCap(Campaign campaign, CellGrid grid, long cell)
+    {
+        foreach (var (axis, value) in grid.Settings(cell).Index())
+        {
+            if (value is Quantity.None && campaign.IsFilledCap(grid.Axes[axis])
+                && (campaign.Current is not { } current || grid.Settings(current)[axis] < Quantity.None))
+            {
+                return new ChangeCheck(cell, [new UntestedChange(axis, UntestedReason.NoCap)]);
+            }
+        }
+
+        return null;
     }
 
     /// <summary>

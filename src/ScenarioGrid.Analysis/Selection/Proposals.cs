@@ -1,16 +1,29 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Selection;
 
-/// <summary>Access to the result of <see cref="Campaign.Proposal"/>.</summary>
+/// <summary>The rule that judges <see cref="Campaign.JudgedProposal"/>.</summary>
 internal static class Proposals
 {
     /// <summary>Returns the proposal, or null if the campaign has none or it has no result.</summary>
     public static EvaluatedCell? FindProposal(this Frontier frontier, Campaign campaign) =>
         campaign.Proposal is { } index ? frontier.Cells.FirstOrDefault(cell => cell.Index == index) : null;
 
-    /// <summary>Returns the proposal if it passes. It must then be challenged like a recommendation.</summary>
-    public static EvaluatedCell? FindPassingProposal(this Frontier frontier, Campaign campaign) =>
-        frontier.FindProposal(campaign) is { Passes: true } cell ? cell : null;
+    /// <summary>Returns the configurations on which the answer depends. Only they are checked further.</summary>
+    public static IEnumerable<EvaluatedCell> FindDeciding(this Frontier frontier, Campaign campaign) =>
+        frontier.Recommendation is { IsProposal: true, Cell: var cell } ? [cell] : frontier.FindAssessed(campaign);
+
+    /// <summary>Returns the status of a configuration, apart from the time step and the assumed inputs.</summary>
+    public static RunStatus GetStatus(this EvaluatedCell cell) => cell switch
+    {
+        { IsRiskReduction: true } => RunStatus.Pass,
+        { Change: { HasNoEffect: true } or { LowersRisk: true } } => RunStatus.NotTested,
+        { Verdict: Verdict.Fail } => RunStatus.Fail,
+        { Change.Untested.Count: > 0 } => RunStatus.NotTested,
+        { Verdict: Verdict.Undecided } => RunStatus.Undecided,
+        { IsTested: false } => RunStatus.NotTested,
+        _ => RunStatus.Pass,
+    };
 }

@@ -6,6 +6,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="Cell">
 /// The configuration to keep or adopt. If the action is <see cref="RecommendedAction.None"/>, it is the current
 /// configuration if that is undecided or untested, and otherwise the best one or the one closest to passing.
+/// If the campaign judges a proposal, it is always the proposal.
 /// </param>
 /// <param name="Reason">The reason for the action.</param>
 public sealed record Recommendation(EvaluatedCell Cell, DecisionReason Reason)
@@ -16,8 +17,14 @@ public sealed record Recommendation(EvaluatedCell Cell, DecisionReason Reason)
         DecisionReason.CurrentPasses => RecommendedAction.Keep,
         DecisionReason.CurrentFails or DecisionReason.BetterGoal or DecisionReason.NoCurrent =>
             RecommendedAction.Change,
+        DecisionReason.LargestSafeCap or DecisionReason.ProposalPasses or DecisionReason.ProposalLowersRisk =>
+            RecommendedAction.Change,
         _ => RecommendedAction.None,
     };
+
+    /// <summary>True if <see cref="Cell"/> is the proposal, which is judged instead of being chosen.</summary>
+    public bool IsProposal => Reason
+        is DecisionReason.ProposalPasses or DecisionReason.ProposalLowersRisk or DecisionReason.ProposalNotSupported;
 
     /// <summary>True if <see cref="Cell"/> passes every limit.</summary>
     public bool Passes => Cell.Passes;

@@ -32,14 +32,22 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
         var frontier = state.Frontier;
         var challenge = new TacticChallenge(state, runner);
         var current = frontier.Cells.FirstOrDefault(cell => cell.Index == campaign.Current);
+        if (frontier.Recommendation is { IsProposal: true, Cell: var proposal })
+        {
+            // The other configurations are only shown beside the proposal, so they face its tactics without a search.
+            var shown = frontier.Recommendation.Options.Select(option => option.Cell).Where(cell => cell.Passes);
+            return challenge.Search(proposal)
+                ?? challenge.TryAllTactics([.. shown.Append(current).OfType<EvaluatedCell>()])
+                ?? ChallengeExclusions(frontier, challenge, [proposal]);
+        }
+
         if (current is not null && challenge.Search(current) is { } againstCurrent)
         {
             return againstCurrent;
         }
 
         var recommendation = frontier.Recommendation;
-        EvaluatedCell?[] advised =
-            [frontier.FindReported(campaign.Current), recommendation?.NextStep, frontier.FindPassingProposal(campaign)];
+        EvaluatedCell?[] advised = [frontier.FindReported(campaign.Current), recommendation?.NextStep];
         foreach (var cell in advised.OfType<EvaluatedCell>())
         {
             // If nothing passes, one search still shows what attackers can do.

@@ -94,7 +94,7 @@ public sealed record Axis
     /// <summary>The unit suffix that the campaign file uses, with its conversion factor. Labels use it too.</summary>
     public UnitSuffix Suffix { get; init; } = new("", 1);
 
-    /// <summary>False for a setting that only presets change. Its single level is the base-case value.</summary>
+    /// <summary>False for a setting that only presets change. It has a single level.</summary>
     public bool IsSwept { get; init; } = true;
 
     /// <summary>Labels of values that are not levels of the axis, such as those that presets use.</summary>

@@ -105,6 +105,21 @@ public sealed record Campaign
     /// <summary>The cell of the preset named "proposal", which is the change under discussion, or null.</summary>
     public long? Proposal => Sweep.Presets.FirstOrDefault(preset => preset.IsProposal)?.Cell;
 
+    /// <summary>The proposal if there are limits to judge it by, or else null. The status describes it.</summary>
+    public long? JudgedProposal => Limits.Count > 0 ? Proposal : null;
+
+    /// <summary>The index of the only swept axis if it is a cap that is filled and limits judge, or null.</summary>
+    public int? SweptCap =>
+        Limits.Count > 0 && Sweep.Axes.Count(axis => axis.IsSwept) == 1 && IsFilledCap(Sweep.Axes[0]) ? 0 : null;
+
+    /// <summary>Returns true if an axis is a lender's cap, up to which every configuration adds loans.</summary>
+    public bool IsFilledCap(Axis axis)
+    {
+        var fillSwitch = axis.Field.Insert(axis.Field.LastIndexOf('.') + 1, "fill");
+        return SlotNames.Find(Instances, axis.Owner) is { } lender
+            && lender.FilledCaps.Contains(fillSwitch, StringComparer.OrdinalIgnoreCase);
+    }
+
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? GetCellName(long cell) => (Sweep.GetPresetLabel(cell), Current == cell) switch
     {

@@ -40,6 +40,39 @@ public static class CampaignEdits
     /// <summary>Returns the campaign without its sweep and presets.</summary>
     public static Campaign WithoutSweep(this Campaign campaign) => Apply(campaign, "sweep={}", "presets={}");
 
+    /// <summary>Returns the campaign in which the proposal is an ordinary preset. No cell changes.</summary>
+    public static Campaign WithoutProposal(this Campaign campaign)
+    {
+        if (campaign.Proposal is null)
+        {
+            return campaign;
+        }
+
+        var root = ReadRoot(campaign);
+        root.TryGet("presets", out var section);
+        var presets = ((SpecMap)section!).Entries;
+        var name = "candidate";
+        while (presets.Any(preset => preset.Key == name))
+        {
+            name += "-2";
+        }
+
+        static string FormatSettings(SpecNode map) => string.Join(
+            ", ", ((SpecMap)map).Entries.Select(entry => $"\"{entry.Key}\": {((SpecScalar)entry.Value).Text}"));
+        var renamed = presets.Select(
+            p => $"{(Preset.IsProposalName(p.Key) ? name : p.Key)}: {{{FormatSettings(p.Value)}}}");
+        string[] baseline = root.TryGet("current", out var current) && current is SpecMap ? [] : ["current={}"];
+        return Apply(campaign, [$"presets={{{string.Join(", ", renamed)}}}", .. baseline]);
+    }
+
+    /// <summary>Returns the campaign in which no cap is filled.</summary>
+    public static Campaign WithTodaysLoans(this Campaign campaign)
+    {
+        string[] overrides =
+            [.. campaign.Instances.SelectMany(i => i.FilledCaps, (lender, name) => $"{lender.Name}.{name}=false")];
+        return overrides.Length == 0 ? campaign : Apply(campaign, overrides);
+    }
+
     /// <summary>Returns the campaign with explicitly listed stress cases, which replace any listed so far.</summary>
     /// <param name="campaign">A campaign with uncertainties.</param>
     /// <param name="cases">For each stress case, the values of the uncertainties that it sets.</param>
@@ -59,11 +92,17 @@ public static class CampaignEdits
             $"presets={{{string.Join(", ", presets)}}}");
     }
 
+    private static SpecMap ReadRoot(Campaign campaign)
+    {
+        var errors = new DiagnosticBag();
+        return SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), errors) as SpecMap
+            ?? throw new CampaignException(errors);
+    }
+
     private static Campaign Apply(Campaign campaign, params string[] overrides)
     {
         var errors = new DiagnosticBag();
-        var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), errors) as SpecMap
-            ?? throw new CampaignException(errors);
+        var root = ReadRoot(campaign);
         var changed = CampaignOverrides.Read(campaign.Name, root, overrides, campaign.Catalog, errors, campaign.Tables)
             ?? throw new CampaignException(errors);
         if (campaign.Tables.All.Count == 0)

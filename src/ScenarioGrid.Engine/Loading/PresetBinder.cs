@@ -11,7 +11,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <remarks>
 /// Settings that a preset omits keep their scenario values. A preset that matches a cell of the grid reuses that cell.
 /// Other presets are appended after the cells of the sweep. A setting that only presets use becomes an axis with one
-/// level.
+/// level. A proposal without a current configuration is compared with the scenario's values.
 /// </remarks>
 internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueReader values)
 {
@@ -29,6 +29,11 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         var declared = ReadPresets(GetSection(root, "presets")).ToList();
         CheckProposalName(declared);
         var current = GetSection(root, "current");
+        if (current is null && declared.Exists(preset => Preset.IsProposalName(preset.Name)))
+        {
+            current = new SpecMap(root, "current", root.File, root.Line, root.Column);
+        }
+
         if (current is not null)
         {
             declared.Add(("", current));
@@ -54,10 +59,17 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         for (var i = 0; i < cells.Count; i++)
         {
             CheckConstraints(declared[i].Map, axes, cells[i]);
-            if (current is not null && Preset.IsProposalName(declared[i].Name))
+            if (Preset.IsProposalName(declared[i].Name))
             {
                 CheckOmittedSettings(declared[i].Map, axes, cells[i], cells[^1]);
             }
+        }
+
+        if (current is not null && sweep.Axes.Count == 0)
+        {
+            // The only cell of the grid is then the current configuration, instead of the scenario's values.
+            axes = [.. axes.Zip(cells[^1], (axis, value) =>
+                axis with { ListedLevels = [value], LevelLabels = [GetLabel(axis, value)] })];
         }
 
         return AssignCells(sweep, axes, declared, cells);
@@ -244,9 +256,12 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
     /// <summary>Returns a copy of an axis with labels for the given values that are not among its levels.</summary>
     private Axis WithExtraLabels(Axis axis, IEnumerable<double> settings) => axis with
     {
-        ExtraLabels = settings.Distinct().Where(v => axis.Value(axis.Nearest(v)) != v).ToDictionary(v => v, v =>
-            _labels.GetValueOrDefault((axis.Name, v)) ?? FormatValue(axis, v)),
+        ExtraLabels = settings.Distinct().Where(v => axis.Value(axis.Nearest(v)) != v)
+            .ToDictionary(v => v, v => GetLabel(axis, v)),
     };
+
+    private string GetLabel(Axis axis, double value) =>
+        _labels.GetValueOrDefault((axis.Name, value)) ?? FormatValue(axis, value);
 
     /// <summary>Formats a value as it would be written in a campaign file.</summary>
     private string FormatValue(Axis axis, double value) => system.GetParameter(axis) switch

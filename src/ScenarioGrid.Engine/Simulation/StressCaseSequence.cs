@@ -82,7 +82,7 @@ public sealed class StressCaseSequence
 
     private StressCaseSet StressCases => _plan.Campaign.StressCases;
 
-    private bool IsBaseline => _cell == _plan.Campaign.Current;
+    private bool IsCompared => _cell == _plan.Campaign.Current || _cell == _plan.Campaign.Proposal;
 
     /// <summary>The number of paths that the current case gets at least, unless racing stops it.</summary>
     private int RequiredPaths => _plan.Campaign.InitialPaths;
@@ -107,10 +107,10 @@ public sealed class StressCaseSequence
             return true;
         }
 
-        // The current configuration gets its stress cases even if it fails, because it is the baseline.
+        // The current configuration and the proposal are compared in every stress case, even if they fail.
         Record(estimates, residuals);
         _failedCases += fails && !isBaseCase ? 1 : 0;
-        if (isBaseCase ? fails && !IsBaseline : HasFailedStressCases)
+        if (isBaseCase ? fails && !IsCompared : HasFailedStressCases)
         {
             _isStopped = isInterim || (!isBaseCase && _stressResults.Count < StressCases.All.Count);
             return false;

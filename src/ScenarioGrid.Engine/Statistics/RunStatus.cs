@@ -4,9 +4,9 @@ namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>The verdict of a run. Exit codes, reports, lists and the HTTP API all show this one value.</summary>
 /// <remarks>
-/// The verdict is about the current configuration if the campaign names one. Otherwise it is about the best
-/// configuration of the sweep. The default value is <see cref="Incomplete"/>, so a missing status never reads as a
-/// pass.
+/// The verdict is about the proposal, for which a pass means "adopt". Without one, it is about the current
+/// configuration, or else about the best configuration of the sweep. The default value is <see cref="Incomplete"/>, so
+/// a missing status never reads as a pass.
 /// </remarks>
 [JsonConverter(typeof(JsonStringEnumConverter<RunStatus>))]
 public enum RunStatus
@@ -32,7 +32,7 @@ public enum RunStatus
     [JsonStringEnumMemberName("undecided")]
     Undecided,
 
-    /// <summary>The limits are met, but the scenario ends before its losses or makes an attack infeasible.</summary>
+    /// <summary>The scenario ends before its losses, makes an attack infeasible or does not test a change.</summary>
     [JsonStringEnumMemberName("not-tested")]
     NotTested,
 

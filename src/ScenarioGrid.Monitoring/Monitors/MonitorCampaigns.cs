@@ -21,7 +21,9 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
     /// <param name="tables">The tables that the text refers to.</param>
     /// <param name="inputs">The snapshots to use, or none to use the newest.</param>
     /// <param name="owner">The owner of the instances.</param>
-    /// <returns>The campaign with its whole sweep, and the snapshot of each reference.</returns>
+    /// <returns>
+    /// The campaign with its whole sweep, today's loans and no proposal, and the snapshot of each reference.
+    /// </returns>
     /// <exception cref="GridException">INVALID.</exception>
     public async Task<(Campaign Campaign, MonitorInput[] Inputs)> BindAsync(
         string text, TableSet tables, MonitorInput[] inputs, Caller owner)
@@ -46,7 +48,7 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
             + "would miss a change on the chain; leave it out of the instance and of 'current' (write 'current: {}')");
         var used = references.Zip(source.Registry.Snapshots, (reference, snapshot) =>
             RegistryInputs.ToInput(snapshot.Instance, snapshot.Summary, IsFixed(reference)));
-        return (campaign, [.. used]);
+        return (Edit(() => campaign.WithoutProposal().WithTodaysLoans()), [.. used]);
     }
 
     /// <summary>Returns the campaign with only its current configuration, which keeps its stress cases, attacks, time
@@ -59,15 +61,8 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
             return campaign;
         }
 
-        try
-        {
-            var current = campaign.Current!.Value;
-            return campaign.WithOnlyCells([campaign.Sweep.Only?[(int)current] ?? current]);
-        }
-        catch (CampaignException e)
-        {
-            throw new GridException(GridErrorCode.Invalid, e.Message);
-        }
+        var current = campaign.Current!.Value;
+        return Edit(() => campaign.WithOnlyCells([campaign.Sweep.Only?[(int)current] ?? current]));
     }
 
     /// <summary>Returns true if the campaign can have other configurations than the current one.</summary>
@@ -80,6 +75,18 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         if (!condition)
         {
             throw new GridException(GridErrorCode.Invalid, problem);
+        }
+    }
+
+    private static Campaign Edit(Func<Campaign> edit)
+    {
+        try
+        {
+            return edit();
+        }
+        catch (CampaignException e)
+        {
+            throw new GridException(GridErrorCode.Invalid, e.Message);
         }
     }
 

@@ -96,7 +96,7 @@ internal sealed class JsonReport : ReportFormat
 
     private static JsonObject ConvertMemo(DecisionMemo memo) => new()
     {
-        ["title"] = memo.Title,
+        ["title"] = memo.JudgesProposal ? $"{memo.Label.Split(' ', 2)[1]}: {memo.Title}" : memo.Title,
         ["explanation"] = string.Join(' ', memo.Verdict),
         ["caveats"] = ToArray(memo.Caveats),
         ["appendix"] = ToArray(memo.Appendix),

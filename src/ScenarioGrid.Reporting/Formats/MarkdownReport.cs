@@ -20,7 +20,7 @@ internal sealed class MarkdownReport : ReportFormat
         List<string> paragraphs =
         [
             $"## {Escape(data.Campaign.Name)}",
-            $"**{Escape($"{VerdictText.Label(memo.Status)}: {memo.Title}")}**",
+            $"**{Escape($"{memo.Label}: {memo.Title}")}**",
             Escape(string.Join(' ', memo.Verdict)),
             .. morePaths,
             .. memo.Caveats.Select(caveat => $"> **Caveat:** {Escape(caveat)}"),

@@ -16,7 +16,8 @@ internal static class RecommendationJson
     public static JsonObject Convert(ReportData data)
     {
         var choice = GetChoice(data);
-        var action = choice?.Action ?? RecommendedAction.None;
+        var isWithheld = data.Assessment is { JudgesProposal: true, Status: not RunStatus.Pass };
+        var action = isWithheld || choice is null ? RecommendedAction.None : choice.Action;
         return new JsonObject
         {
             ["action"] = ToCode(action),

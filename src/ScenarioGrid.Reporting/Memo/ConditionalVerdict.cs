@@ -24,7 +24,8 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     /// <summary>Returns the finding that the headline states, or null if the run is not conditional.</summary>
     public static Finding? FindReason(MemoContext context) => context.Status == RunStatus.Conditional
-        ? context.GetFindings(FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.Draft)[0]
+        ? context.GetFindings(FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.Draft)
+            .MaxBy(finding => finding.Severity)
         : null;
 
     public string GetTitle()
@@ -36,7 +37,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
                 : $"{Subject} in only some of the {context.Data.Assessment.Counts.Total} circumstances";
         }
 
-        var isObvious = context.Campaign.Proposal is null && context.GetRole(cell) is "Current" or "Scenario";
+        var isObvious = context.GetRole(cell) is "Current" or "Scenario" or "Proposed";
         var subject = isObvious ? Subject : $"{Prose.Capitalise(context.Name(cell))} holds";
         return cell.IsConditional
             ? $"{subject} {ConditionText.Describe(context.Campaign, cell.Assumptions!)}"
@@ -94,7 +95,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     private string DescribeRemedy(AssumptionCheck check)
     {
-        if (ProposalSummary.AppendToCells(context).FirstOrDefault(cell => cell.HoldsAcrossRanges) is { } other)
+        if (context.Cells.FirstOrDefault(cell => cell.HoldsAcrossRanges) is { } other)
         {
             return $"{Prose.Capitalise(context.Name(other))} holds throughout.";
         }

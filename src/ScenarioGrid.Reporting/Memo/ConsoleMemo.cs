@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -127,7 +126,7 @@ public sealed class ConsoleMemo
             RunStatus.Fail => Verdict.Fail,
             _ => Verdict.Undecided,
         };
-        var status = StyledText.From(new MemoValue($"{VerdictText.Label(_memo.Status)}: ", verdict));
+        var status = StyledText.From(new MemoValue($"{_memo.Label}: ", verdict));
         var morePaths = _memo.MorePaths is { } note ? LayOut(note, isSummary: false) : [];
         var loss = _memo.UncoveredLoss is { } uncovered ? LayOut(uncovered, isSummary: false) : [];
         var label = StyledText.Yellow("Caveat: ");

@@ -21,8 +21,17 @@ public sealed record DecisionMemo
     /// <summary>The largest number of words in the status, the title and the verdict together.</summary>
     public const int MaxHeadlineWords = 50;
 
-    /// <summary>The status of the run, which is that of the current configuration if there is one.</summary>
+    /// <summary>The same for a proposal, whose headline also states the change and its main effect.</summary>
+    public const int MaxProposalHeadlineWords = 80;
+
+    /// <summary>The status of the run.</summary>
     public required RunStatus Status { get; init; }
+
+    /// <summary>True if the status describes a proposal, whose change is then the title.</summary>
+    public bool JudgesProposal { get; init; }
+
+    /// <summary>The status as it precedes the title, with its symbol.</summary>
+    public string Label => VerdictText.Label(Status, JudgesProposal);
 
     /// <summary>The action as a heading, such as "No change required".</summary>
     public required string Title { get; init; }
@@ -30,7 +39,7 @@ public sealed record DecisionMemo
     /// <summary>The size of the run, such as "30 configurations, 512 paths, horizon 25 h".</summary>
     public required string Scope { get; init; }
 
-    /// <summary>The reasons for the title, in at most three sentences.</summary>
+    /// <summary>The reasons for the title, in a few sentences.</summary>
     public required IReadOnlyList<string> Verdict { get; init; }
 
     /// <summary>The paths that would settle the status or the recommendation, or null if none are needed.</summary>
@@ -101,6 +110,7 @@ public sealed record DecisionMemo
         var memo = new DecisionMemo
         {
             Status = context.Status,
+            JudgesProposal = context.Data.Assessment.JudgesProposal,
             Title = verdict.GetTitle(),
             Scope = MethodBlock.GetScope(context),
             Verdict = verdict.GetSentences(),
@@ -125,7 +135,8 @@ public sealed record DecisionMemo
     internal DecisionMemo FitHeadline()
     {
         var title = Prose.Shorten(Title, MaxHeadlineWords * 3 / 5);
-        var room = MaxHeadlineWords - Prose.GetWords($"{VerdictText.Label(Status)} {title}").Length;
+        var maxWords = JudgesProposal ? MaxProposalHeadlineWords : MaxHeadlineWords;
+        var room = maxWords - Prose.GetWords($"{Label} {title}").Length;
         List<string> kept = [];
         foreach (var sentence in Verdict.Where(text => kept.Count == 0 || Prose.GetWords(text).Length <= room))
         {

@@ -60,7 +60,7 @@ internal static class MemoCaveats
         _ when context.GetFindings(FindingCode.AttackNotTested).Any(attack => attack.Subject == finding.Subject) =>
             CaveatRank.Status,
         { Severity: FindingSeverity.Info } => CaveatRank.Background,
-        { Code: FindingCode.ProposalNotSupported or FindingCode.ProposalOmitted or FindingCode.TacticRoundsExhausted }
+        { Code: FindingCode.ProposalOmitted or FindingCode.TacticRoundsExhausted }
             => CaveatRank.Status,
         { Code: FindingCode.PeakExceedsLimit or FindingCode.TimeStepChangesTactic } => CaveatRank.Contradiction,
         { Code: FindingCode.ConfigurationNotEvaluated } => CaveatRank.Choice,

@@ -66,7 +66,7 @@ internal sealed class MemoContext
     {
         _ when cell.Index == Current?.Index => "Current",
         _ when Data.Outcome.Grid.Count == 1 => "Scenario",
-        _ when cell.Index == Campaign.Proposal && !(RecommendsChange && cell.Index == Proposed!.Index) => "Proposed",
+        _ when cell.Index == Campaign.Proposal => "Proposed",
         _ when IsUnreliable => "Leading",
         _ when RecommendsChange => "Recommended",
         _ when Data.Recommendation is null => "Example",

@@ -20,44 +20,51 @@ internal sealed class MemoVerdict(MemoContext context)
 
     private string AllLimits => VerdictText.DescribeAllLimits(context.Limits.Count);
 
+    private ProposalText? Proposal { get; } = ProposalText.Create(context);
+
+    private CapSweepText? CapSweep { get; } = CapSweepText.Create(context);
+
     /// <summary>Returns the action as a heading.</summary>
     public string GetTitle() => context.Status switch
     {
         RunStatus.Disputed => "Do not act on this run",
         RunStatus.Incomplete => "No recommendation yet",
+        _ when Proposal is { } proposal => proposal.Title,
         RunStatus.Conditional => new ConditionalVerdict(context).GetTitle(),
         RunStatus.Undecided when TimeStepText.FindReason(context.Data.Assessment) is not null =>
             "Run again with a shorter time step",
-        RunStatus.Fail when ProposalSummary.FindDecisive(context) is not null => "Do not adopt the proposal",
         _ when (context.Status == RunStatus.NotTested || !context.RecommendsChange)
             && VerdictText.FindNeededHorizon(context.Data.Assessment) is { } horizon =>
             $"Run again with a horizon of {horizon}",
-        _ when ProposalSummary.FindDecisive(context) is not null => "The proposal needs more evidence",
+        RunStatus.Pass or RunStatus.Fail when CapSweep?.GetTitle() is { } title => title,
         _ when context.RecommendsChange && Counts.Total > 1 => DescribeChange(context.Proposed!),
         RunStatus.Undecided => "More evidence is needed",
+        RunStatus.NotTested when context.Data.Reported!.Change?.Untested is [_, ..] => "A change is not tested",
         RunStatus.NotTested => "An attack cannot work in this scenario",
         RunStatus.Fail when Counts.Total == 1 => "The scenario breaches a limit",
-        RunStatus.Fail when context.Current is not null && ProposalSummary.Find(context) is { Passes: false } =>
-            "The current configuration breaches a limit, and the proposal is not shown to fix it",
         RunStatus.Fail when context.Proposed?.Verdict == Verdict.Undecided => "No configuration is shown to pass yet",
         RunStatus.Fail => "No tested configuration can be recommended",
         RunStatus.Pass when Counts.Total == 1 => "The scenario meets its limits",
-        RunStatus.Pass when context.GetFindings(FindingCode.ProposalNotSupported).Count > 0 =>
-            "The proposal meets the limits in the required share of the stress cases",
-        RunStatus.Pass when context.Campaign.Proposal is not null && context.Current is not null =>
-            "The proposal meets the limits, as does the current configuration",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
         RunStatus.Pass when context.Current is null => "The limits hold in every circumstance",
         _ => "No recommendation",
     };
 
-    /// <summary>Returns at most three sentences: the status, the figure that decides it, and the consequence.</summary>
+    /// <summary>Returns sentences on the status, the figure that decides it, and the consequence.</summary>
     public IReadOnlyList<string> GetSentences()
     {
         if (context.IsUnreliable || context.Cells.Count == 0)
         {
             return [.. DescribeUnreliableRun()];
+        }
+
+        if (Proposal is { } proposal)
+        {
+            var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
+            var reasons = Judge(proposal.Cell);
+            string?[] all = [.. reasons.Take(2), proposal.MainEffect, caps, .. reasons.Skip(2)];
+            return [.. all.OfType<string>()];
         }
 
         if (context.Status == RunStatus.Conditional)
@@ -66,15 +73,9 @@ internal sealed class MemoVerdict(MemoContext context)
         }
 
         var first = context.Cells[0];
-        if (ProposalSummary.FindDecisive(context) is { } proposal)
+        if (context.Status is RunStatus.Pass or RunStatus.Fail && CapSweep?.Describe() is { } range)
         {
-            var status = proposal is { Passes: true, IsTested: true }
-                ? "Attackers' tactics were not searched against the proposed configuration."
-                : Describe(proposal);
-            var baseline = TimeStepText.FindReason(context.Data.Assessment) is { } reason
-                ? $"For {context.Name(first)}, {reason}."
-                : Describe(first);
-            return [status, DescribeDecisiveFigure(proposal), baseline];
+            return [range, DescribeStatus(first), DescribeDecisiveFigure(first)];
         }
 
         if (context is { Status: RunStatus.Fail, Proposed: { IsConditional: true } proposed })
@@ -84,13 +85,41 @@ internal sealed class MemoVerdict(MemoContext context)
             return [failure, Describe(proposed), DescribeDecisiveFigure(first)];
         }
 
-        var subject = context is { Status: RunStatus.Pass, Cells: [_] }
-            ? ProposalSummary.Find(context) ?? first
-            : first;
         string?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
-            : [DescribeStatus(subject), DescribeDecisiveFigure(subject), DescribeConsequence()];
+            : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
         return [.. sentences.OfType<string>()];
+    }
+
+    /// <summary>Returns the reasons for the status of a proposal, with the most important first.</summary>
+    private string?[] Judge(EvaluatedCell proposal)
+    {
+        var figure = DescribeDecisiveFigure(proposal);
+        string[] untested = [.. ProposalText.DescribeUntested(context, proposal)];
+        var horizon = VerdictText.FindNeededHorizon(context.Data.Assessment);
+        var remedy = horizon is null ? null : $"Run again with a horizon of {horizon}.";
+        var also = proposal.Verdict == Verdict.Fail ? "also " : "";
+        var filled = context.Data.Axes.Any(context.Campaign.IsFilledCap) ? " when its caps are full" : "";
+        var baseline = context.Current?.Verdict == Verdict.Fail
+            ? $"The current configuration {also}breaches a limit{filled}."
+            : null;
+        string?[] reasons = proposal.IsRiskReduction && !proposal.HoldsAcrossRanges
+            ? [Proposal!.DescribeReduction(), figure]
+            : [DescribeStatus(proposal), figure, remedy, baseline, .. untested.Take(1)];
+        switch (context.Status)
+        {
+            case RunStatus.NotTested when untested.Length > 0:
+                return proposal.Verdict == Verdict.Fail ? [.. untested, "A limit is breached.", figure] : untested;
+            case RunStatus.Undecided:
+                return [.. reasons, FindObstacle(proposal)];
+            case RunStatus.Conditional when ConditionalVerdict.FindReason(context)!.Code == FindingCode.Draft:
+                return [.. reasons.Take(2), string.Join(' ', new ConditionalVerdict(context).GetSentences())];
+            case RunStatus.Conditional:
+                var conditional = new ConditionalVerdict(context);
+                return [$"{conditional.GetTitle()}.", .. conditional.GetSentences(), baseline];
+            default:
+                return reasons;
+        }
     }
 
     private IEnumerable<string> DescribeUnreliableRun()
@@ -112,13 +141,6 @@ internal sealed class MemoVerdict(MemoContext context)
 
     private string DescribeChange(EvaluatedCell proposed)
     {
-        if (proposed.Index == context.Campaign.Proposal)
-        {
-            return context.Status == RunStatus.Fail
-                ? "The current configuration breaches a limit. Adopt the proposal"
-                : "Adopt the proposal";
-        }
-
         if (context.Campaign.Sweep.GetPresetLabel(proposed.Index) is { } preset)
         {
             return $"Adopt {MemoContext.Shorten(preset)}";
@@ -166,7 +188,7 @@ internal sealed class MemoVerdict(MemoContext context)
     /// <summary>States the verdict of a configuration and the kind of case that decides it.</summary>
     private string Describe(EvaluatedCell cell)
     {
-        var subject = Prose.Capitalise(context.Name(cell));
+        var subject = cell.Index == Proposal?.Cell.Index ? "The proposal" : Prose.Capitalise(context.Name(cell));
         var breached = cell.Limits.Count(limit => limit.Verdict == Verdict.Fail);
         var failedCases = cell.StressCases.Count(result => result.Fails);
         var failures = CountCases(failedCases, cell);
@@ -186,6 +208,7 @@ internal sealed class MemoVerdict(MemoContext context)
                 $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { NeededHorizon: not null } => $"{subject} meets {AllLimits}, but the scenario ends before the losses do.",
+            { Change.Untested.Count: > 0 } => ProposalText.DescribeUntested(context, cell).First(),
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 =>
                 $"{subject} meets {AllLimits} in the base case, but fails {failures}.",

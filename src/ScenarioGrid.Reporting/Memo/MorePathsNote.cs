@@ -41,10 +41,17 @@ public static class MorePathsNote
     }
 
     /// <summary>Returns the note for an undecided result that the status or the recommendation depends on.</summary>
-    internal static MemoNote? FindDecisive(MemoContext context) =>
-        Find(context, context.Cells.Where(cell => cell.Verdict == Verdict.Undecided), context.Name)
-        ?? Find(context, [ProposalSummary.FindUndecided(context)], _ => "the proposal")
-        ?? Find(context, [MemoCaveats.FindBetterUndecidedOption(context)?.Cell], _ => "the better option");
+    internal static MemoNote? FindDecisive(MemoContext context)
+    {
+        if (context.Data.Recommendation is { IsProposal: true, Cell: var proposal })
+        {
+            var isOpen = context.Status == RunStatus.Undecided && proposal.Verdict == Verdict.Undecided;
+            return isOpen ? Find(context, [proposal], _ => "the proposal") : null;
+        }
+
+        return Find(context, context.Cells.Where(cell => cell.Verdict == Verdict.Undecided), context.Name)
+            ?? Find(context, [MemoCaveats.FindBetterUndecidedOption(context)?.Cell], _ => "the better option");
+    }
 
     /// <summary>Returns the note for an option that is undecided although the verdict is not.</summary>
     internal static MemoNote? FindOther(MemoContext context)

@@ -43,14 +43,14 @@ internal static class ParametersBlock
             table.AddFigures("Next step", axis => FormatTarget(axis, nextStep));
         }
 
-        var repeatsProposal = context.Cells.Count > 1 && last.Index == proposal?.Index && !context.RecommendsChange;
+        var repeatsProposal = context.Cells.Count > 1 && last.Index == proposal?.Index;
         if (!repeatsProposal && (context.Cells.Count > 1 || IsKept(context)))
         {
             var role = context.Cells.Count > 1 ? context.GetRole(last) : "Recommended";
             table.AddFigures(role, axis => FormatTarget(axis, last.Settings));
         }
 
-        var changes = recommendation?.Changes ?? [];
+        var changes = recommendation is { IsProposal: false } ? recommendation.Changes : [];
         table.AddText("If reverted", axis => DescribeReversion(context, changes, axis), isOptional: true);
         MemoNote[] notes = [.. ProposalSummary.GetNotes(context), .. GetNotes(context, recommendation)];
         return new MemoBlock("parameters", "Parameters", table.Build(), notes);
@@ -58,8 +58,7 @@ internal static class ParametersBlock
 
     private static bool IsKept(MemoContext context) =>
         context.Current is not null
-        && (context.Status is RunStatus.Pass or RunStatus.Conditional or RunStatus.NoLimits
-            || ProposalSummary.FindDecisive(context) is not null)
+        && context.Status is RunStatus.Pass or RunStatus.Conditional or RunStatus.NoLimits
         && context.Data.Recommendation?.Action == RecommendedAction.Keep;
 
     /// <summary>Returns true if a configuration of the memo departs from the scenario's value of a parameter.</summary>

@@ -12,14 +12,6 @@ internal static class ProposalSummary
     public static EvaluatedCell? Find(MemoContext context) =>
         context.Campaign.Proposal is { } index && !context.IsUnreliable ? context.Data.FindCell(index) : null;
 
-    /// <summary>Returns the result of the proposal if it determines the status, and otherwise null.</summary>
-    public static EvaluatedCell? FindDecisive(MemoContext context) =>
-        VerdictText.IsDecidedByProposal(context.Data.Assessment) ? Find(context) : null;
-
-    /// <summary>Returns the result of the proposal if it is undecided, and otherwise null.</summary>
-    public static EvaluatedCell? FindUndecided(MemoContext context) =>
-        Find(context) is { Verdict: Verdict.Undecided } cell ? cell : null;
-
     /// <summary>Returns the configurations of the memo, followed by the proposal if it is another one.</summary>
     public static IEnumerable<EvaluatedCell> AppendToCells(MemoContext context) =>
         context.Cells.Append(Find(context)).OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);

@@ -51,7 +51,6 @@ internal static class FindingText
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
-            FindingCode.ProposalNotSupported => "The proposal is not shown to meet the limits in every case.",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
             _ => BlockedAttackText.GetSentence(data, finding),

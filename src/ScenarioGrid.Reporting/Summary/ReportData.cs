@@ -110,12 +110,17 @@ public sealed class ReportData : ResultLookup
         cell is { Passes: true, IsTested: true, Assumptions: null }
         && Outcome.Evidence.AssumptionChecks.Any(check => check.Inputs > 0);
 
-    /// <summary>The label of the chosen cell: "recommended" or "nearest to passing".</summary>
+    /// <summary>The label of the chosen cell, such as "recommended" or "nearest to passing".</summary>
     public string ChoiceName => GetChoiceName(Recommendation);
 
     /// <summary>Returns the label of the cell that a recommendation chose.</summary>
-    public static string GetChoiceName(Recommendation? choice) =>
-        choice is { Passes: false } or { Reason: DecisionReason.Untested } ? "nearest to passing" : "recommended";
+    public static string GetChoiceName(Recommendation? choice) => choice switch
+    {
+        { Reason: DecisionReason.ProposalNotSupported } => "not recommended",
+        { Reason: DecisionReason.ProposalLowersRisk } => "recommended",
+        { Passes: false } or { Reason: DecisionReason.Untested } => "nearest to passing",
+        _ => "recommended",
+    };
 
     /// <summary>
     /// Returns "recommended", "frontier", "dominated" or "stopped early", followed by the name of the cell if it has

@@ -53,7 +53,7 @@ public sealed record RunListItem(
             var verdict = Describe(status, manifest.IsFinished, manifest.DisputedCells);
             if (status is RunStatus.Pass or RunStatus.Conditional or RunStatus.Fail or RunStatus.NoLimits)
             {
-                verdict += DescribeRecommendation(path, manifest);
+                verdict = AddRecommendation(verdict, path, manifest);
             }
 
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
@@ -113,18 +113,12 @@ public sealed record RunListItem(
             : null;
     }
 
-    private static bool IsDecidedByProposal(JsonElement report) => report.GetProperty("findings").EnumerateArray().Any(
-        finding => finding.GetProperty("code").ValueEquals("proposal-not-supported")
-            && finding.GetProperty("severity").ValueEquals("error"));
-
-    /// <summary>
-    /// Returns "; recommended: " and the settings in the report, or an empty string if there are none.
-    /// </summary>
-    private static string DescribeRecommendation(string path, RunManifest manifest)
+    /// <summary>Returns the status with the recommended settings, or the headline about a proposal.</summary>
+    private static string AddRecommendation(string status, string path, RunManifest manifest)
     {
         if (manifest.Cells > RunFolder.MaxCellsInMemory)
         {
-            return "";
+            return status;
         }
 
         try
@@ -134,21 +128,22 @@ public sealed record RunListItem(
             if (recommendation.ValueKind != JsonValueKind.Object
                 || recommendation.GetProperty("settings").ValueKind == JsonValueKind.Null)
             {
-                return "";
+                return status;
             }
 
-            if (manifest.Status == RunStatus.Fail && IsDecidedByProposal(report.RootElement))
+            if (recommendation.GetProperty("reason").ToString().StartsWith("proposal-", StringComparison.Ordinal))
             {
-                return "; do not adopt the proposal";
+                var symbol = status[0];
+                return $"{symbol} {report.RootElement.GetProperty("memo").GetProperty("title")}";
             }
 
             var name = recommendation.GetProperty("passes").GetBoolean() ? "recommended" : "nearest to passing";
-            return $"; {name}: {recommendation.GetProperty("settings").GetString()}";
+            return $"{status}; {name}: {recommendation.GetProperty("settings").GetString()}";
         }
         catch (Exception e)
             when (e is IOException or JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            return "; report.json is missing or damaged; write it with: scenariogrid report "
+            return $"{status}; report.json is missing or damaged; write it with: scenariogrid report "
                 + $"{Path.GetFileName(path)} --format json";
         }
     }

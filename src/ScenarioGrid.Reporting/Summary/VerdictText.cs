@@ -19,8 +19,12 @@ public sealed record LimitRow(string Text, string Value, string Interval, Verdic
 public static class VerdictText
 {
     /// <summary>Returns the status as a symbol and a word or two, such as "? Not tested".</summary>
-    public static string Label(RunStatus status) => status switch
+    /// <param name="status">The status.</param>
+    /// <param name="judgesProposal">True if it describes a proposal.</param>
+    public static string Label(RunStatus status, bool judgesProposal = false) => status switch
     {
+        RunStatus.Pass when judgesProposal => "\u2713 Adopt",
+        RunStatus.Fail when judgesProposal => "\u2717 Do not adopt",
         RunStatus.Pass => "\u2713 Pass",
         RunStatus.Fail => "\u2717 Fail",
         RunStatus.Conditional => "? Conditional",
@@ -35,7 +39,7 @@ public static class VerdictText
     /// <param name="assessment">The assessment of the run.</param>
     /// <param name="limitCount">The number of limits of the campaign.</param>
     public static string GetHeadline(RunAssessment assessment, int limitCount) =>
-        $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
+        $"{Label(assessment.Status, assessment.JudgesProposal)}: {GetReason(assessment, limitCount)}.";
 
     /// <summary>Returns "the limit", "both limits" or, for example, "all 3 limits".</summary>
     internal static string DescribeAllLimits(int count) => count switch
@@ -76,10 +80,6 @@ public static class VerdictText
             : null;
     }
 
-    /// <summary>Returns true if the proposal determines the status.</summary>
-    internal static bool IsDecidedByProposal(RunAssessment assessment) => assessment.Findings.Any(
-        finding => finding is { Code: FindingCode.ProposalNotSupported, Severity: FindingSeverity.Error });
-
     private static string GetReason(RunAssessment assessment, int limitCount)
     {
         var counts = assessment.Counts;
@@ -93,10 +93,12 @@ public static class VerdictText
             (RunStatus.Conditional, _) => $"{tally} at the stated values, but the pass rests on assumed inputs",
             (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
             (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
-            _ when IsDecidedByProposal(assessment) => $"the proposal is not shown to meet {limits}; {tally}",
+            (RunStatus.NotTested, _) when assessment.Findings is [{ Code: FindingCode.ChangeNotTested } change, ..] =>
+                $"the run does not test the change of {change.Subject ?? "any setting"}",
             (RunStatus.NotTested, _) when FindNeededHorizon(assessment) is { } horizon =>
                 $"losses follow the end of the scenario; run again with a horizon of {horizon}",
             (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
+            _ when assessment.JudgesProposal => $"the proposal {DescribeProposal(assessment, limits)}; {tally}",
             (_, Verdict.Pass) => $"the current configuration passes; {tally}",
             (_, Verdict.Fail) => $"the current configuration fails; {tally}",
             (_, Verdict.Undecided) => $"the current configuration may fail; {tally}; {GetRemedy(assessment)}",
@@ -119,6 +121,13 @@ public static class VerdictText
             ? Invariant($"{counts.Errors} of {counts.Total} configurations could not be computed")
             : "every configuration has a result, but the run has not finished";
     }
+
+    private static string DescribeProposal(RunAssessment assessment, string limits) => assessment.Status switch
+    {
+        RunStatus.Pass => $"meets {limits} or lowers the risk",
+        RunStatus.Fail => "breaches a limit",
+        _ => $"may breach a limit; {GetRemedy(assessment)}",
+    };
 
     private static string ListUntestedAttacks(RunAssessment assessment) => Prose.List(assessment.Findings
         .Where(finding => finding.Code == FindingCode.AttackNotTested)

@@ -121,6 +121,11 @@ internal sealed record ExplorerChoice(
         DecisionReason.CurrentFails => ("is recommended", "The current configuration breaches a limit."),
         DecisionReason.BetterGoal => ("is recommended", "It is clearly better than the current configuration."),
         DecisionReason.NoCurrent => ("is recommended", "The campaign names no current configuration."),
+        DecisionReason.LargestSafeCap => ("is recommended", "It has the largest tested cap that holds."),
+        DecisionReason.ProposalPasses => ("is recommended", "The proposal meets every limit."),
+        DecisionReason.ProposalLowersRisk => ("is recommended", "The proposal lowers the risk."),
+        DecisionReason.ProposalNotSupported =>
+            ("is not recommended", "The proposal breaches a limit, is undecided or is not tested."),
         DecisionReason.CurrentUndecided =>
             ("is undecided", "It neither passes nor fails at 95 % confidence, so it needs more paths."),
         DecisionReason.CurrentNotEvaluated =>

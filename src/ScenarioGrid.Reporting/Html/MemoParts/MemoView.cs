@@ -22,7 +22,7 @@ public sealed class MemoView
 
     public DecisionMemo Memo { get; }
 
-    public string Headline => $"{VerdictText.Label(Memo.Status)}: {Memo.Title}";
+    public string Headline => $"{Memo.Label}: {Memo.Title}";
 
     /// <summary>The CSS classes of the verdict.</summary>
     public string Style => Memo.Status switch

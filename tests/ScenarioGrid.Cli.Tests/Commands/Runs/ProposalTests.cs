@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 
-/// <summary>The preset named "proposal", which must be examined as closely as the current configuration.</summary>
+/// <summary>The preset named "proposal", which the status describes.</summary>
 public sealed class ProposalTests : IDisposable
 {
     private const string Proposed = "{bridge.signers: 19, bridge.threshold: 13}";
@@ -39,14 +39,14 @@ public sealed class ProposalTests : IDisposable
         var list = await ConsoleRun.RunAsync("list", "--runs", _folder.Path, "-o", "json");
 
         Assert.Single(GetSubjects("run", "limit-exceeded"));
-        Assert.Contains("do not adopt", list.Out, StringComparison.Ordinal);
+        Assert.Contains("Do not adopt", list.Out, StringComparison.Ordinal);
     }
 
     [Fact]
     [Trait("Length", "Long")]
     public async Task The_report_states_that_the_proposal_was_left_out()
     {
-        await RunAsync("run", "sweep={only: [1]}");
+        await RunAsync("run", "sweep={only: [0]}");
 
         Assert.Single(GetSubjects("run", "proposal-omitted"));
     }

@@ -1,0 +1,140 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.Changes;
+
+/// <summary>The test of whether a run is evidence about one change.</summary>
+/// <remarks>
+/// Any change must affect an exact or simulated figure. One that allows more credit must also reach the limits: the
+/// new loans must be simulated, or an exact figure that has a limit must show them.
+/// </remarks>
+internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
+{
+    private readonly HashSet<int> _limited =
+        [.. campaign.Limits.SelectMany(limit => campaign.Measures[limit.Measure].GetMeasuredTerms(limit.Measure))];
+
+    private BookReserves? Reserves => change.GetBook(change.Proposed) is { } book ? BookReserves.Get(book) : null;
+
+    /// <summary>The reserve whose term changes, under the proposed terms, or null.</summary>
+    private Reserve? Reserve => change.Setting?.Asset is { } asset ? Reserves![asset] : null;
+
+    /// <summary>Returns the reason why the change is not tested, or null if it is.</summary>
+    /// <param name="all">All changes of the proposal.</param>
+    public UntestedChange? FindGap(List<SettingChange> all)
+    {
+        UntestedReason? reason = change switch
+        {
+            _ when !change.Loosens || OnlyAdmitsDeposits() => HasEffect() ? null : UntestedReason.NoEffect,
+            _ when LeavesNoCap() => UntestedReason.NoCap,
+            { PositionsAdapt: false } when RelievesPositions() => UntestedReason.FixedPositions,
+            { IsOfLender: false } => HasEffect() ? null : UntestedReason.NoEffect,
+            _ when all.Exists(IsFollowed) || WorsensLimitedFigure() || SimulatesNewLoans() => null,
+            _ => change.GetBook(change.Current) is null || HasEffect()
+                ? UntestedReason.NewLoans
+                : UntestedReason.NoEffect,
+        };
+        return reason is { } found ? new UntestedChange(change.Index, found) : null;
+    }
+
+    private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse);
+
+    private static bool MovesExactFigure((PositionBook Before, PositionBook After) books)
+    {
+        var comparison = new BookComparison(books.Before, books.After);
+        return comparison.Figures.Any(figure => figure.Differs) || comparison.ForcedLiquidations.Debt > 0
+            || !comparison.Current.Modes.Select(BookReserves.GetDebtRoom)
+                .SequenceEqual(comparison.Proposed.Modes.Select(BookReserves.GetDebtRoom));
+    }
+
+    /// <summary>Returns true for the supply cap of an open reserve that backs no loans.</summary>
+    private bool OnlyAdmitsDeposits() => change.Term == BookTerm.SupplyCap
+        && Reserve is { Asset.IsFrozen: false } reserve && !Reserves!.GetOpenModes(reserve.Index).Any();
+
+    private bool LeavesNoCap() => change.Term switch
+    {
+        // Without a borrow cap, loans are filled up to the supply cap.
+        BookTerm.BorrowCap when Reserve?.SupplyRoom < Quantity.None => false,
+        BookTerm.Frozen => Reserve is { SupplyRoom: Quantity.None } r && Reserves!.GetOpenModes(r.Index).Any(),
+        _ => change.IsCap && change.Proposed[change.Index] is Quantity.None,
+    };
+
+    /// <summary>Returns true if the change moves today's positions further from liquidation.</summary>
+    private bool RelievesPositions()
+    {
+        if (change.GetBook(change.Reverted) is not { } before)
+        {
+            return change.Term == BookTerm.LiquidationThreshold;
+        }
+
+        var after = change.GetBook(change.Proposed)!;
+        var prices = before.GetPrices();
+        return before.Accounts.Zip(after.Accounts).Where(account => account.First.HasDebt).Any(account =>
+            after.Evaluate(account.Second, prices).LiquidationLimit
+            > before.Evaluate(account.First, prices).LiquidationLimit);
+    }
+
+    /// <summary>Returns true if this is an LTV that rises no more than its threshold, which then tests both.</summary>
+    private bool IsFollowed(SettingChange other) =>
+        change is { Term: BookTerm.Ltv, Increase: > 0 } && change.Current[change.Index] > 0
+        && other is { Term: BookTerm.LiquidationThreshold, Loosens: true } && other.Instance == change.Instance
+        && other.Setting?.Asset == change.Setting?.Asset && other.Setting?.Mode == change.Setting?.Mode
+        && (change.Increase < other.Increase || Axis.IsSame(change.Increase, other.Increase));
+
+    private bool WorsensLimitedFigure()
+    {
+        var figures = campaign.Limits.Where(limit => limit.Sign[0] == '<').Select(l => campaign.Measures[l.Measure])
+            .Where(measure => measure.Instance == change.Instance).Select(measure => measure.Figure);
+        return figures.OfType<ExactFigure>().Any(figure => GetBooks().Any(books =>
+            figure.Compute(books.Before) is { } before && figure.Compute(books.After) is { } after
+            && after > before && !Axis.IsSame(before, after)));
+    }
+
+    private bool SimulatesNewLoans() =>
+        (!change.IsCap || campaign.IsFilledCap(change.Axis)) && MovesSimulation(ShowsLoans);
+
+    /// <summary>Returns true if a measure differs that is a loss, the size of the book or part of an attack.</summary>
+    private bool ShowsLoans(CellResult before, CellResult after, int index)
+    {
+        var measure = campaign.Measures[index];
+        var isRelevant = measure.Port is { IsLossOrForcedTransfer: true } or { Name: "debt" or "collateralValue" }
+            || campaign.Instances[measure.Instance].Kind.IsAttack;
+        return isRelevant && cases.Differs(before, after, index);
+    }
+
+    /// <summary>Returns true if a measure differs, and does not merely repeat the parameter.</summary>
+    /// <remarks>An output that repeats a parameter belongs to its instance, and moves alike on every path.</remarks>
+    private bool IsResponse(CellResult before, CellResult after, int index)
+    {
+        var measure = campaign.Measures[index];
+        return measure.Instance != change.Instance || _limited.Contains(index)
+            ? cases.Differs(before, after, index)
+            : ShowsLoans(before, after, index) || cases.DiffersInSpread(before, after, index);
+    }
+
+    /// <summary>Tries one case after another, so that only a change without an effect needs all of them.</summary>
+    private bool MovesSimulation(Func<CellResult, CellResult, int, bool> differs)
+    {
+        var measures = Enumerable.Range(0, campaign.Measures.Count).Where(index => !campaign.Measures[index].IsSum);
+        static bool IsValid(CellResult[] pair) => Array.TrueForAll(pair, result => result.Error is null);
+        foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics))
+        {
+            // If constraints allow the change neither to be made nor to be reverted alone, it acts with the others.
+            var pairs = change.Pairs.Select(pair => cases.Run(inCase, pair.Before, pair.After));
+            pairs = pairs.Any(IsValid) ? pairs : [cases.Run(inCase, change.Current, change.Proposed)];
+            if (pairs.Where(IsValid).Any(pair => measures.Any(index => differs(pair[0], pair[1], index))))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private IEnumerable<(PositionBook Before, PositionBook After)> GetBooks() => change.GetBook(change.Current) is null
+        ? []
+        : change.Pairs.Select(pair => (change.GetBook(pair.Before)!, change.GetBook(pair.After)!));
+}

@@ -1,0 +1,81 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.Changes;
+
+/// <summary>The cases of one cell, in which other settings are simulated on the same paths.</summary>
+internal sealed class PairedCases
+{
+    /// <summary>The number of paths on which most changes already show an effect (assumed).</summary>
+    private const int PilotPaths = 16;
+
+    /// <summary>The relative difference up to which two figures differ only by rounding.</summary>
+    private const double Rounding = 1e-7;
+
+    private const double Cent = 0.01;
+
+    private readonly DecisionState _state;
+    private readonly ICaseRunner _runner;
+    private readonly List<(CaseRequest Request, CellResult Result)> _known = [];
+
+    public PairedCases(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
+    {
+        _state = state;
+        _runner = runner;
+        var campaign = state.Campaign;
+        var result = state.GetResult(cell.Index);
+        Stated = [.. CaseAddress.FindAll(result).Select(
+            address => address.CreateRequest(campaign, state.Grid, result, address.CountPaths(campaign, result)))];
+        Pilot = Stated[0] with { Paths = Math.Min(PilotPaths, Stated[0].Paths), SkipsSplitting = true };
+
+        var names = cell.StressCases.Select(stress => (string?)stress.Name).Prepend(null).ToList();
+        var attacks = cell.AttackCases.Where(attack => attack.Criteria.Length > 0 && names.Contains(attack.StressCase));
+        Tactics = [.. attacks.Select(a => Stated[names.IndexOf(a.StressCase)] with { Overrides = a.Tactic })];
+    }
+
+    /// <summary>The first paths of the base case.</summary>
+    public CaseRequest Pilot { get; }
+
+    /// <summary>The base case, followed by the stress cases.</summary>
+    public CaseRequest[] Stated { get; }
+
+    /// <summary>The cases with the tactics that were found against the cell.</summary>
+    public CaseRequest[] Tactics { get; }
+
+    /// <summary>Simulates one of the cases in some configurations, unless that has been done.</summary>
+    public CellResult[] Run(CaseRequest inCase, params double[][] configurations)
+    {
+        CellResult? Find(CaseRequest request) => _known.Find(known =>
+            known.Request.Settings.SequenceEqual(request.Settings)
+            && request == known.Request with { Settings = request.Settings }).Result;
+
+        var requests = Array.ConvertAll(configurations, settings =>
+            inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] });
+        var missing = Array.FindAll(requests, request => Find(request) is null);
+        _known.AddRange(missing.Zip(missing.Length == 0 ? [] : _runner.Run(missing)));
+        return Array.ConvertAll(requests, request => Find(request)!);
+    }
+
+    /// <summary>Returns true if the mean of a measure differs by more than rounding.</summary>
+    public bool Differs(CellResult before, CellResult after, int measure) =>
+        Differs(before, after, measure, mean => mean.Value);
+
+    /// <summary>Returns true if the spread of a measure across paths differs by more than rounding.</summary>
+    public bool DiffersInSpread(CellResult before, CellResult after, int measure) =>
+        Differs(before, after, measure, mean => mean.StandardError);
+
+    private bool Differs(CellResult before, CellResult after, int measure, Func<Estimate, double> select)
+    {
+        var campaign = _state.Campaign;
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        var first = before.At(measure, mean, campaign.Statistics.Count);
+        var second = after.At(measure, mean, campaign.Statistics.Count);
+        var smallest = campaign.Measures[measure].Port.Unit == Usd.Info ? Cent : Rounding * Rounding;
+        var size = Math.Min(Math.Abs(first.Value), Math.Abs(second.Value));
+        return first.HasData != second.HasData || Math.Abs(select(first) - select(second)) > Rounding * size + smallest;
+    }
+}

@@ -1,0 +1,132 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.Changes;
+
+/// <summary>The test of whether a proposal lowers the risk, so that it is adopted even if a limit is breached.
+/// </summary>
+/// <remarks>
+/// No change may allow more credit, little may become liquidatable at once, and no limited measure may be worse in any
+/// case. In addition, a change must allow less credit, or a limit that the current configuration does not meet must
+/// clearly improve in the proposal's worst case.
+/// </remarks>
+internal sealed class RiskReductionStep : IDecisionStep
+{
+    /// <summary>The share of a protocol's positions that may become liquidatable at once (assumed).</summary>
+    private const double MaxLiquidatableShare = 0.001;
+
+    /// <inheritdoc/>
+    public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
+    {
+        if (state.Frontier.Recommendation is not { IsProposal: true, Current: { } current, Cell: var proposal }
+            || proposal.Change is not { LowersRisk: null, HasNoEffect: false } check)
+        {
+            return null;
+        }
+
+        var changes = SettingChange.FindAll(state.Campaign, current.Settings, proposal.Settings);
+        changes.RemoveAll(change => check.Untested.Contains(new(change.Index, UntestedReason.NoEffect)));
+        var cases = new PairedCases(state, proposal, runner);
+        var lowersRisk = IsEligible(state, current, proposal, changes) && LowersRisk(state, proposal, changes, cases);
+        var onlyExisting = lowersRisk && !proposal.Passes && changes.TrueForAll(change => change.IsOfLender)
+            && !HasNewLoans(state.Campaign, proposal, cases);
+        return state.Evidence with
+        {
+            ChangeChecks = [check with { LowersRisk = lowersRisk, HasOnlyExistingLoans = onlyExisting }],
+        };
+    }
+
+    private static bool IsEligible(
+        DecisionState state, EvaluatedCell current, EvaluatedCell proposal, List<SettingChange> changes)
+    {
+        var costs = state.Evidence.ChangeCosts.Where(cost => cost.Cell == proposal.Index);
+        if (changes.Exists(change => change.Loosens || !change.Axis.IsDecision(state.Campaign.Instances))
+            || costs.Any(cost => cost.Liquidatable > MaxLiquidatableShare * cost.Total)
+            || (current.Passes && proposal.Verdict == Verdict.Fail))
+        {
+            return false;
+        }
+
+        // A first cap must be a safe one, unless today's loans already breach a limit.
+        if (changes.Exists(AddsCap) && current.Verdict != Verdict.Fail)
+        {
+            return false;
+        }
+
+        // A change without a known direction may only delay a loss or an attack until after the horizon.
+        var seesAllLosses = proposal is { InfeasibleAttacks.Count: 0, NeededHorizon: null };
+        var mayQualify = changes.Exists(change => change.Tightens) || !(current.Passes || proposal.HoldsAcrossRanges);
+        return changes.TrueForAll(change => change.Tightens) || (seesAllLosses && mayQualify);
+    }
+
+    private static bool AddsCap(SettingChange change) => change.IsCap && change.Current[change.Index] is Quantity.None;
+
+    private static bool LowersRisk(
+        DecisionState state, EvaluatedCell proposal, List<SettingChange> changes, PairedCases cases)
+    {
+        // Without a cap, the current configuration admits at least the loans that fill the proposed one.
+        double[] baseline = [.. changes[0].Current];
+        changes.FindAll(AddsCap).ForEach(change => baseline[change.Index] = proposal.Settings[change.Index]);
+
+        var campaign = state.Campaign;
+        var onlyTightens = changes.TrueForAll(change => change.Tightens);
+        var stored = onlyTightens && !changes.Exists(AddsCap) ? CompareStored(state, proposal) : null;
+        List<CaseRequest> requests = [.. stored is null ? cases.Stated : [], .. cases.Tactics];
+        if (!onlyTightens && PendingLosses.Find(campaign, state.GetResult(proposal.Index)) is [_, ..] losses)
+        {
+            var continuation = Continuation.Create(campaign, proposal.Settings, losses);
+            requests.Add(cases.Stated[0] with { Continuation = continuation });
+        }
+
+        var shifts = stored ?? [];
+        foreach (var request in requests.TakeWhile(_ => !shifts.Exists(shift => shift.IsWorse)))
+        {
+            if (cases.Run(request with { MeasuresOnlyCriteria = true }, baseline, proposal.Settings)
+                is not [{ Error: null } before, { Error: null } after])
+            {
+                return false;
+            }
+
+            shifts.AddRange(LimitShift.Compare(campaign, before, after, stressCase: null).Where(shift =>
+                request.Continuation?.Losses.Contains(shift.Limit.Measure) != false));
+        }
+
+        var worstCases = shifts.GroupBy(shift => shift.Limit).Select(same => same.MinBy(shift => shift.Margin)!);
+        return !shifts.Exists(shift => shift.IsWorse)
+            && (changes.Exists(change => change.Tightens) || worstCases.Any(shift => shift.EasesBreach));
+    }
+
+    /// <summary>Compares the results of the sweep, or returns null if their stress cases differ.</summary>
+    private static List<LimitShift>? CompareStored(DecisionState state, EvaluatedCell proposal)
+    {
+        var campaign = state.Campaign;
+        var before = state.GetResult(campaign.Current!.Value);
+        var after = state.GetResult(proposal.Index);
+        var addresses = CaseAddress.FindAll(after).ToList();
+        var areSame = before.StressCases.Count == after.StressCases.Count && addresses.TrueForAll(
+            a => a.GetUncertainties(campaign, before).SequenceEqual(a.GetUncertainties(campaign, after)));
+        return areSame
+            ? [.. addresses.SelectMany(address => LimitShift.Compare(campaign, before, after, address.StressCase))]
+            : null;
+    }
+
+    /// <summary>Returns true if the proposal's results may include an attacker's loans or filled caps.</summary>
+    private static bool HasNewLoans(Campaign campaign, EvaluatedCell proposal, PairedCases cases)
+    {
+        if (campaign.Instances.Any(instance => instance.Kind.IsAttack))
+        {
+            return true;
+        }
+
+        var switches = campaign.Instances.SelectMany(i => i.FilledCaps, (i, key) => new InputOverride(i.Name, key, 0));
+        var filled = cases.Run(cases.Pilot, proposal.Settings)[0];
+        var today = cases.Run(cases.Pilot with { Overrides = [.. switches], KeepsTimeGrid = true }, proposal.Settings);
+        return (filled.Error ?? today[0].Error) is not null
+            || Enumerable.Range(0, campaign.Measures.Count).Any(measure => cases.Differs(filled, today[0], measure));
+    }
+}

@@ -1,0 +1,113 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The parts of a headline that name a proposal's changes and their effect.</summary>
+internal sealed class ProposalText
+{
+    /// <summary>The number of changes that a title states with their values.</summary>
+    private const int MaxDetailedChanges = 2;
+
+    private readonly MemoContext _context;
+
+    private ProposalText(MemoContext context, EvaluatedCell proposal)
+    {
+        _context = context;
+        Cell = proposal;
+        var current = context.Current ?? proposal;
+        var plan = new ScenarioPlan(context.Campaign);
+        var summaries = BookComparison.Find(plan, current.Settings, proposal.Settings)
+            .Select(lender => ChangeSummary.Create(lender.Comparison)).ToList();
+
+        double[] Revert(int axis) =>
+            [.. proposal.Settings.Select((value, i) => i == axis ? current.Settings[i] : value)];
+        var others = MemoContext.GetDifferences(proposal, current)
+            .Where(axis => summaries.Count == 0 || !BookComparison.Find(plan, Revert(axis), proposal.Settings).Any())
+            .ToList();
+        string Describe(int axis) => others.Count > MaxDetailedChanges
+            ? $"{context.NameParameter(axis)} to {context.FormatSetting(axis, proposal.Settings[axis])}"
+            : $"{context.NameParameter(axis)} from {context.FormatSetting(axis, current.Settings[axis])} "
+                + $"to {context.FormatSetting(axis, proposal.Settings[axis])}";
+        var changes = summaries.Select(summary => summary.Title).Concat(others.Select(Describe));
+        Title = Prose.List(changes.DefaultIfEmpty("the proposal"));
+
+        var cost = context.HasChangeCost(proposal)
+            ? $"The change makes {context.FormatChangeCost(proposal)} liquidatable at once."
+            : null;
+        MainEffect = summaries.SelectMany(summary => summary.Sentences).FirstOrDefault() ?? cost;
+    }
+
+    /// <summary>The proposal.</summary>
+    public EvaluatedCell Cell { get; }
+
+    /// <summary>The changes, such as "wstETH supply cap from 300,000 to 450,000".</summary>
+    public string Title { get; }
+
+    /// <summary>The sentence with the main exact figure, or null if there is none.</summary>
+    public string? MainEffect { get; }
+
+    /// <summary>Returns the text, or null if the run judges no proposal.</summary>
+    public static ProposalText? Create(MemoContext context) =>
+        context is { IsUnreliable: false, Data.Recommendation: { IsProposal: true, Cell: var proposal } }
+            ? new ProposalText(context, proposal)
+            : null;
+
+    /// <summary>Returns two sentences for each reason why changes are not tested: the reason and the remedy.</summary>
+    public static IEnumerable<string> DescribeUntested(MemoContext context, EvaluatedCell cell) =>
+        (cell.Change?.Untested ?? []).GroupBy(change => change.Reason, change => change.Axis)
+        .SelectMany(axes => DescribeUntested(context, axes.Key, [.. axes.OfType<int>()]));
+
+    /// <summary>States that the proposal lowers the risk, and why it is still not shown to meet the limits.</summary>
+    public string DescribeReduction()
+    {
+        var campaign = _context.Campaign;
+        var limit = campaign.Limits.Count == 1 ? "the limit" : "a limit";
+        var cases = Cell.StressCases.Select(result => result.Limits).Append(Cell.Limits);
+        var breached = campaign.Limits.Where((_, index) => cases.Any(limits => limits[index].Verdict == Verdict.Fail));
+        var areLosses = breached.Select(spec => campaign.Measures[spec.Measure])
+            .All(measure => measure is { Figure: null, Port.HasExposure: true });
+        var rest = Cell switch
+        {
+            { Verdict: Verdict.Fail, Change.HasOnlyExistingLoans: true } when areLosses =>
+                $"existing loans still breach {limit}",
+            { Verdict: Verdict.Fail } => $"still breaches {limit}",
+            { IsConditional: true } => $"{limit} holds {ConditionText.Describe(campaign, Cell.Assumptions!)}",
+            { NeededHorizon: not null } => $"losses after the end of the scenario still breach {limit}",
+            _ => $"may still breach {limit}",
+        };
+        return $"The proposal lowers the risk, but {rest}.";
+    }
+
+    private static string[] DescribeUntested(MemoContext context, UntestedReason reason, int[] axes)
+    {
+        if (axes.Length == 0)
+        {
+            return ["The run has no current configuration that differs from the proposal."];
+        }
+
+        var subject = $"The change of {Prose.List(axes.Select(context.NameParameter))}";
+        var first = context.Data.Axes[axes[0]];
+        var adaptation = first.Field == "initialMargin"
+            ? WellKnownNames.Parameters.TradersAdapt
+            : WellKnownNames.Parameters.BorrowersAdapt;
+        var source = first.Field.EndsWith("Cap", StringComparison.Ordinal) && !context.Campaign.IsFilledCap(first)
+            ? "Let the run fill the cap"
+            : "Set largestBorrowerDraw, add an attack";
+        var (problem, remedy) = reason switch
+        {
+            UntestedReason.NewLoans =>
+                ("allows new loans that no limit covers", $"{source} or limit an exact figure that it raises"),
+            UntestedReason.NoCap => ("leaves no cap to fill", "Test the largest amount that you expect as a cap"),
+            UntestedReason.FixedPositions =>
+                ("allows leverage that the simulated positions do not use", $"Set \"{adaptation}: true\""),
+            _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),
+        };
+        return [$"{subject} {problem}.", $"{remedy}."];
+    }
+}
