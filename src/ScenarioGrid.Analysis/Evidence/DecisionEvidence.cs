@@ -57,12 +57,7 @@ public sealed record DecisionEvidence : ICellEvidence
 
     /// <inheritdoc/>
     public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells) =>
-        AttackConstraints.Apply(campaign, cells, AttackCases).Select(AddChange).Select(cell => !cell.Passes ? cell : cell with
-        {
-            Assumptions = AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index),
-            NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
-            LacksConfirmation = cell.Index != campaign.Current && Confirmations.FindRejection(cell.Index) is not null,
-        });
+        AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => ApplyChecks(campaign, cell));
 
     /// <summary>Returns the evidence with further results, which replace earlier ones of the same cells.</summary>
     public DecisionEvidence WithResults(IEnumerable<CellResult> results) => this with
@@ -70,8 +65,18 @@ public sealed record DecisionEvidence : ICellEvidence
         Results = [.. results.Concat(Results).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)],
     };
 
-    private EvaluatedCell AddChange(EvaluatedCell cell) =>
-        ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change
-            ? cell with { Change = change }
-            : cell;
+    private EvaluatedCell ApplyChecks(Campaign campaign, EvaluatedCell cell)
+    {
+        if (ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change)
+        {
+            cell = cell with { Change = change };
+        }
+
+        return !cell.Passes ? cell : cell with
+        {
+            Assumptions = AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index),
+            NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
+            LacksConfirmation = cell.Index != campaign.Current && Confirmations.FindRejection(cell.Index) is not null,
+        };
+    }
 }

@@ -63,7 +63,10 @@ internal sealed class MemoVerdict(MemoContext context)
         {
             var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
             var reasons = Judge(proposal.Cell);
-            string?[] all = [.. reasons.Take(2), proposal.MainEffect, caps, .. reasons.Skip(2)];
+
+            // The last sentences may not fit into the headline, and the tables repeat the figure.
+            var leading = caps is null || proposal.Cell.Verdict == Verdict.Fail ? 2 : 1;
+            string?[] all = [.. reasons.Take(leading), proposal.MainEffect, caps, .. reasons.Skip(leading)];
             return [.. all.OfType<string>()];
         }
 

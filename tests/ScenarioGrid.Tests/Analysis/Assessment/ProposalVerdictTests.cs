@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
 using Xunit.Abstractions;
 
@@ -23,7 +24,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     /// <summary>The reserve of linea-cuts.json, with assumed accounts.</summary>
     private static readonly Book Linea = new(
         $"{Columns}\nWETH,1610,0.83,0.06,ETH,0.8,5215.2126,3386.103,7950,7150\nUSDC,1,0,0,USD,0,9e7,2e6,1e8,",
-        "1,WETH,1000,0,\n1,USDC,0,1250000,\n2,WETH,1000,0,\n2,WETH,0,500,");
+        "1,WETH,1000,0,\n1,USDC,0,1250000,\n2,WETH,1000,500,");
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
 
@@ -159,6 +160,19 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
         var (_, headline) = await RunAsync(Create(book, Tight, "presets={proposal: {lending.modes.m.debtCap: 0 USD}}"));
 
         Assert.Matches("^Adopt: .*existing loans", headline);
+    }
+
+    [Fact]
+    public async Task The_changes_of_a_listing_are_tested_together()
+    {
+        var book = Linea with { Assets = Linea.Assets + "\nNEW,1610,0,0.06,ETH,0,0,0,0," };
+        var proposal = Propose(
+            "NEW.supplyCap: 100, NEW.borrowCap: 50, NEW.borrowable: true, NEW.ltv: 50 %, "
+            + "NEW.liquidationThreshold: 60 %");
+
+        var (data, _) = await RunAsync(Create(book, Loose, proposal));
+
+        Assert.Equal(RunStatus.Pass, data.Assessment.Status);
     }
 
     [SkippableFact]
