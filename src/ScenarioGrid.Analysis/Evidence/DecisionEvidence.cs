@@ -40,6 +40,9 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>The tests of chosen configurations on fresh paths, in the order in which they were made.</summary>
     public IReadOnlyList<CellCheck> Confirmations { get; init; } = [];
 
+    /// <summary>The comparisons of the proposal, or of the largest safe cap, with the current configuration.</summary>
+    public IReadOnlyList<ChangeCheck> ChangeChecks { get; init; } = [];
+
     /// <summary>The costs of moving to the recommended configuration, the next step and the options.</summary>
     public IReadOnlyList<ChangeCost> ChangeCosts { get; init; } = [];
 
@@ -54,16 +57,26 @@ public sealed record DecisionEvidence : ICellEvidence
 
     /// <inheritdoc/>
     public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells) =>
-        AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => !cell.Passes ? cell : cell with
-        {
-            Assumptions = AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index),
-            NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
-            LacksConfirmation = cell.Index != campaign.Current && Confirmations.FindRejection(cell.Index) is not null,
-        });
+        AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => ApplyChecks(campaign, cell));
 
     /// <summary>Returns the evidence with further results, which replace earlier ones of the same cells.</summary>
     public DecisionEvidence WithResults(IEnumerable<CellResult> results) => this with
     {
         Results = [.. results.Concat(Results).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)],
     };
+
+    private EvaluatedCell ApplyChecks(Campaign campaign, EvaluatedCell cell)
+    {
+        if (ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change)
+        {
+            cell = cell with { Change = change };
+        }
+
+        return !cell.Passes ? cell : cell with
+        {
+            Assumptions = AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index),
+            NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
+            LacksConfirmation = cell.Index != campaign.Current && Confirmations.FindRejection(cell.Index) is not null,
+        };
+    }
 }

@@ -19,7 +19,7 @@ internal sealed class MarkdownReport : ReportFormat
         List<string> paragraphs =
         [
             $"## {Escape(data.Campaign.Name)}",
-            $"**{Escape($"{VerdictText.Label(memo.Status)}: {memo.Title}")}**",
+            $"**{Escape($"{memo.Label}: {memo.Title}")}**",
             Escape(string.Join(' ', memo.Verdict)),
             .. morePaths,
             .. FormatIntroduction(memo),

@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -147,7 +146,7 @@ public sealed class ConsoleMemo
             RunStatus.Fail => Verdict.Fail,
             _ => Verdict.Undecided,
         };
-        var status = StyledText.From(new MemoValue($"{VerdictText.Label(_memo.Status)}: ", verdict));
+        var status = StyledText.From(new MemoValue($"{_memo.Label}: ", verdict));
         var morePaths = _memo.MorePaths is { } note ? LayOut(note, isSummary: false) : [];
         var notes = morePaths.Concat(_memo.IsPost ? [] : LayOutCaveats());
         var sentences = _memo.Verdict.Concat(_memo.Effects);

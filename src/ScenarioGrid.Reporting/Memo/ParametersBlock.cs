@@ -48,7 +48,7 @@ internal static class ParametersBlock
             table.AddFigures(role, axis => FormatTarget(axis, last.Settings));
         }
 
-        var changes = recommendation?.Changes ?? [];
+        var changes = recommendation is { IsProposal: false } ? recommendation.Changes : [];
         table.AddText("If reverted", axis => DescribeReversion(context, changes, axis), isOptional: true);
         return new MemoBlock("parameters", "Parameters", table.Build(), [.. GetNotes(context, recommendation)]);
     }
