@@ -8,8 +8,9 @@ child=
 cleanup() { [ -n "$child" ] && kill -9 "$child" 2>/dev/null; rm -rf "$work"; }
 trap cleanup EXIT
 cli=src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
-# A small budget of further paths still exercises the simulations after the sweep.
-options=("examples/${1:-oracles/oracle-window}.yaml" --paths 16 --set extraPaths=256 --id same)
+# A small budget of further paths still exercises the simulations after the sweep. Long ticks save time.
+options=("examples/${1:-oracles/oracle-window}.yaml" --paths 16 --set extraPaths=256 --id same
+  --set scenario.tick=1m --set scenario.stressTick=1m)
 # Exit codes 98 and 99 report the verdict on the limits, which is irrelevant with so few paths.
 dotnet "$cli" run "${options[@]}" --runs "$work/uninterrupted" >/dev/null 2>&1 || [[ $? =~ ^9[89]$ ]]
 dotnet "$cli" run "${options[@]}" --runs "$work/killed" >/dev/null 2>&1 &

@@ -2,6 +2,7 @@
 # Runs one fault case against real silo processes in network namespaces and a real Redis.
 # usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F26; SEED selects the target silos and the timing
 #   FAULTS_CELLS=800   number of cells in the reference campaign (a multiple of 100; default 5000)
+#   FAULTS_ENOUGH_SECONDS=35   halves the paths if a single process then still needs this long for the campaign
 #   FAULTS_LOGS=DIR    keeps the logs of the silos, the store and the client in DIR
 # Prints a timeline of events, then the summary "faults=K jobs=J cells=N lost=0 dup=0 reexec=E stall=S s sha=...". Fails
 # on a lost or duplicated cell, a wrong result hash, an orphan process or a violated bound.
@@ -77,6 +78,7 @@ export SCENARIOGRID_SHARING_MEGABYTES=96
 # A bound on the throughput assumes that all cells take equally long, which replayed work does not.
 [ "$rate_bound" = - ] || SCENARIOGRID_SHARING_MEGABYTES=0
 write_reference_campaign
+[ -z "${FAULTS_ENOUGH_SECONDS:-}" ] || shorten_reference_campaign "$FAULTS_ENOUGH_SECONDS"
 create_operator_token
 case $case_id in
   # These cases check their results in another way.

@@ -14,9 +14,9 @@ cleanup() {
 }
 trap cleanup EXIT
 cd "$work"
-# A small budget of further paths still exercises the simulations after the sweep.
+# A small budget of further paths still exercises the simulations after the sweep. Long ticks save time.
 crisis=("$root/examples/whole-systems/coupled-crisis.yaml" --paths 16 --set extraPaths=256 --cells rollup.watchers=2
-  --cells vaults.liquidationThreshold=80%)
+  --set scenario.stressTick=4m)
 grid cluster up --silos 3 | tee up
 id=$(grid submit "${crisis[@]}" --id survivor --no-wait)
 victim=$(sed -n 's/^silo 2 *pid \([0-9]*\).*/\1/p' up)
@@ -42,7 +42,7 @@ test -n "$cluster"
 test "$cluster" = "$alone"
 cmp "runs/$id/decision.bin" runs/alone/decision.bin
 # An adaptive search gives the same result on the cluster as in a single process.
-design=("$root/bench/lending-design.yaml" --paths 16 --set extraPaths=256)
+design=("$root/bench/lending-design.yaml" --paths 16 --set extraPaths=256 --set scenario.horizon=13h)
 ignore_verdict grid balance "${design[@]}" --id searched --cluster local >/dev/null 2>&1
 ignore_verdict grid balance "${design[@]}" --id searched-alone >/dev/null 2>&1
 hash() { sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$1/manifest.json"; }

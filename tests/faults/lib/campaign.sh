@@ -11,19 +11,33 @@ write_reference_campaign() {
     -e "s/^paths: .*/paths: $paths/" tests/faults/reference.yaml >"$work/reference.yaml"
 }
 
-# Prints the result hash of a fault-free, single-process run without sharing. It is cached per build and campaign file.
-reference_hash() {
+# shorten_reference_campaign SECONDS: halves the paths if a single process then still needs SECONDS for the campaign.
+shorten_reference_campaign() {
+  [ "$cells" -gt 100 ] || return 0
+  sed -i 's/^paths: .*/paths: 512/' "$work/reference.yaml"
+  run_reference
+  jq -e ".attempts[0].seconds >= $1" "$reference_manifest" >/dev/null || write_reference_campaign
+}
+
+# Sets $reference_manifest to the manifest of a fault-free, single-process run without sharing. It is cached per build
+# and campaign file.
+run_reference() {
   local key folder=${TMPDIR:-/tmp}/scenariogrid-faults-$(id -u)
   key=$(cat "$work/reference.yaml" "$(dirname "$cli_dll")"/ScenarioGrid*.dll | sha256sum | cut -c1-32)
+  reference_manifest=$folder/$key.json
   mkdir -p "$folder"
-  if ! [ -s "$folder/$key" ]; then
+  if ! [ -s "$reference_manifest" ]; then
     SCENARIOGRID_SHARING_MEGABYTES=0 \
-      dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/runs" >"$work/baseline.log" 2>&1 ||
+      dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/$key" >"$work/baseline.log" 2>&1 ||
       abort "the single-process run failed: $(tail -n 2 "$work/baseline.log")"
-    jq -er .resultHash "$work/runs/baseline/manifest.json" >"$work/baseline"
-    mv "$work/baseline" "$folder/$key"
+    cp "$work/$key/baseline/manifest.json" "$reference_manifest"
   fi
-  cat "$folder/$key"
+}
+
+# Prints the result hash of the single-process run.
+reference_hash() {
+  run_reference
+  jq -er .resultHash "$reference_manifest"
 }
 
 # submit SILO ID [FILE [QUERY]]: submits a campaign, using ID as its name. QUERY is appended to the URL's query string.
