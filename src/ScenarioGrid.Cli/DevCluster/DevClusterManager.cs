@@ -3,6 +3,7 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.DevCluster;
@@ -121,7 +122,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         var store = before?.Store;
         if (store is null || !store.Process.IsAlive)
         {
-            store = StoreProgram.Start(folder, before?.Store.Port ?? Programs.FindFreePorts(1)[0]);
+            store = StoreProgram.Start(folder, before?.Store.Port ?? FreePort.Reserve());
             started.Add(store.Process);
         }
 
@@ -136,8 +137,6 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         state.Save(folder);
         await StoreProgram.WaitUntilReadyAsync(folder, store, stop);
 
-        // Each silo needs three ports: for other silos, for Orleans clients and for HTTP.
-        var freePorts = Programs.FindFreePorts(3 * count);
         for (var number = 1; state.Silos.Count < count; number++)
         {
             if (state.Silos.Any(s => s.Number == number))
@@ -145,9 +144,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
                 continue;
             }
 
-            var offset = (number - 1) % count * 3;
-            var httpPort = port + number - 1 ?? freePorts[offset + 2];
-            var ports = new SiloPorts(freePorts[offset], freePorts[offset + 1], httpPort);
+            var httpPort = port + number - 1 ?? FreePort.Reserve();
+            var ports = new SiloPorts(FreePort.Reserve(), FreePort.Reserve(), httpPort);
             var silo = StartSilo(state, number, ports, count);
             started.Add(silo.Process);
             state = state with { Silos = [.. state.Silos.Append(silo).OrderBy(s => s.Number)] };

@@ -1,11 +1,9 @@
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
-/// <summary>Command lines and ports for starting the programs of this build.</summary>
+/// <summary>Command lines for starting the programs of this build.</summary>
 internal static class Programs
 {
     /// <summary>Returns the command line that starts this CLI.</summary>
@@ -17,21 +15,6 @@ internal static class Programs
         // The runtime is in shared/Microsoft.NETCore.App/VERSION below the host, which need not be on the PATH.
         var host = Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory());
         return [File.Exists(host) ? host : "dotnet", "exec", dll];
-    }
-
-    /// <summary>Returns distinct loopback ports that are currently free.</summary>
-    public static IReadOnlyList<int> FindFreePorts(int count)
-    {
-        var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
-        try
-        {
-            listeners.ForEach(l => l.Start());
-            return [.. listeners.Select(l => ((IPEndPoint)l.LocalEndpoint).Port)];
-        }
-        finally
-        {
-            listeners.ForEach(l => l.Dispose());
-        }
     }
 
     public static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -81,7 +80,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace).SetMinimumLevel(LogLevel.Error)
             .AddFilter("Orleans", LogLevel.Critical);
         builder.UseOrleans(silo => configure(silo
-            .UseLocalhostClustering(siloPort: FindFreePort(), gatewayPort: 0)
+            .UseLocalhostClustering(siloPort: FreePort.Reserve(), gatewayPort: 0)
             .Configure<EndpointOptions>(o => o.AdvertisedIPAddress = IPAddress.Loopback)
             .Configure<SiloConnectionOptions>(RefuseConnections)));
     }
@@ -98,11 +97,4 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             connection.Abort();
             return Task.CompletedTask;
         }));
-
-    private static int FindFreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

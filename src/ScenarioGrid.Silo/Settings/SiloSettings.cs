@@ -6,6 +6,7 @@ using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Sharing;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Silo.Logging;
@@ -230,9 +231,7 @@ internal sealed record SiloSettings
 
         try
         {
-            using var listener = new TcpListener(address, 0);
-            listener.Start();
-            return ((IPEndPoint)listener.LocalEndpoint).Port;
+            return FreePort.Reserve(address);
         }
         catch (SocketException e)
         {

@@ -1,7 +1,7 @@
 using ScenarioGrid.Cli.Connection;
-using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
+using ScenarioGrid.Grains.Hosting;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
@@ -12,7 +12,7 @@ public class UnreachableClusterTests
     [Trait("Length", "Long")]
     public async Task The_error_names_the_address_the_timeout_and_the_remedy()
     {
-        var port = Programs.FindFreePorts(1)[0];
+        var port = FreePort.Reserve();
         var error = await Assert.ThrowsAsync<ClusterConnectionException>(() => ClusterConnection.OpenAsync(
             new RedisAddress("127.0.0.1", port, "c", IsTls: false), new Terminal(noColor: true),
             CancellationToken.None, TimeSpan.FromSeconds(1)));

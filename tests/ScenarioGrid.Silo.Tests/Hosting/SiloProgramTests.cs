@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Silo.Tests.Store;
 using ScenarioGrid.Web.Security;
 using StackExchange.Redis;
@@ -100,7 +101,7 @@ public sealed class SiloProgramTests : IDisposable
         var redis = new RedisServer(redis: true, "--aclfile", users);
         await redis.InitializeAsync();
         var (token, line) = TokenFile.CreateToken("alice", Role.Submitter, DateTimeOffset.UtcNow.AddHours(1));
-        var port = RedisServer.FreePort();
+        var port = FreePort.Reserve();
         using var silo = Start(
         [
             "--redis", redis.Address, "--redis-user", "scenariogrid",

@@ -7,6 +7,7 @@ using Orleans.Configuration;
 using Orleans.Storage;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Silo.Store;
 using StackExchange.Redis;
@@ -82,7 +83,7 @@ public sealed class RedisAccessTests : IAsyncLifetime
                 o.ServiceId = "scenariogrid";
                 o.ClusterId = "test";
             })
-            .ConfigureEndpoints(IPAddress.Loopback, RedisServer.FreePort(), RedisServer.FreePort()));
+            .ConfigureEndpoints(IPAddress.Loopback, FreePort.Reserve(), FreePort.Reserve()));
         using var host = builder.Build();
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         await host.StartAsync(limit.Token);

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Reflection;
 using System.Text;
+using ScenarioGrid.Grains.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
@@ -43,7 +44,7 @@ public sealed class RedisServer : IAsyncLifetime
         .GetCustomAttributes<AssemblyMetadataAttribute>().Single(a => a.Key == "StoreProgram").Value!;
 
     /// <summary>The loopback port. It stays the same across restarts.</summary>
-    public int Port { get; } = FreePort();
+    public int Port { get; } = FreePort.Reserve();
 
     /// <summary>The address in the form host:port.</summary>
     public string Address => $"127.0.0.1:{Port}";
@@ -135,13 +136,5 @@ public sealed class RedisServer : IAsyncLifetime
         {
             return false;
         }
-    }
-
-    /// <summary>Returns a loopback port that is currently free.</summary>
-    internal static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }

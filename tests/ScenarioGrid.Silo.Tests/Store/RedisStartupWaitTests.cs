@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
@@ -10,7 +11,7 @@ public class RedisStartupWaitTests
     public async Task An_unreachable_Redis_is_reported_once_and_the_wait_ends_after_60_seconds()
     {
         var lines = new List<string>();
-        var address = $"127.0.0.1:{RedisServer.FreePort()}";
+        var address = $"127.0.0.1:{FreePort.Reserve()}";
         var redis = await RedisStartupWait.ConnectAsync(RedisOptions.Parse(address), new FastForwardTime(), lines.Add);
         Assert.Null(redis);
         Assert.Equal(
