@@ -12,16 +12,17 @@ internal sealed class Browser : IAsyncDisposable
 
     private static readonly string? ExecutablePath = FindExecutable();
 
-    private readonly IPlaywright _playwright;
+    /// <summary>
+    /// The browsers that no test is using. They are reused, because starting one takes longer than most tests.
+    /// Playwright's driver closes them when this process ends.
+    /// </summary>
+    private static readonly ConcurrentQueue<IBrowser> IdleBrowsers = new();
+
     private readonly IBrowser _browser;
     private readonly ConcurrentQueue<string> _errors = new();
     private readonly ConcurrentQueue<string> _requests = new();
 
-    private Browser(IPlaywright playwright, IBrowser browser)
-    {
-        _playwright = playwright;
-        _browser = browser;
-    }
+    private Browser(IBrowser browser) => _browser = browser;
 
     /// <summary>Uncaught exceptions and console messages, which include content security policy violations.</summary>
     public IReadOnlyCollection<string> Errors => _errors;
@@ -29,30 +30,12 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>The URL of every request.</summary>
     public IReadOnlyCollection<string> Requests => _requests;
 
-    /// <summary>Starts a headless Chromium, or skips the test if none is installed.</summary>
+    /// <summary>Returns a headless Chromium without pages, or skips the test if none is installed.</summary>
     public static async Task<Browser> StartAsync()
     {
         Skip.If(ExecutablePath is null, "Chromium is not installed.");
         Assertions.SetDefaultExpectTimeout(TimeoutMilliseconds);
-        var playwright = await Playwright.CreateAsync();
-        try
-        {
-            var browser = await playwright.Chromium.LaunchAsync(new()
-            {
-                ExecutablePath = ExecutablePath,
-                Args =
-                [
-                    "--disable-background-networking", "--disable-component-update", "--disable-sync",
-                    "--disable-quic", "--disable-gpu",
-                ],
-            });
-            return new Browser(playwright, browser);
-        }
-        catch
-        {
-            playwright.Dispose();
-            throw;
-        }
+        return new Browser(IdleBrowsers.TryDequeue(out var idle) && idle.IsConnected ? idle : await LaunchAsync());
     }
 
     /// <summary>Saves a screenshot for manual review if <c>SCENARIOGRID_PICTURES</c> is 1.</summary>
@@ -84,9 +67,33 @@ internal sealed class Browser : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        using (_playwright)
+        foreach (var context in _browser.Contexts.ToList())
         {
-            await _browser.DisposeAsync();
+            await context.CloseAsync();
+        }
+
+        IdleBrowsers.Enqueue(_browser);
+    }
+
+    private static async Task<IBrowser> LaunchAsync()
+    {
+        var playwright = await Playwright.CreateAsync();
+        try
+        {
+            return await playwright.Chromium.LaunchAsync(new()
+            {
+                ExecutablePath = ExecutablePath,
+                Args =
+                [
+                    "--disable-background-networking", "--disable-component-update", "--disable-sync",
+                    "--disable-quic", "--disable-gpu",
+                ],
+            });
+        }
+        catch
+        {
+            playwright.Dispose();
+            throw;
         }
     }
 
