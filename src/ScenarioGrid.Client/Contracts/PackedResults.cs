@@ -33,7 +33,7 @@ public static class PackedResults
                 writer.Write(result.Length);
             }
 
-            writer.Write(Transpose(results));
+            writer.Write(Transpose([.. results]));
         }
 
         var entry = packed.ToArray();
@@ -114,17 +114,17 @@ public static class PackedResults
     /// Transposes the results: the first byte of every result, then the second byte of every result, and so on. The
     /// numbers in neighbouring cells have similar leading bytes, so this order compresses well.
     /// </summary>
-    private static byte[] Transpose(IReadOnlyList<byte[]> results)
+    private static byte[] Transpose(byte[][] results)
     {
         var transposed = new byte[results.Sum(r => r.Length)];
         var next = 0;
         for (var offset = 0; next < transposed.Length; offset++)
         {
-            for (var i = 0; i < results.Count; i++)
+            foreach (var result in results)
             {
-                if (offset < results[i].Length)
+                if (offset < result.Length)
                 {
-                    transposed[next++] = results[i][offset];
+                    transposed[next++] = result[offset];
                 }
             }
         }

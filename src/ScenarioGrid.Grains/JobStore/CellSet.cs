@@ -31,7 +31,19 @@ public sealed class CellSet
     public int Count => _words.Sum(BitOperations.PopCount);
 
     /// <summary>The indices in ascending order.</summary>
-    public IEnumerable<int> Indices => Enumerable.Range(0, Shard.Capacity).Where(Contains);
+    public IEnumerable<int> Indices
+    {
+        get
+        {
+            for (var index = 0; index < Shard.Capacity; index++)
+            {
+                if (Contains(index))
+                {
+                    yield return index;
+                }
+            }
+        }
+    }
 
     public bool Contains(int index) => (_words[index >> 6] >> (index & 63) & 1) != 0;
 

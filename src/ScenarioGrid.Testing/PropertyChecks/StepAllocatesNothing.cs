@@ -1,18 +1,25 @@
 namespace ScenarioGrid.Testing.PropertyChecks;
 
-/// <summary>The property that a step does not allocate, measured after a warm-up run.</summary>
+/// <summary>The property that a step does not allocate once it is warmed up.</summary>
 internal sealed class StepAllocatesNothing : ComponentProperty
 {
+    private const int MaxRuns = 4;
+
     public override string Name => "no allocation in a step";
 
     public override int Scenarios => 6;
 
     public override string? Check(TestSubject subject, int seed)
     {
-        // The runtime may allocate occasionally on this thread, so the minimum over several runs is used.
+        // The first run may initialise static data, and the runtime may allocate occasionally on this thread. One run
+        // without an allocation is therefore enough.
         var testCase = subject.GetTrial(seed).Case;
-        var runs = Enumerable.Range(0, 4).Select(_ => Measure(testCase)).ToArray();
-        var (bytes, firstTick) = runs.Skip(1).MinBy(r => r.Bytes);
+        var (bytes, firstTick) = Measure(testCase);
+        for (var run = 1; run < MaxRuns && bytes > 0; run++)
+        {
+            (bytes, firstTick) = Measure(testCase);
+        }
+
         return bytes == 0
             ? null
             : $"  {bytes} bytes over {testCase.Ticks} ticks, the first in tick {firstTick}\n{testCase.Describe()}";

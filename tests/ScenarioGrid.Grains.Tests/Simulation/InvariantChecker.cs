@@ -142,13 +142,13 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
             _lastTokens[name] = Math.Max(last, lease.Token);
         }
 
-        for (var index = 0; index < after.Count; index++)
+        var hasOpenCells = after.Leases.Any(l => after.GetRemainingCells(l).Count > 0);
+        foreach (var index in new CellSet(after.Leases.SelectMany(l => l.Cells.Indices)).Indices)
         {
             var holders = after.Leases.Where(l => l.Cells.Contains(index)).ToList();
             Require(holders.Count <= 1 || (holders.Count == 2 && holders.Any(l => l.IsHedge)
                 && holders[0].Silo != holders[1].Silo), $"{name}: cell {index} is in {holders.Count} leases");
-            Require(holders.Count == 0 || !after.Leases.All(l => after.GetRemainingCells(l).Count == 0),
-                $"{name}: a lease without open cells");
+            Require(hasOpenCells, $"{name}: a lease without open cells");
         }
     }
 

@@ -113,7 +113,8 @@ internal static class LendingCases
                 Depth: 0.2 + random.NextDouble(),
                 Frequency: 0.1 + 0.4 * random.NextDouble(),
                 GasPrice: 300 * random.NextDouble());
-            if (!kind.Check(values).Concat(kind.Check(other)).Any() && Run(values, market) != Run(other, market))
+            var areValid = !kind.Check(values).Concat(kind.Check(other)).Any();
+            if (areValid && !Run(values, market).SequenceEqual(Run(other, market)))
             {
                 return true;
             }
@@ -129,18 +130,18 @@ internal static class LendingCases
             return info.IsInteger ? Math.Round(value) : value;
         }
 
-        string Run(double[] values, LendingCase market)
+        List<double> Run(double[] values, LendingCase market)
         {
             var rig = new LendingRig(kind.Create(values), count: 25);
-            var trace = new System.Text.StringBuilder();
+            var trace = new List<double>();
             for (var tick = 0; tick < 25; tick++)
             {
                 rig.Set(rig.Lending.Liquidators.Keepers.Halted, tick == 14 ? 1 : 0);
                 StepWithDisturbances(rig, market, tick);
-                trace.AppendJoin(' ', Outputs(rig));
+                trace.AddRange(Outputs(rig));
             }
 
-            return trace.ToString();
+            return trace;
         }
     }
 }

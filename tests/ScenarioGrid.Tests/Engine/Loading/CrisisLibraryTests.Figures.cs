@@ -33,9 +33,10 @@ public partial class CrisisLibraryTests
     {
         var (hours, gas, drawdown, depth) = Published.GetValueOrDefault(name, (24, 0, 0, 0));
         var crisis = CrisisLibrary.Find(name)!;
-        var unstressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, severity: 0));
+        double SimulateCalmGasPrice() =>
+            CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, severity: 0))("ethereum.gasPrice");
         var stressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, severity: 1));
-        var gasMultiple = stressed("ethereum.gasPrice") / unstressed("ethereum.gasPrice");
+        var gasMultiple = gas == 0 ? double.NaN : stressed("ethereum.gasPrice") / SimulateCalmGasPrice();
         var fall = stressed("eth.drawdown");
         var depthLeft = stressed("book.depthMultiple");
         var message = $"gas {gasMultiple:0.##}, drawdown {fall:0.###}, depth {depthLeft:0.###}";
