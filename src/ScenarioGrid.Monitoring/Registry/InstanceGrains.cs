@@ -2,7 +2,6 @@ using Orleans.Concurrency;
 using Orleans.Placement;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Snapshots;
 

@@ -4,7 +4,6 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Snapshots;
 

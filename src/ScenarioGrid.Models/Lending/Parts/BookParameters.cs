@@ -1,6 +1,4 @@
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 

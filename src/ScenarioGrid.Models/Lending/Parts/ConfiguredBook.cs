@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Models.Lending.Parts;
