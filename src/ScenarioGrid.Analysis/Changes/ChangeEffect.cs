@@ -28,6 +28,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     {
         UntestedReason? reason = change switch
         {
+            _ when IsImplied() => null,
             _ when !change.Loosens || OnlyAdmitsDeposits() => HasEffect() ? null : UntestedReason.NoEffect,
             _ when LeavesNoCap() => UntestedReason.NoCap,
             { PositionsAdapt: false } when RelievesPositions() => UntestedReason.FixedPositions,
@@ -38,6 +39,14 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
                 : UntestedReason.NoEffect,
         };
         return reason is { } found ? new UntestedChange(change.Index, found) : null;
+    }
+
+    /// <summary>Returns true if another change has the same result, as a first borrow cap enables loans.</summary>
+    private bool IsImplied()
+    {
+        double? GetValue(double[] settings) => change.Setting?.GetValue(change.GetBook(settings)!);
+        var proposed = GetValue(change.Proposed);
+        return proposed != GetValue(change.Current) && proposed == GetValue(change.Reverted);
     }
 
     private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse);
@@ -122,9 +131,9 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         static bool IsValid(CellResult[] pair) => Array.TrueForAll(pair, result => result.Error is null);
         foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics))
         {
-            // If constraints allow the change neither to be made nor to be reverted alone, it acts with the others.
+            // If a constraint forbids reverting the change alone, it acts together with the others.
             var pairs = change.Pairs.Select(pair => cases.Run(inCase, pair.Before, pair.After));
-            pairs = pairs.Any(IsValid) ? pairs : [cases.Run(inCase, change.Current, change.Proposed)];
+            pairs = IsValid(pairs.First()) ? pairs : [cases.Run(inCase, change.Current, change.Proposed)];
             if (pairs.Where(IsValid).Any(pair => measures.Any(index => differs(pair[0], pair[1], index))))
             {
                 return true;

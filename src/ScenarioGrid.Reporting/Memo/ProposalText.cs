@@ -25,11 +25,13 @@ internal sealed class ProposalText
         var summaries = BookComparison.Find(plan, current.Settings, proposal.Settings)
             .Select(lender => ChangeSummary.Create(lender.Comparison)).ToList();
 
-        double[] Revert(int axis) =>
-            [.. proposal.Settings.Select((value, i) => i == axis ? current.Settings[i] : value)];
-        var others = MemoContext.GetDifferences(proposal, current)
-            .Where(axis => summaries.Count == 0 || !BookComparison.Find(plan, Revert(axis), proposal.Settings).Any())
-            .ToList();
+        bool ChangesBook(int axis)
+        {
+            double[] alone = [.. current.Settings.Select((value, i) => i == axis ? proposal.Settings[i] : value)];
+            return summaries.Count > 0 && BookComparison.Find(plan, current.Settings, alone).Any();
+        }
+
+        var others = MemoContext.GetDifferences(proposal, current).Where(axis => !ChangesBook(axis)).ToList();
         string Describe(int axis) => others.Count > MaxDetailedChanges
             ? $"{context.NameParameter(axis)} to {context.FormatSetting(axis, proposal.Settings[axis])}"
             : $"{context.NameParameter(axis)} from {context.FormatSetting(axis, current.Settings[axis])} "

@@ -60,8 +60,8 @@ public class PresetBinderTests
     [InlineData(Sweep, 6)]
     [InlineData("sweep: {pool.fee: [5 bps, 30 bps], sample: {design: sobol, points: 16}}\n", 16)]
     [InlineData("sweep: {pool.fee: {from: 30 bps, to: 5 bps, steps: 1001}}\n", 1001)]
-    [InlineData("", 1)]
-    public void A_current_configuration_outside_the_sweep_becomes_an_extra_cell(string sweep, long cell)
+    [InlineData("", 0)]
+    public void A_current_configuration_outside_the_sweep_is_the_last_cell(string sweep, long cell)
     {
         var (campaign, grid) = Read(sweep + "current: {pool.fee: 10.01 bps}");
         Assert.Equal((cell, cell + 1), (campaign.Current, grid.Count));
