@@ -16,7 +16,7 @@ scenario:
   horizon: 45d
   tick: 3h
   instances:
-    asset: {kind: peg-market, pegVolatility: 1 %/yr}
+    asset: {kind: peg-market, pegVolatility: 1 %/yr, runSpeed: 0 /yr}  # The depeg does not start a run.
     # The pool is the only market, so sales there move the yield permanently.
     pt: {kind: principal-token-market, underlying: asset, maturity: 180d, yield: 12 %/yr, feedback: 1,
          dailyVolume: 5M USD}

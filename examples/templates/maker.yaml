@@ -62,7 +62,7 @@ uncertainties:                        # stress cases, in which the limit must ho
 assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
-  debt: maximise lending.debt.mean
-  loss: {report: lending.badDebt.es99}
+  loss: minimise lending.badDebt.es99
+  liquidations: {report: lending.liquidated.mean}
 limits:
   - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

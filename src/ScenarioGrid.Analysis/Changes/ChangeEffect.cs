@@ -87,11 +87,14 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     }
 
     /// <summary>Returns true if this is an LTV that rises no more than its threshold, which then tests both.</summary>
-    private bool IsFollowed(SettingChange other) =>
-        change is { Term: BookTerm.Ltv, Increase: > 0 } && change.Current[change.Index] > 0
-        && other is { Term: BookTerm.LiquidationThreshold, Loosens: true } && other.Instance == change.Instance
-        && other.Setting?.Asset == change.Setting?.Asset && other.Setting?.Mode == change.Setting?.Mode
-        && (change.Increase < other.Increase || Axis.IsSame(change.Increase, other.Increase));
+    private bool IsFollowed(SettingChange other)
+    {
+        var hasSameSubject = other.Instance == change.Instance && other.Setting?.Asset == change.Setting?.Asset
+            && other.Setting?.Mode == change.Setting?.Mode;
+        return change is { Term: BookTerm.Ltv, Increase: > 0 } && change.Current[change.Index] > 0
+            && other is { Term: BookTerm.LiquidationThreshold, Loosens: true } && hasSameSubject
+            && (change.Increase < other.Increase || Axis.IsSame(change.Increase, other.Increase));
+    }
 
     private bool WorsensLimitedFigure()
     {

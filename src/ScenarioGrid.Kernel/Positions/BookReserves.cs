@@ -71,8 +71,8 @@ public sealed class BookReserves
     {
         var own = Book.Assets[asset];
         int[] borrowable = [.. All.Where(reserve => reserve.IsBorrowable).Select(reserve => reserve.Index)];
-        return _modes.Where(mode => mode.Collateral.Contains(asset))
-            .Prepend(new BookMode(OwnTerms, [asset], borrowable, own.LoanToValue ?? 1, own.Threshold, own.Bonus))
+        var ownTerms = new BookMode(OwnTerms, [asset], borrowable, own.LoanToValue ?? 1, own.Threshold, own.Bonus);
+        return _modes.Where(mode => mode.Collateral.Contains(asset)).Prepend(ownTerms)
             .Select(mode => mode with { LoanToValue = Math.Min(mode.LoanToValue, mode.Threshold) })
             .Where(mode => mode.LoanToValue > 0).OrderByDescending(mode => mode.LoanToValue);
     }

@@ -41,9 +41,8 @@ internal static class DecisionChart
         }
 
         var ofLimit = new ChartContext(data, prefersLimit: true);
-        return data.Campaign.Costs.Count > 0
-            ? CostChart.Create(context)
-            : StressCaseChart.Create(ofLimit.IsFlat && !context.IsFlat ? context : ofLimit);
+        var informative = ofLimit.IsFlat && !context.IsFlat ? context : ofLimit;
+        return data.Campaign.Costs.Count > 0 ? CostChart.Create(context) : StressCaseChart.Create(informative);
     }
 
     /// <summary>Returns the result of drawing, or the reason why it failed.</summary>

@@ -24,9 +24,6 @@ public sealed record DecisionMemo
     /// <summary>The largest number of words outside the tables and the appendix of a memo on a proposal.</summary>
     public const int MaxPostWords = 450;
 
-    /// <summary>The same for a proposal, whose headline also states the change and its main effect.</summary>
-    public const int MaxProposalHeadlineWords = 80;
-
     /// <summary>The status of the run.</summary>
     public required RunStatus Status { get; init; }
 
@@ -95,19 +92,21 @@ public sealed record DecisionMemo
     public MemoBlock Caps { get; init; } = MemoBlock.Empty;
 
     /// <summary>The blocks between the verdict and the chart, without empty ones.</summary>
-    public IEnumerable<MemoBlock> BlocksBeforeChart => IsPost
-        ? Keep([.. ExactFigures, FoldsSimulation ? MemoBlock.Empty : Impact, Caps])
-        : Keep([Parameters, Impact, Caps]);
+    public IEnumerable<MemoBlock> BlocksBeforeChart =>
+        Keep(IsPost ? [.. ExactFigures, ShownImpact, Caps] : [Parameters, Impact, Caps]);
 
     /// <summary>The blocks between the chart and the appendix, without empty ones.</summary>
     public IEnumerable<MemoBlock> BlocksAfterChart => Keep(IsPost ? [Parameters] : Evidence);
 
     /// <summary>The blocks with which the appendix starts, without empty ones.</summary>
-    public IEnumerable<MemoBlock> AppendixBlocks =>
-        Keep(IsPost ? [FoldsSimulation ? Impact : MemoBlock.Empty, .. Evidence] : []);
+    public IEnumerable<MemoBlock> AppendixBlocks => Keep(IsPost ? [FoldedImpact, .. Evidence] : []);
 
     /// <summary>True if <see cref="Impact"/> is in the appendix, because the proposal does not affect it.</summary>
     internal bool FoldsSimulation { get; init; }
+
+    private MemoBlock ShownImpact => FoldsSimulation ? MemoBlock.Empty : Impact;
+
+    private MemoBlock FoldedImpact => FoldsSimulation ? Impact : MemoBlock.Empty;
 
     private MemoBlock[] Evidence => [Options, Failures, Assumptions, Method, Reproduction];
 
@@ -165,12 +164,12 @@ public sealed record DecisionMemo
     }
 
     /// <summary>Moves the text that exceeds <see cref="MaxHeadlineWords"/> to the appendix.</summary>
-    /// <remarks>The title and the first sentence are shortened if necessary. Other sentences move as a whole.</remarks>
+    /// <remarks>The title and the first sentence are shortened if necessary. Other sentences move as a whole.
+    /// Those about a proposal move to <see cref="Effects"/> instead.</remarks>
     internal DecisionMemo FitHeadline()
     {
         var title = Prose.Shorten(Title, MaxHeadlineWords * 3 / 5);
-        var maxWords = JudgesProposal ? MaxProposalHeadlineWords : MaxHeadlineWords;
-        var room = maxWords - Prose.GetWords($"{Label} {title}").Length;
+        var room = MaxHeadlineWords - Prose.GetWords($"{Label} {title}").Length;
         List<string> kept = [];
         foreach (var sentence in Verdict.Where(text => kept.Count == 0 || Prose.GetWords(text).Length <= room))
         {
@@ -178,8 +177,9 @@ public sealed record DecisionMemo
             room -= Prose.GetWords(sentence).Length;
         }
 
-        var moved = Verdict.Prepend(Title).Except([title, .. kept]);
-        return this with { Title = title, Verdict = kept, Appendix = [.. moved, .. Appendix] };
+        string[] effects = JudgesProposal ? [.. Verdict.Skip(1).Except(kept)] : [];
+        var moved = Verdict.Prepend(Title).Except([title, .. kept, .. effects]);
+        return this with { Title = title, Verdict = kept, Effects = effects, Appendix = [.. moved, .. Appendix] };
     }
 
     private static IEnumerable<MemoBlock> Keep(MemoBlock[] blocks) => blocks.Where(block => !block.IsEmpty);

@@ -105,7 +105,9 @@ internal static class HolderBlocks
         public double? Largest => Asset.Compare(ReserveFigure.LargestPosition).Current;
 
         /// <summary>The largest position, or the cap of a listing, divided by the sale.</summary>
-        public double? Multiple => Amount > 0 ? (Asset.IsListing ? CapValue : Largest) / Amount : null;
+        public double? Multiple => Amount > 0 ? Position / Amount : null;
+
+        private double? Position => Asset.IsListing ? CapValue : Largest;
 
         private double? CapValue => Asset.Proposed.Asset.SupplyCap * Asset.Proposed.Asset.Price;
     }

@@ -64,9 +64,9 @@ internal sealed class MemoVerdict(MemoContext context)
             var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
             var reasons = Judge(proposal.Cell);
 
-            // The last sentences may not fit into the headline, and the tables repeat the figure.
-            var leading = caps is null || proposal.Cell.Verdict == Verdict.Fail ? 2 : 1;
-            string?[] all = [.. reasons.Take(leading), proposal.MainEffect, caps, .. reasons.Skip(leading)];
+            // The main effect of a passing proposal must fit into the headline, because no limit may cover it.
+            var leading = context.Status == RunStatus.Pass && !proposal.Cell.IsRiskReduction ? 1 : 2;
+            string?[] all = [.. reasons.Take(leading), proposal.MainEffect, .. reasons.Skip(leading), caps];
             return [.. all.OfType<string>()];
         }
 

@@ -56,7 +56,7 @@ internal sealed class ProposalPost
             IsPost = true,
             FoldsSimulation = FoldsSimulation,
             Description = isLong ? "" : memo.Description,
-            Effects = effects,
+            Effects = [.. memo.Effects.Union(effects)],
             ExactFigures = [.. _summaries.SelectMany(GetBlocks)],
             UncoveredLoss = _change.ChangesOnlyRates ? null : memo.UncoveredLoss,
             Appendix = [.. appendix],
