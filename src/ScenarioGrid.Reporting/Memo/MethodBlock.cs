@@ -63,6 +63,11 @@ internal static class MethodBlock
             return "The campaign compares results and does not ask for a decision.";
         }
 
+        if (context.Data.Recommendation.IsProposal)
+        {
+            return "A proposal is adopted if each change is tested, and it meets the limits or lowers the risk.";
+        }
+
         var limits = context.Limits.Count == 0 ? "" : "Limits come first. ";
         var current = context is { Limits.Count: > 0, Current: not null }
             ? "A passing current configuration is kept unless a single stress case breaks it and another does better. "

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Reporting.Starters.StarterYaml;
 
@@ -9,11 +10,20 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <param name="LoanShare">The loan per token at the oracle's lowest price, as a share of today's price.</param>
 internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, double LoanShare)
 {
-    /// <summary>Returns one attack for each exposed factor. The first one pays after the smallest fall.</summary>
-    public static StarterAttack[] Find(IEnumerable<StarterFactor> factors, StarterQuestion question)
+    /// <summary>Returns one attack for each exposed factor.</summary>
+    /// <remarks>A changed asset comes first, and then the one that pays after the smallest fall.</remarks>
+    public static StarterAttack[] Find(PositionBook book, IEnumerable<StarterFactor> factors, StarterQuestion question)
     {
-        var attacks = factors.SelectMany(factor => Find(factor, question.Oracles.GetValueOrDefault(factor.Name)));
-        var possible = attacks.Where(attack => attack.LoanShare > 0).OrderByDescending(attack => attack.LoanShare);
+        BookReserves[] terms = question.Proposal is { } proposal
+            ? [proposal.Current, proposal.Proposed]
+            : [BookReserves.Get(book)];
+        double GetLtv(BookAsset asset) => terms.Max(t => ReserveFigure.MaxLtv.Compute(t, t[asset.Name])) ?? 0;
+        bool IsChanged(StarterAttack attack) =>
+            question.Proposal?.Assets.Contains(book.IndexOfAsset(attack.Asset.Name)) == true;
+
+        var attacks = factors.SelectMany(f => Find(f, question.Oracles.GetValueOrDefault(f.Name), GetLtv));
+        var possible = attacks.Where(attack => attack.LoanShare > 0)
+            .OrderByDescending(IsChanged).ThenByDescending(attack => attack.LoanShare);
         return [.. possible.DistinctBy(attack => attack.Factor.Name)];
     }
 
@@ -38,7 +48,8 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
 
     private string Venue => $"{Factor.Prefix}-venue";
 
-    private static IEnumerable<StarterAttack> Find(StarterFactor factor, StarterOracle oracle)
+    private static IEnumerable<StarterAttack> Find(
+        StarterFactor factor, StarterOracle oracle, Func<BookAsset, double> getLtv)
     {
         var lowestShare = oracle.Type switch
         {
@@ -47,6 +58,6 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
             _ => 1,
         };
         return factor.Assets.Select(total => total.Asset)
-            .Select(asset => new StarterAttack(factor, asset, lowestShare * (asset.LoanToValue ?? asset.Threshold)));
+            .Select(asset => new StarterAttack(factor, asset, lowestShare * getLtv(asset)));
     }
 }

@@ -299,7 +299,7 @@ public sealed class StarterCampaign
     private string Format()
     {
         var shocks = Array.ConvertAll(_factors, factor => StarterShock.Choose(_book, factor, _factors));
-        var attacks = StarterAttack.Find(_factors, _question);
+        var attacks = StarterAttack.Find(_book, _factors, _question);
         string[] lines =
         [
             FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
@@ -505,7 +505,7 @@ public sealed class StarterCampaign
             """;
         return $"""
             {sweep}objectives:
-              loss: minimise lending.badDebt.es99  # decides if a change is required{ltv}
+              loss: minimise lending.badDebt.es99{ltv}
               {borrowerCosts}
             limits:
               - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral

@@ -96,6 +96,19 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Fact]
+    public async Task A_collateral_that_only_a_mode_accepts_is_attacked_at_the_LTV_of_that_mode()
+    {
+        await File.WriteAllTextAsync(
+            _folder["a.csv"], "asset,price,ltv,threshold,bonus,follows\nWETH,2000,0,0.8,0.08,ETH\nDAI,1,0,0,0,USD");
+        await File.WriteAllTextAsync(
+            _folder["p.csv"], "account,asset,supplied,borrowed,threshold\na,WETH,1000,0,0.9\na,DAI,0,1000000,");
+
+        (await InitForBookAsync("aave-v3 --oracle ETH=fixed")).Expect(ExitCode.Ok);
+
+        Assert.Matches(@"over 10 %\.\s+- .*stale-price-borrow", await File.ReadAllTextAsync(Campaign));
+    }
+
+    [Fact]
     public async Task A_Compound_book_with_several_debts_follows_version_2()
     {
         await File.AppendAllTextAsync(_folder["p.csv"], "b,WETH,10,1\n");
@@ -139,7 +152,7 @@ public sealed class TemplateTests : IDisposable
         var post = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "summary.md"));
         var json = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "report.json"));
         Assert.Equal(warns, json.Contains("proposal-not-supported", StringComparison.Ordinal));
-        Assert.Matches("Base case.* falls by 30 %", post);
+        Assert.Matches("Simulated.* falls by 30 %", post);
         Assert.Matches("Main inputs.* never repay.* 80 %", post);
         Assert.Matches("Combined case.* 1.2 times as severe", post);
         Assert.Contains("1M USD of debt", post, StringComparison.Ordinal);
@@ -147,7 +160,7 @@ public sealed class TemplateTests : IDisposable
         {
             Assert.Equal(warns, memo.Contains("draft: true", StringComparison.Ordinal));
             Assert.Equal(warns, memo.Contains("Do not adopt", StringComparison.Ordinal));
-            Assert.Contains(warns ? "Verdict: fail" : "Verdict: pass", memo, StringComparison.Ordinal);
+            Assert.Equal(!warns, memo.Contains("Adopt: ", StringComparison.Ordinal));
         });
     }
 
