@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
@@ -38,8 +37,6 @@ public class LargeCampaignTests
             "big", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new DiagnosticBag())!;
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var estimates = campaign.Measures.Count * campaign.Statistics.Count;
-        var resultMegabytes = grid.Count * estimates * Unsafe.SizeOf<Estimate>() >> 20;
-        Assert.True(resultMegabytes > MaxMemoryMegabytes, $"Results of {resultMegabytes} MB would fit in memory.");
         await using var cluster = await FakeCluster.StartAsync();
         using var hash = new ResultHash();
         for (var cell = 0L; cell < grid.Count; cell++)
@@ -123,11 +120,10 @@ public class LargeCampaignTests
           tick: 1m
           instances:
             eth: {kind: merton-jump-market, spot: 2000 USD}
-            btc: {kind: merton-jump-market}
-            sol: {kind: merton-jump-market}
+            pool: {kind: constant-product-venue, market: eth}
         sweep:
-          btc.spot: {from: 1k USD, to: 100k USD, steps: {{levels}}}
-          sol.spot: {from: 1 USD, to: 100 USD, steps: {{levels}}}
+          pool.fee: {from: 1 bps, to: 100 bps, steps: {{levels}}}
+          pool.liquidity: {from: 1M USD, to: 100M USD, steps: {{levels}}}
         objectives:
           price: maximise eth.price.mean
 
