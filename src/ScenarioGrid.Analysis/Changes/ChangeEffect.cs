@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
@@ -14,6 +15,9 @@ namespace ScenarioGrid.Analysis.Changes;
 /// </remarks>
 internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
 {
+    /// <summary>The time that borrowers need to react to a rate, in years (assumed: one week).</summary>
+    private const double ReactionTime = 7 / 365.0;
+
     private readonly HashSet<int> _limited =
         [.. campaign.Limits.SelectMany(limit => campaign.Measures[limit.Measure].GetMeasuredTerms(limit.Measure))];
 
@@ -29,6 +33,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         UntestedReason? reason = change switch
         {
             _ when IsImplied() => null,
+            { Setting.IsRate: true } when LiquidatesByInterest() => UntestedReason.Interest,
             _ when !change.Loosens || OnlyAdmitsDeposits() => HasEffect() ? null : UntestedReason.NoEffect,
             _ when LeavesNoCap() => UntestedReason.NoCap,
             { PositionsAdapt: false } when RelievesPositions() => UntestedReason.FixedPositions,
@@ -49,19 +54,37 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         return proposed != GetValue(change.Current) && proposed == GetValue(change.Reverted);
     }
 
+    /// <summary>Returns true if the higher interest on the asset soon makes material debt liquidatable.</summary>
+    private bool LiquidatesByInterest()
+    {
+        var today = BookReserves.Get(change.GetBook(change.Current)!);
+        var book = Reserves!.Book;
+        var asset = Reserve!.Index;
+        var increase = ReserveFigure.BorrowRate.Compute(Reserves, Reserve)
+            - ReserveFigure.BorrowRate.Compute(today, today.All[asset]) ?? 0;
+        Holding Accrue(Holding h) =>
+            h.Asset == asset ? h with { Borrowed = h.Borrowed * (1 + increase * ReactionTime) } : h;
+
+        var later = book.Accounts.Select(account => account with { Holdings = [.. account.Holdings.Select(Accrue)] });
+        var liquidatable = ForcedLiquidations.Compute(book, book with { Accounts = [.. later] }).Debt;
+        return liquidatable > RiskReductionStep.MaxLiquidatableShare * today.All.Sum(r => r.Borrowed * r.Asset.Price);
+    }
+
     private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse);
 
     private static bool MovesExactFigure((PositionBook Before, PositionBook After) books)
     {
         var comparison = new BookComparison(books.Before, books.After);
         return comparison.Figures.Any(figure => figure.Differs) || comparison.ForcedLiquidations.Debt > 0
+            || comparison.Assets.SelectMany(comparison.FindChangedLtvs).Any()
             || !comparison.Current.Modes.Select(BookReserves.GetDebtRoom)
                 .SequenceEqual(comparison.Proposed.Modes.Select(BookReserves.GetDebtRoom));
     }
 
-    /// <summary>Returns true for the supply cap of an open reserve that backs no loans.</summary>
+    /// <summary>Returns true for the supply cap of an open reserve that neither backs nor bounds loans.</summary>
     private bool OnlyAdmitsDeposits() => change.Term == BookTerm.SupplyCap
-        && Reserve is { Asset.IsFrozen: false } reserve && !Reserves!.GetOpenModes(reserve.Index).Any();
+        && Reserve is { Asset.IsFrozen: false } reserve && !Reserves!.GetOpenModes(reserve.Index).Any()
+        && !BookReserves.Get(change.GetBook(change.Reverted)!).IsDebtBoundBySupplyCap(reserve.Index);
 
     private bool LeavesNoCap() => change.Term switch
     {

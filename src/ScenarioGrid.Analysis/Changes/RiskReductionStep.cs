@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 
@@ -18,7 +19,10 @@ namespace ScenarioGrid.Analysis.Changes;
 internal sealed class RiskReductionStep : IDecisionStep
 {
     /// <summary>The share of a protocol's positions that may become liquidatable at once (assumed).</summary>
-    private const double MaxLiquidatableShare = 0.001;
+    internal const double MaxLiquidatableShare = 0.001;
+
+    /// <summary>The multiple of today's debt above which a first cap restrains nothing (assumed).</summary>
+    private const double MaxGrowthUnderFirstCap = 2;
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
@@ -52,8 +56,12 @@ internal sealed class RiskReductionStep : IDecisionStep
             return false;
         }
 
-        // A first cap must be a safe one, unless today's loans already breach a limit.
-        if (changes.Exists(AddsCap) && current.Verdict != Verdict.Fail)
+        // A first cap must be a safe one, unless today's loans already breach a limit and it stays close to them.
+        var plan = new ScenarioPlan(state.Campaign);
+        double GetDebt(double[] settings, int lender) => new CaseExposure(plan, settings).GetLargest([lender]);
+        bool IsLoose(SettingChange cap) =>
+            GetDebt(cap.Proposed, cap.Instance) > MaxGrowthUnderFirstCap * GetDebt(cap.Current, cap.Instance);
+        if (changes.Exists(change => AddsCap(change) && (current.Verdict != Verdict.Fail || IsLoose(change))))
         {
             return false;
         }

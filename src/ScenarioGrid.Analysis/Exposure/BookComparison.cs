@@ -62,6 +62,13 @@ public sealed class BookComparison
         figure, Proposed.Book.Assets[asset], figure.Compute(Current, Current.All[asset]),
         figure.Compute(Proposed, Proposed.All[asset]));
 
+    /// <summary>Returns the assets whose highest LTV against a collateral changes, by descending debt.</summary>
+    /// <remarks>Open credit shows only the best terms, so it misses a change to the others.</remarks>
+    public IEnumerable<Reserve> FindChangedLtvs(int collateral) => Current.All
+        .Where(debt => debt.Index != collateral && Current.IsLent(debt.Index) && Proposed.IsLent(debt.Index))
+        .Where(debt => Current.GetMaxLtv(collateral, debt.Index) != Proposed.GetMaxLtv(collateral, debt.Index))
+        .OrderByDescending(debt => debt.Borrowed * debt.Asset.Price);
+
     private IEnumerable<int> GetAssets(BookSetting setting)
     {
         int[] named = setting.Asset is null ? [] : [Current.Book.IndexOfAsset(setting.Asset)];

@@ -14,6 +14,9 @@ public enum UntestedReason
 
     /// <summary>The change allows more leverage, but the simulated positions do not use it.</summary>
     FixedPositions,
+
+    /// <summary>A higher borrow rate soon makes loans liquidatable, which the run does not simulate.</summary>
+    Interest,
 }
 
 /// <summary>A change of one setting that a run does not test.</summary>

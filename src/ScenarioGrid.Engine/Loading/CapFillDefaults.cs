@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The rule that every configuration fills a cap if the campaign varies it, or a switch that closes it.
+/// <summary>The rule that every configuration fills a cap if the campaign varies it, or a switch that governs it.
 /// </summary>
 /// <remarks>A cap governs loans that do not exist yet. With today's accounts, any cap would pass.</remarks>
 internal static class CapFillDefaults
@@ -55,7 +55,10 @@ internal static class CapFillDefaults
         return setting.Term switch
         {
             BookTerm.Frozen => [supplyCap, borrowCap],
-            BookTerm.Borrowable when setting.Mode is null => [borrowCap],
+            BookTerm.SupplyCap when BookReserves.Get(book).IsDebtBoundBySupplyCap(book.IndexOfAsset(setting.Asset!)) =>
+                [supplyCap, borrowCap],
+            BookTerm.Borrowable => setting.Mode is null ? [borrowCap] : OfCollateral(),
+            BookTerm.Collateral => [supplyCap],
             BookTerm.Ltv when axis.Bounds.Low == 0 => setting.Mode is null ? [supplyCap] : OfCollateral(),
             _ => setting.IsCap ? [setting] : [],
         };

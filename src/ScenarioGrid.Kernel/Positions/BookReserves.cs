@@ -65,6 +65,19 @@ public sealed class BookReserves
     /// <summary>Returns the tokens of an asset that can be borrowed now, within its cash and its cap.</summary>
     public double GetLendable(int asset) => IsLent(asset) ? Math.Min(All[asset].Cash, All[asset].BorrowRoom) : 0;
 
+    /// <summary>Returns true if a higher supply cap also allows more loans of an asset.</summary>
+    /// <remarks>Many exports omit borrow caps, so a collateral counts only if the book says that it is lent.</remarks>
+    public bool IsDebtBoundBySupplyCap(int asset)
+    {
+        var reserve = All[asset];
+        return IsLent(asset) && (reserve.Asset.IsBorrowable == true || !GetOpenModes(asset).Any())
+            && reserve.BorrowRoom > reserve.Supplied + reserve.SupplyRoom - reserve.Borrowed;
+    }
+
+    /// <summary>Returns the highest LTV of a new loan of one asset against another, or 0 if there is none.</summary>
+    public double GetMaxLtv(int collateral, int debt) =>
+        GetOpenModes(collateral).FirstOrDefault(mode => mode.Borrowable.Contains(debt))?.LoanToValue ?? 0;
+
     /// <summary>Returns the modes in which an asset backs new loans, by descending LTV.</summary>
     /// <remarks>The asset's own terms count as one mode. An unknown LTV is taken to be the threshold.</remarks>
     public IEnumerable<BookMode> GetOpenModes(int asset)
@@ -72,7 +85,7 @@ public sealed class BookReserves
         var own = Book.Assets[asset];
         int[] borrowable = [.. All.Where(reserve => reserve.IsBorrowable).Select(reserve => reserve.Index)];
         var ownTerms = new BookMode(OwnTerms, [asset], borrowable, own.LoanToValue ?? 1, own.Threshold, own.Bonus);
-        return _modes.Where(mode => mode.Collateral.Contains(asset)).Prepend(ownTerms)
+        return _modes.Where(mode => mode.Collateral.Contains(asset) && mode.Borrowable.Count > 0).Prepend(ownTerms)
             .Select(mode => mode with { LoanToValue = Math.Min(mode.LoanToValue, mode.Threshold) })
             .Where(mode => mode.LoanToValue > 0).OrderByDescending(mode => mode.LoanToValue);
     }

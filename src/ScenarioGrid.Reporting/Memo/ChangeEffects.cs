@@ -77,6 +77,11 @@ internal static class ChangeEffects
             ? (ReserveFigure.BorrowRate, $"At today's utilisation, {name} borrowers pay")
             : (ReserveFigure.MaxBorrowRate, $"At full utilisation, {name} borrowers pay"));
         effects.Add((ReserveFigure.Revenue, $"Annual revenue from {name} becomes"));
+        if (!credit.Differs && DescribeOtherLtv(asset) is { } otherLtv)
+        {
+            yield return otherLtv;
+        }
+
         foreach (var (figure, opening) in effects)
         {
             if (asset.Compare(figure) is { Differs: true, Current: { } current, Proposed: { } proposed } row)
@@ -99,6 +104,22 @@ internal static class ChangeEffects
         {
             yield return $"{name} backs {Figures.FormatDollars(backed)} of debt.";
         }
+    }
+
+    /// <summary>Describes the change of an LTV other than the highest, or returns null.</summary>
+    private static string? DescribeOtherLtv(ChangedAsset asset)
+    {
+        var comparison = asset.Comparison;
+        if (asset.Compare(ReserveFigure.MaxLtv).Differs
+            || comparison.FindChangedLtvs(asset.Index).FirstOrDefault() is not { } debt)
+        {
+            return null;
+        }
+
+        var current = comparison.Current.GetMaxLtv(asset.Index, debt.Index);
+        var proposed = comparison.Proposed.GetMaxLtv(asset.Index, debt.Index);
+        return $"The LTV of new {debt.Asset.Name} loans against {asset.Name} becomes "
+            + $"{Contrast(current, proposed, Fraction.Info)}.";
     }
 
     private static string DescribeBreakEven(Reserve reserve, double debt)

@@ -63,6 +63,10 @@ internal sealed class MemoVerdict(MemoContext context)
         {
             var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
             var reasons = Judge(proposal.Cell);
+            if (proposal.LeavesLimitsUnchanged && context.Status is RunStatus.Fail or RunStatus.Conditional)
+            {
+                reasons = [reasons[0], "This risk is the same under the current terms.", .. reasons[1..]];
+            }
 
             // The main effect of a passing proposal must fit into the headline, because no limit may cover it.
             var leading = context.Status == RunStatus.Pass && !proposal.Cell.IsRiskReduction ? 1 : 2;
@@ -112,7 +116,8 @@ internal sealed class MemoVerdict(MemoContext context)
         switch (context.Status)
         {
             case RunStatus.NotTested when untested.Length > 0:
-                return proposal.Verdict == Verdict.Fail ? [.. untested, "A limit is breached.", figure] : untested;
+                var breach = baseline is null ? "A limit is breached." : "A limit is breached, as it is today.";
+                return proposal.Verdict == Verdict.Fail ? [.. untested, breach, figure] : untested;
             case RunStatus.Undecided:
                 return [.. reasons, FindObstacle(proposal)];
             case RunStatus.Conditional when ConditionalVerdict.FindReason(context)!.Code == FindingCode.Draft:

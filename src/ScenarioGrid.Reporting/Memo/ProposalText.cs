@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -22,8 +23,9 @@ internal sealed class ProposalText
         Cell = proposal;
         var current = context.Current ?? proposal;
         var plan = new ScenarioPlan(context.Campaign);
-        var summaries = BookComparison.Find(plan, current.Settings, proposal.Settings)
-            .Select(lender => ChangeSummary.Create(lender.Comparison)).ToList();
+        var comparisons = BookComparison.Find(plan, current.Settings, proposal.Settings)
+            .Select(lender => lender.Comparison).ToList();
+        var summaries = comparisons.ConvertAll(ChangeSummary.Create);
 
         bool ChangesBook(int axis)
         {
@@ -42,6 +44,9 @@ internal sealed class ProposalText
         var cost = context.HasChangeCost(proposal)
             ? $"The change makes {context.FormatChangeCost(proposal)} liquidatable at once."
             : null;
+        var changesRates = comparisons.SelectMany(comparison => comparison.Changes)
+            .All(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
+        LeavesLimitsUnchanged = changesRates && others.Count == 0 && current.Limits.SequenceEqual(proposal.Limits);
         MainEffect = summaries.SelectMany(summary => summary.Sentences).FirstOrDefault() ?? cost;
     }
 
@@ -53,6 +58,9 @@ internal sealed class ProposalText
 
     /// <summary>The sentence with the main exact figure, or null if there is none.</summary>
     public string? MainEffect { get; }
+
+    /// <summary>True if only rates change, and every limit has the same result under the current terms.</summary>
+    public bool LeavesLimitsUnchanged { get; }
 
     /// <summary>Returns the text, or null if the run judges no proposal.</summary>
     public static ProposalText? Create(MemoContext context) =>
@@ -108,6 +116,8 @@ internal sealed class ProposalText
             UntestedReason.NoCap => ("leaves no cap to fill", "Test the largest amount that you expect as a cap"),
             UntestedReason.FixedPositions =>
                 ("allows leverage that the simulated positions do not use", $"Set \"{adaptation}: true\""),
+            UntestedReason.Interest =>
+                ("makes loans liquidatable within a week, which is not simulated", "Raise the rate in smaller steps"),
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),
         };
         return [$"{subject} {problem}.", $"{remedy}."];

@@ -46,6 +46,8 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         _ => null,
     };
 
+    public bool IsLongTail => AssetClass == "long-tail";
+
     private string AssetClass => factor switch
     {
         _ when factor.HasKnownPeg || FactorNames.IsStakedEther(factor.Name) => "pegged",

@@ -54,6 +54,9 @@ internal sealed class ProposalRisks
     /// <summary>True if some accounts get a higher liquidation threshold.</summary>
     public bool RaisesThreshold => ThresholdChanges.Any(Loosens);
 
+    /// <summary>True if some accounts get a lower liquidation threshold.</summary>
+    public bool CutsThreshold => !ThresholdChanges.All(Loosens);
+
     /// <summary>The changes that give some accounts another liquidation threshold.</summary>
     public IEnumerable<BookChange> ThresholdChanges =>
         _proposal.Changes.Where(change => change.Setting.Term is BookTerm.LiquidationThreshold or BookTerm.Collateral);
@@ -121,8 +124,11 @@ internal sealed class ProposalRisks
         return used.Count > 0 ? used : assets.Where(asset => _proposal.Proposed.GetOpenModes(asset).Any());
     }
 
-    private IEnumerable<int> FindDebts(BookChange change) =>
-        change.Setting.Term is BookTerm.BorrowCap or BookTerm.Borrowable or BookTerm.Frozen
-            ? GetAssets(change.Setting).Where(a => _proposal.Current.IsLent(a) || _proposal.Proposed.IsLent(a))
-            : [];
+    private IEnumerable<int> FindDebts(BookChange change) => change.Setting.Term switch
+    {
+        BookTerm.BorrowCap or BookTerm.Borrowable or BookTerm.Frozen =>
+            GetAssets(change.Setting).Where(a => _proposal.Current.IsLent(a) || _proposal.Proposed.IsLent(a)),
+        BookTerm.SupplyCap => GetAssets(change.Setting).Where(_proposal.Current.IsDebtBoundBySupplyCap),
+        _ => [],
+    };
 }

@@ -26,6 +26,9 @@ public sealed class StarterCampaign
     /// </summary>
     private const int FailedPegDiscount = 30;
 
+    /// <summary>The fall of a long-tail token against which a proposal lends more, in percent (assumed).</summary>
+    private const int LongTailCrash = 50;
+
     private const string UncertaintiesHeading =
         "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too";
 
@@ -296,9 +299,18 @@ public sealed class StarterCampaign
     private static string[] FormatSection(string heading, List<string> lines) =>
         lines.Count > 0 ? [heading, .. lines] : [];
 
+    private StarterShock ChooseShock(StarterFactor factor)
+    {
+        var shock = StarterShock.Choose(_book, factor, _factors);
+        var isExposed = shock.IsCrash && GetFactors(_proposal?.Risks.LoosenedCollaterals).Contains(factor);
+        return isExposed && new FactorInstances(factor, _question, _files.Imported).IsLongTail
+            ? shock with { Size = -LongTailCrash }
+            : shock;
+    }
+
     private string Format()
     {
-        var shocks = Array.ConvertAll(_factors, factor => StarterShock.Choose(_book, factor, _factors));
+        var shocks = Array.ConvertAll(_factors, ChooseShock);
         var attacks = StarterAttack.Find(_book, _factors, _question);
         string[] lines =
         [
@@ -462,6 +474,11 @@ public sealed class StarterCampaign
         .Select(asset => $"\n  # - lending.openCredit.{_book.Assets[asset].Name} < 50M USD"
             + "  # what stolen or unbacked tokens may borrow");
 
+    /// <summary>Returns a limit on the cost of a threshold cut to borrowers, which bad debt does not show.</summary>
+    private string FormatLiquidationLimit() => _proposal is { Risks.CutsThreshold: true }
+        ? $"\n  - lending.liquidatableAtOnce < {Dollars(0.01 * _exposure.Debt)}  # ASSUMED: 1 % of the debt"
+        : "";
+
     private string FormatCuts()
     {
         var collateral = _factors.SelectMany(factor => factor.Assets).Where(total => total.Asset.Threshold > 0.05)
@@ -509,6 +526,6 @@ public sealed class StarterCampaign
               {borrowerCosts}
             limits:
               - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral
-            """ + string.Concat(FormatOpenCreditLimits());
+            """ + FormatLiquidationLimit() + string.Concat(FormatOpenCreditLimits());
     }
 }

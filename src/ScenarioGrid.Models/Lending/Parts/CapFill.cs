@@ -14,43 +14,48 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <para>
 /// All balances of an account grow alike, which keeps its health factor. With several caps, its largest scale applies.
 /// A cap that is hardly used yet, as after a listing, is filled by ten new accounts at the maximum LTV.
+/// Loans that the terms no longer offer do not grow, and accounts enter a mode that has been opened to them.
 /// </para>
 /// </remarks>
 internal sealed class CapFill
 {
     private const int NewAccounts = 10;
 
-    /// <summary>The multiple of today's pledges beyond which they say nothing about new ones (assumed).</summary>
+    /// <summary>The multiple of today's balances beyond which they say nothing about new ones (assumed).</summary>
     private const double MaxExtrapolation = 100;
 
     private readonly PositionBook _book;
     private readonly BookReserves _reserves;
+    private readonly BookReserves _today;
+    private readonly BookAccount[] _accounts;
     private readonly double[] _prices;
     private readonly double[] _scales;
     private readonly List<BookAccount> _added = [];
 
-    private CapFill(PositionBook book)
+    private CapFill(PositionBook book, PositionBook today)
     {
         _book = book;
         _reserves = BookReserves.Get(book);
+        _today = BookReserves.Get(today);
+        _accounts = [.. book.Accounts];
         _prices = book.GetPrices();
         _scales = [.. book.Accounts.Select(_ => 1.0)];
     }
 
     /// <summary>Returns a book in which some caps are full. It is the same object if nothing can grow.</summary>
     /// <param name="book">A book with one row per borrower.</param>
+    /// <param name="today">The same book under the terms of its files.</param>
     /// <param name="caps">The supply, borrow and debt caps to fill. Those that are not set are skipped.</param>
-    public static PositionBook Apply(PositionBook book, IEnumerable<BookSetting> caps)
+    public static PositionBook Apply(PositionBook book, PositionBook today, IEnumerable<BookSetting> caps)
     {
-        var fill = new CapFill(book);
+        var fill = new CapFill(book, today);
         foreach (var cap in caps)
         {
             fill.Fill(cap);
         }
 
-        return fill._added.Count == 0 && Array.TrueForAll(fill._scales, scale => scale == 1)
-            ? book
-            : book with { Accounts = [.. book.Accounts.Select(fill.Grow), .. fill._added] };
+        BookAccount[] accounts = [.. fill._accounts.Select(fill.Grow), .. fill._added];
+        return accounts.SequenceEqual(book.Accounts) ? book : book with { Accounts = accounts };
     }
 
     /// <summary>Returns the tokens that new borrowers can pledge, or 0 if there is no cap.</summary>
@@ -86,22 +91,79 @@ internal sealed class CapFill
 
     private void FillSupply(Reserve reserve)
     {
-        var tokens = GetNewSupply(_reserves, reserve);
-        var pledged = _book.Accounts.Where(account => account.HasDebt).SelectMany(account => account.Holdings)
-            .Where(h => h.Asset == reserve.Index && reserve.Asset.IsPledged(h.Threshold)).Sum(h => h.Supplied);
-        var isNew = tokens > MaxExtrapolation * pledged;
-        if (tokens > 0 && (isNew || !TryScale(reserve, tokens / reserve.Supplied, value => value.Pledged)))
+        var room = GetNewSupply(_reserves, reserve);
+        var loans = FindLoans([reserve.Index]).ToList();
+        var opened = loans.FindAll(loan => _today.IsLent(loan.Debt) && !IsOfferedToday(loan));
+        var unused = opened.GroupBy(loan => loan.Mode.Name).Where(same => !TryEnter([.. same], room)).ToList();
+
+        // Today's deposits can be pledged too if the asset has not been a collateral.
+        var tokens = room + (_today.GetOpenModes(reserve.Index).Any() ? 0 : reserve.Supplied);
+        double GetDebt(NewLoan loan, double pledged) => pledged * reserve.Asset.Price * loan.Mode.LoanToValue;
+        if (tokens <= MaxExtrapolation * SumPledges(_accounts, reserve.Index) && TryScaleSupply(reserve, room))
         {
-            // Each mode gets a share, because the highest LTV is often that of the safest loans.
-            var loans = FindLoans([reserve.Index]).DistinctBy(loan => loan.Mode.Name);
-            Add([.. loans], loan => tokens * reserve.Asset.Price * loan.Mode.LoanToValue);
+            Add([.. unused.Select(same => same.First())], loan => GetDebt(loan, room));
+            return;
         }
+
+        // Each mode gets a share, because the highest LTV is often that of the safest loans.
+        Add([.. loans.DistinctBy(loan => loan.Mode.Name)], loan => GetDebt(loan, tokens));
+    }
+
+    private bool IsOfferedToday(NewLoan loan) => _today.GetOpenModes(loan.Collateral)
+        .Any(mode => mode.Name == loan.Mode.Name && mode.Borrowable.Contains(loan.Debt));
+
+    private double SumPledges(IEnumerable<BookAccount> accounts, int asset) =>
+        accounts.Where(account => account.HasDebt).SelectMany(account => account.Holdings)
+            .Where(h => h.Asset == asset && _book.Assets[asset].IsPledged(h.Threshold)).Sum(h => h.Supplied);
+
+    /// <summary>Moves the accounts that can use new loans of one mode into it, at the same health factor.</summary>
+    /// <returns>False if they are too few to stand for the borrowers who fill the room.</returns>
+    private bool TryEnter(NewLoan[] opened, double room)
+    {
+        var (collateral, mode, _) = opened[0];
+        bool Qualifies(BookAccount account) => SumPledges([account], collateral) > 0
+            && GetDebts(account).All(mode.Borrowable.Contains)
+            && GetDebts(account).Intersect(opened.Select(loan => loan.Debt)).Any();
+        bool IsCovered(Holding holding) => holding is { Supplied: > 0, Threshold: not 0 }
+            && mode.Name != BookReserves.OwnTerms && mode.Collateral.Contains(holding.Asset);
+        Holding Enter(Holding holding) =>
+            IsCovered(holding) ? holding with { Threshold = mode.Threshold, Bonus = mode.Bonus } : holding;
+
+        var rows = _accounts.Index().Where(row => Qualifies(row.Item)).ToList();
+        foreach (var (row, account) in rows)
+        {
+            var entered = account with { Mode = mode.Name, Holdings = [.. account.Holdings.Select(Enter)] };
+            var before = _book.Evaluate(account, _prices).LiquidationLimit;
+            var after = _book.Evaluate(entered, _prices).LiquidationLimit;
+            _accounts[row] = before > 0 && after > before ? entered.Scale(deposits: 1, after / before) : account;
+        }
+
+        return room <= MaxExtrapolation * SumPledges(rows.Select(row => row.Item), collateral);
+    }
+
+    private static IEnumerable<int> GetDebts(BookAccount account) =>
+        account.Holdings.Where(holding => holding.Borrowed > 0).Select(holding => holding.Asset);
+
+    /// <summary>Scales the loans against an asset that are still offered. Returns false if none can fill it.</summary>
+    private bool TryScaleSupply(Reserve reserve, double room)
+    {
+        var asset = reserve.Index;
+        var stopped = Enumerable.Range(0, _prices.Length)
+            .Where(debt => _today.GetMaxLtv(asset, debt) > 0 && _reserves.GetMaxLtv(asset, debt) == 0).ToHashSet();
+        bool CanGrow(BookAccount account) => !GetDebts(account).All(stopped.Contains);
+
+        // The remaining loans must fill a raised cap alone. Otherwise they grow as they would under today's terms.
+        var isRaised = room > _today.All[asset].SupplyRoom;
+        var openShare = isRaised ? SumPledges(_accounts.Where(CanGrow), asset) / SumPledges(_accounts, asset) : 1;
+        return room == 0 || (openShare * MaxExtrapolation >= 1
+            && TryScale(reserve, room / reserve.Supplied / openShare, value => value.Pledged, CanGrow));
     }
 
     private void FillDebt(Reserve reserve)
     {
         var tokens = GetNewDebt(_reserves, reserve);
-        if (tokens > 0 && !TryScale(reserve, tokens / reserve.Borrowed, value => value.Debt))
+        var isNew = tokens > MaxExtrapolation * reserve.ListedDebt;
+        if (tokens > 0 && (isNew || !TryScale(reserve, tokens / reserve.Borrowed, value => value.Debt, _ => true)))
         {
             // The risk of a dollar loan lies in its collateral, and that of any other loan in the borrowed asset.
             var collaterals = _reserves.All.OrderByDescending(r => IsDollar(r.Index) != IsDollar(reserve.Index))
@@ -120,7 +182,7 @@ internal sealed class CapFill
         }
 
         var rows = _book.Accounts.Index().Where(row => row.Item.Mode == mode.Name && row.Item.HasDebt).ToList();
-        if (rows.Count > 0 && mode.Debt > 0)
+        if (mode.Debt > 0 && room <= MaxExtrapolation * rows.Sum(row => _book.Evaluate(row.Item, _prices).Debt))
         {
             rows.ForEach(row => _scales[row.Index] = Math.Max(_scales[row.Index], 1 + room / mode.Debt.Value));
             return;
@@ -131,7 +193,8 @@ internal sealed class CapFill
     }
 
     /// <summary>Scales the borrowers that hold an asset on one side. Returns false if there are none.</summary>
-    private bool TryScale(Reserve reserve, double growth, Func<AccountValue, double> getSide)
+    private bool TryScale(
+        Reserve reserve, double growth, Func<AccountValue, double> getSide, Func<BookAccount, bool> canGrow)
     {
         var onlyAsset = new double[_prices.Length];
         onlyAsset[reserve.Index] = reserve.Asset.Price;
@@ -153,7 +216,7 @@ internal sealed class CapFill
             return false;
         }
 
-        foreach (var (row, share) in shares.Index())
+        foreach (var (row, share) in shares.Index().Where(row => canGrow(_accounts[row.Index])))
         {
             _scales[row] = Math.Max(_scales[row], 1 + growth * share * total / weightedTotal);
         }
@@ -187,6 +250,7 @@ internal sealed class CapFill
     /// <param name="getTotalDebt">Returns the debt in dollars with which one of them would fill the cap.</param>
     private void Add(NewLoan[] loans, Func<NewLoan, double> getTotalDebt)
     {
+        loans = Array.FindAll(loans, loan => getTotalDebt(loan) > 0);
         for (var number = 0; number < NewAccounts && loans.Length > 0; number++)
         {
             var loan = loans[number % loans.Length];

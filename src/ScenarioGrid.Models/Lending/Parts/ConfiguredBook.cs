@@ -132,7 +132,7 @@ internal sealed class ConfiguredBook
     private IReadOnlyList<BookAccount> CreateRows(bool borrowersAdapt)
     {
         var caps = BookSetting.List(_source).Where(setting => setting.IsCap && _settings.Find(setting.FillKey) > 0);
-        var book = CapFill.Apply(Reserves.Book, caps);
+        var book = CapFill.Apply(Reserves.Book, _unchanged, caps);
         if (book.Accounts == _unchanged.Accounts)
         {
             return _source.Accounts;

@@ -119,6 +119,60 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(status, data.Assessment.Status);
     }
 
+    [Theory]
+    [InlineData("1000,", "CRV.supplyCap: 1000000")]
+    [InlineData(",1000", "CRV.borrowCap: 1000000")]
+    public async Task One_tiny_loan_does_not_vouch_for_a_large_cap(string caps, string change)
+    {
+        var book = new Book(
+            $"{Columns}\nCRV,1610,0,0,ETH,0,1000,0.01,{caps}\nUSDC,1,0.85,0.05,USD,0.8,9e7,0,,",
+            "1,USDC,100,0,\n1,CRV,0,0.01,");
+        const string Rally = "scenario.stress=[{at: 24s, shock: price-jump, market: eth, size: 40 %, fall: 0s}]";
+
+        var (data, _) = await RunAsync(Create(book, "lending.badDebt.p50 < 9M USD", Propose(change), Rally));
+
+        Assert.Equal(RunStatus.Fail, data.Assessment.Status);
+    }
+
+    [Theory]
+    [InlineData("6000", RunStatus.Pass)]
+    [InlineData("60000000", RunStatus.Fail)]
+    public async Task A_first_cap_lowers_the_risk_only_if_it_restrains_growth(string cap, RunStatus status)
+    {
+        var book = Linea with { Assets = Linea.Assets.Replace("7950", "", StringComparison.Ordinal) };
+
+        var (data, _) = await RunAsync(Create(book, Tight, Propose($"WETH.supplyCap: {cap}")));
+
+        Assert.Equal(status, data.Assessment.Status);
+    }
+
+    [Theory]
+    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", "^Adopt")]
+    [InlineData("USDC.rateSlope: 900 %/yr, WETH.supplyCap: 6250", "^Not tested.* within a week")]
+    [InlineData("USDC.rateSlope: 8 %/yr", "^Do not adopt.* same under the current terms")]
+    public async Task A_cap_cut_carries_only_a_harmless_change_of_rates(string changes, string pattern)
+    {
+        var assets = $"""
+            {Columns},rateKink,rateSlope,rateSlopeHigh
+            WETH,1610,0.83,0.06,ETH,0.8,5215,3386,7950,7150,,,
+            USDC,1,0,0,USD,0,2.5e6,2e6,,,0.9,0.05,0.6
+            """;
+
+        var (_, headline) = await RunAsync(Create(Linea with { Assets = assets }, Tight, Propose(changes)));
+
+        Assert.Matches(pattern, headline);
+    }
+
+    [Fact]
+    public async Task An_LTV_of_zero_is_adopted_although_a_mode_stays_open()
+    {
+        var book = Linea with { Mode = "m,WETH,WETH,0.9,0.93,0.01,," };
+
+        var (data, _) = await RunAsync(Create(book, Tight, Propose("WETH.ltv: 0 %")));
+
+        Assert.Equal(RunStatus.Pass, data.Assessment.Status);
+    }
+
     [Fact]
     public async Task The_new_kink_of_WETH_is_adopted()
     {

@@ -39,6 +39,8 @@ public class CapFillTests
     [InlineData("assets.USDC.borrowCap", 3e6, "assets.USDC.fillBorrowCap", 2e6)]
     [InlineData("assets.USDC.borrowCap", 1e9, "assets.USDC.fillBorrowCap", 5e6)]
     [InlineData("assets.NEW.supplyCap", 100_000, "assets.NEW.fillSupplyCap", 500_000)]
+    [InlineData("modes.eth.debtCap", 100.8e6, "modes.eth.fillDebtCap", 100e6)]
+    [InlineData("modes.eth.borrowable.USDC", 1, "assets.wstETH.fillSupplyCap", 200_000 + 200 * 2500 * 0.9)]
     [InlineData("borrowCap", 2 * Debt, "fillBorrowCap", Debt)]
     public void Filling_adds_the_debt_that_the_terms_allow(string term, double value, string fill, double added)
     {
@@ -46,6 +48,33 @@ public class CapFillTests
 
         Assert.Equal(Debt + added, rig["debt"], 1e-3);
         Assert.Equal(0, rig["liquidatableAtStart"]);
+    }
+
+    [Fact]
+    public void Accounts_enter_a_mode_that_opens_to_them_at_the_same_health_factor()
+    {
+        var rig = Create(
+            ("modes.eth.collateral.WETH", 1), ("modes.eth.borrowable.USDC", 1), ("assets.WETH.fillSupplyCap", 1));
+
+        Assert.Equal(800_000 + 1_000_000 * 0.93 / 0.8, rig["debt"], 1e-3);
+    }
+
+    [Theory]
+    [InlineData(0.6, 1000, 0.25 * 900_000)]
+    [InlineData(0, 1000, 0.25 * 800_000)]
+    [InlineData(0, 1600, 2 * 800_000)]
+    public void Only_loans_that_are_still_offered_fill_a_cap(double ltv, double cap, double added)
+    {
+        var book = new BookSetting(BookTerm.Ltv, "wstETH").Apply(Book, 0.6) with
+        {
+            Accounts = [Accounts[1], new("dollars", [new(1, 400, 0, null, null), new(2, 0, 100_000, null, null)])],
+        };
+
+        var rig = new MultiAssetRig(
+            book, ticks: 1, ("assets.wstETH.ltv", ltv), ("assets.wstETH.supplyCap", cap),
+            ("assets.wstETH.fillSupplyCap", 1));
+
+        Assert.Equal(900_000 + added, rig["debt"], 1e-3);
     }
 
     [Fact]

@@ -63,7 +63,7 @@ public class RealBookTests(ITestOutputHelper output)
         var reserve = BookReserves.Get(book)[asset];
         var cap = new BookSetting(term, asset);
         var used = term == BookTerm.SupplyCap ? reserve.Supplied : reserve.Borrowed;
-        var filled = new BookExposure(CapFill.Apply(cap.Apply(book, 2 * used), [cap]));
+        var filled = new BookExposure(CapFill.Apply(cap.Apply(book, 2 * used), book, [cap]));
 
         AssertNear(debt, filled.Debt, 1e-6);
         AssertNear(liquidatable, filled.PriceMoves[0].At(-0.3).LiquidatableDebt, 1e-6);
@@ -76,7 +76,9 @@ public class RealBookTests(ITestOutputHelper output)
         var reserve = book.Assets[0] with { Supplied = 300_000, SupplyCap = 450_000 };
         book = book with { Assets = [reserve, .. book.Assets.Skip(1)] };
 
-        AssertNear(470_448_870, ConfiguredBook.SumDebt(CapFill.Apply(book, [new(BookTerm.SupplyCap, "wstETH")])), 1e-6);
+        var filled = CapFill.Apply(book, book, [new(BookTerm.SupplyCap, "wstETH")]);
+
+        AssertNear(470_448_870, ConfiguredBook.SumDebt(filled), 1e-6);
     }
 
     [SkippableTheory]
