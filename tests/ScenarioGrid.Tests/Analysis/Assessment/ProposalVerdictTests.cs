@@ -125,8 +125,8 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     public async Task One_tiny_loan_does_not_vouch_for_a_large_cap(string caps, string change)
     {
         var book = new Book(
-            $"{Columns}\nCRV,1610,0,0,ETH,0,1000,0.01,{caps}\nUSDC,1,0.85,0.05,USD,0.8,9e7,0,,",
-            "1,USDC,100,0,\n1,CRV,0,0.01,");
+            $"{Columns}\nCRV,1610,0,0,ETH,0,1000,1,{caps}\nUSDC,1,0.85,0.05,USD,0.8,9e7,0,,",
+            "1,USDC,10000,0,\n1,CRV,0,1,");
         const string Rally = "scenario.stress=[{at: 24s, shock: price-jump, market: eth, size: 40 %, fall: 0s}]";
 
         var (data, _) = await RunAsync(Create(book, "lending.badDebt.p50 < 9M USD", Propose(change), Rally));
@@ -323,7 +323,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
         var result = await CampaignRunner.RunAsync(campaign);
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, result.Results, result.Evidence));
         var memo = DecisionMemo.Create(data);
-        var headline = $"{memo.Label[2..]}: {memo.Title}. {string.Join(' ', memo.Verdict)}";
+        var headline = $"{memo.Label[2..]}: {memo.Title}. {string.Join(' ', memo.Verdict.Concat(memo.Effects))}";
         output.WriteLine(headline);
         return (data, headline);
     }

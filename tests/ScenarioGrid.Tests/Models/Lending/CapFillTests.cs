@@ -25,7 +25,11 @@ public class CapFillTests
     private static readonly PositionBook Book = new(Assets, Accounts)
     {
         Modes = [new BookMode("eth", Collateral: [1], Borrowable: [0], 0.9, 0.93, 0.01)],
-        NamedKeys = [.. Assets.Select(asset => $"assets.{asset.Name}.frozen")],
+        NamedKeys =
+        [
+            .. Assets.Select(asset => $"assets.{asset.Name}.frozen"), "modes.eth.borrowable.USDC",
+            "modes.eth.collateral.WETH",
+        ],
     };
 
     [Theory]
