@@ -52,7 +52,7 @@ current:                              # In every configuration, the positions gr
   lending.supplyCap: 220M USD         # REPLACE: supplyCap of getAssetInfo() / 10^decimals * the price
 presets:
   proposal: {lending.supplyCap: 300M USD}  # REPLACE: the proposed cap
-sweep:                                # Larger caps show where the limit breaks.
+sweep:                                # REPLACE: larger caps, to show where the limit breaks
   lending.supplyCap: [600M USD, 1200M USD]
 uncertainties:                        # stress cases, in which the limit must hold too
   venue.depthScale: [0.5]

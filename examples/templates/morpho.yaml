@@ -53,7 +53,7 @@ current:                              # In every configuration, the positions gr
   lending.borrowCap: 110M USD         # REPLACE: the vault's cap for the market, plus other lenders' deposits
 presets:
   proposal: {lending.borrowCap: 150M USD}  # REPLACE: the proposed cap
-sweep:                                # Larger caps show where the limit breaks.
+sweep:                                # REPLACE: larger caps, to show where the limit breaks
   lending.borrowCap: [300M USD, 600M USD]
 labels: {lending.borrowCap: Allocation cap}
 uncertainties:                        # stress cases, in which the limit must hold too

@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
@@ -10,7 +12,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Analysis.Exposure;
 
 /// <summary>The parser of changes such as "wstETH.supplyCap=450000" and "modes.rseth.threshold=94%".</summary>
-public static class ChangeParser
+public static partial class ChangeParser
 {
     private const string ModePrefix = "modes.";
 
@@ -106,6 +108,9 @@ public static class ChangeParser
     private static double ParseValue(PositionBook book, BookSetting setting, string value, string text)
     {
         var unit = setting.GetUnit(book);
+        var isAmbiguous = !setting.IsCap && unit is not null
+            && double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var bare) && bare >= 1;
+        Require(!isAmbiguous, text, $"a value of 1 or more needs a unit; write {value}% for a percentage");
         if (unit == PerYear.Info)
         {
             // Proposals state rates without "a year".
@@ -118,6 +123,7 @@ public static class ChangeParser
         if (setting.IsCap)
         {
             Require(!value.StartsWith('-'), text, "a cap cannot be negative; write none for no cap");
+            value = GroupedNumber().IsMatch(value) ? value.Replace(",", "", StringComparison.Ordinal) : value;
             unit = unit! with { AllowsNoSuffix = true };
             parameter = parameter with { Unit = unit, High = double.MaxValue, AllowsNone = true };
         }
@@ -130,6 +136,10 @@ public static class ChangeParser
             + $"in whole {(setting.Mode is null ? "tokens" : "dollars")}, not in base units");
         return number.Value;
     }
+
+    /// <summary>Matches an amount as reports print it, such as "65,000 wstETH", but not "1,5" or "1,500M".</summary>
+    [GeneratedRegex(@"^[1-9][0-9]{0,2}(,[0-9]{3})+(\.[0-9]+)?( [^,]+)?$")]
+    private static partial Regex GroupedNumber();
 
     private static void CheckCollateralTerms(PositionBook book, PositionBook proposed, BookSetting setting, string text)
     {

@@ -56,7 +56,7 @@ public sealed record ReserveFigure(
         GetDebtBacked);
 
     public static ReserveFigure DebtBackedShare { get; } = new(
-        "debtBackedShare", "debt backed, share of deposits", Fraction.Info,
+        "debtBackedShare", "debt backed, share of lendable deposits", Fraction.Info,
         "The debt backed, divided by the deposits of all assets that are lent.",
         (book, reserve) => GetUsage(GetDebtBacked(book, reserve), GetLentDeposits(book)));
 

@@ -31,7 +31,7 @@ public static class DisplayNames
     }
 
     /// <summary>Returns the name that risk teams use for a term of an asset or a mode.</summary>
-    private static string FromTerm(string term) => term switch
+    public static string FromTerm(string term) => term switch
     {
         "ltv" => "LTV",
         "collateral" => "as collateral",

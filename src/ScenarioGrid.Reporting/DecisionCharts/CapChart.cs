@@ -44,7 +44,7 @@ internal static class CapChart
         foreach (var (row, cell) in cells.Index().OrderBy(entry => CapSweep.GetRole(context, entry.Item).Length == 0))
         {
             var cap = context.FormatSetting(sweep.Axis, cell.Settings[sweep.Axis]);
-            var verdict = context.FormatQualifiedVerdict(cell);
+            var verdict = CapSweep.FormatVerdict(context, cell);
             var paint = new VerdictLabel(verdict.Verdict ?? cell.Verdict).TextPaint;
             var word = verdict.Text.StartsWith("pass", StringComparison.Ordinal) ? ShortenPass(verdict) : verdict.Text;
             chart.AddTick(
@@ -56,7 +56,7 @@ internal static class CapChart
         chart.AddAxisTitle($"Tested caps in {unit.Symbol}, evenly spaced");
         if (picture.Shapes.Any(shape => shape is Caption { Text: "pass*" }))
         {
-            picture.AddNote("* Only at the stated inputs and tactics.");
+            picture.AddNote("* Tested only at the stated inputs and tactics.");
         }
 
         return picture;

@@ -9,6 +9,12 @@ namespace ScenarioGrid.Reporting.DecisionCharts;
 /// <summary>The rates of an asset against its utilisation, under the current and the proposed terms.</summary>
 internal static class RateChart
 {
+    /// <summary>The height of a clipped chart, as a multiple of the highest rate today or at a kink.</summary>
+    private const double Headroom = 1.5;
+
+    /// <summary>The relative change of the highest rate from which the whole curves are drawn.</summary>
+    private const double VisibleChange = 0.1;
+
     /// <summary>Returns the chart, or null if the asset has no rate curve.</summary>
     public static Picture? Create(ChangedAsset asset)
     {
@@ -27,14 +33,20 @@ internal static class RateChart
         // A reserve factor changes only the supply rate.
         var isSupply = current == proposed;
         var picture = new Picture($"{asset.Name} {(isSupply ? "supply" : "borrow")} rate by utilisation");
+        double GetRate(BookAsset terms, double u) =>
+            terms.Rates!.Value.At(u)[0] * (isSupply ? u * (1 - terms.ReserveFactor) ?? double.NaN : 1);
+        double[] GetRates(double u) => [GetRate(asset.Current.Asset, u), GetRate(asset.Proposed.Asset, u)];
+
+        var highest = GetRates(1);
+        var ceiling = GetCeiling(GetRates(Math.Max(today ?? 0, Math.Max(current.Kink, proposed.Kink))), highest);
         Curve Trace(string name, Paint paint, BookAsset terms)
         {
-            var curve = terms.Rates!.Value;
-            double GetRate(double u) => curve.At(u)[0] * (isSupply ? u * (1 - terms.ReserveFactor) ?? double.NaN : 1);
-
-            picture.Describe($"{name}: {Figures.Format(GetRate(curve.Kink), PerYear.Info)} at a utilisation of "
-                + $"{Figures.Format(curve.Kink, Fraction.Info)}.");
-            return new Curve(name, paint, shares.ConvertAll(share => (GetPosition(share), GetRate(share))));
+            var kink = terms.Rates!.Value.Kink;
+            picture.Describe($"{name}: {Figures.Format(GetRate(terms, kink), PerYear.Info)} at a utilisation of "
+                + $"{Figures.Format(kink, Fraction.Info)}.");
+            var rate = today is { } u ? $": {Figures.Format(GetRate(terms, u), PerYear.Info)} today" : "";
+            var points = shares.ConvertAll(share => (GetPosition(share), GetRate(terms, share)));
+            return new Curve(name + rate, paint, Clip(points, ceiling));
         }
 
         Curve[] curves =
@@ -47,6 +59,34 @@ internal static class RateChart
             chart.AddMark(GetPosition(used), $"today: {Figures.Format(used, Fraction.Info)}");
         }
 
+        if (highest.Max() > ceiling)
+        {
+            var (before, after) = BookFigures.FormatPair(highest[0], highest[1], PerYear.Info);
+            picture.AddNote($"The curves continue to {before} (current) and {after} (proposed) at full utilisation.");
+        }
+
         return picture;
+    }
+
+    /// <summary>Returns the highest rate to draw. The steep part is cut off, unless the change lies there.</summary>
+    private static double GetCeiling(double[] usual, double[] highest)
+    {
+        static double GetChange(double[] rates) => 1 - rates.Min() / rates.Max();
+        var isClipped = GetChange(usual) > 0 && GetChange(highest) < VisibleChange;
+        return isClipped ? Headroom * usual.Max() : double.PositiveInfinity;
+    }
+
+    /// <summary>Ends a rising curve at the point where it reaches a ceiling.</summary>
+    private static List<(double X, double Y)> Clip(List<(double X, double Y)> points, double ceiling)
+    {
+        var end = points.FindIndex(point => point.Y > ceiling);
+        if (end <= 0)
+        {
+            return points;
+        }
+
+        var below = points[end - 1];
+        var share = (ceiling - below.Y) / (points[end].Y - below.Y);
+        return [.. points[..end], (below.X + share * (points[end].X - below.X), ceiling)];
     }
 }

@@ -16,10 +16,10 @@ internal sealed class MarkdownReport : ReportFormat
     {
         var memo = DecisionMemo.Create(data);
         string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
+        var headline = Escape($"{memo.Label}: {memo.Title}");
         List<string> paragraphs =
         [
-            $"## {Escape(data.Campaign.Name)}",
-            $"**{Escape($"{memo.Label}: {memo.Title}")}**",
+            memo.IsTitledByChange ? $"## {headline}" : $"## {Escape(data.Campaign.Name)}\n\n**{headline}**",
             Escape(string.Join(' ', memo.Verdict)),
             .. morePaths,
             .. FormatIntroduction(memo),

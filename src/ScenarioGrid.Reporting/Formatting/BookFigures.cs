@@ -10,6 +10,9 @@ internal static class BookFigures
     /// <summary>The smallest multiple of another figure's magnitude that is written in it, as in 0.93M.</summary>
     private const double MinMultiple = 0.1;
 
+    /// <summary>The text of a very small share. It is not a probability, so it is not written as "1 in N".</summary>
+    private const string TinyShare = "< 0.001 %";
+
     /// <summary>Returns true for the unit of the tokens of one asset of a book.</summary>
     public static bool IsAssetUnit(UnitInfo unit) => unit != Token.Info && unit.IsCompatibleWith(Token.Info);
 
@@ -29,6 +32,7 @@ internal static class BookFigures
         Quantity.None => "unlimited",
         { } value when IsAssetUnit(unit) =>
             FormatTerm(value >= 100 ? Math.Round(value) : QuantityFormat.Rounded(value, 3), unit),
+        { } value when Figures.IsTinyShare(value, unit) => TinyShare,
         { } value => Figures.Format(value, unit),
     };
 
@@ -42,7 +46,7 @@ internal static class BookFigures
                 : Format(value, unit);
 
         var looksEqual = FormatOne(current) == FormatOne(proposed) && !IsAssetUnit(unit);
-        return looksEqual && current < Quantity.None
+        return looksEqual && current < Quantity.None && FormatOne(current) != TinyShare
             ? Figures.FormatPair(current.Value, proposed!.Value, unit)
             : (FormatOne(current), FormatOne(proposed));
     }

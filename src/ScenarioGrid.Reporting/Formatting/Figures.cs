@@ -208,6 +208,7 @@ public static class Figures
         { Name: "bps" } => new DisplayUnit(0.01, "%"),
         { Name: "min" } when value == 3600 => new DisplayUnit(3600, "h"),
         { Name: "ms" } when Math.Abs(value) >= 0.1 => new DisplayUnit(1, "s"),
+        { Factor: 1 } when unit == Usd.Info && Math.Abs(value) >= 1e3 => new DisplayUnit(1e3, "k USD"),
         var display => display,
     };
 

@@ -30,7 +30,7 @@ public sealed class ReportView : IDocumentView
         Sections = [.. sections.Where(section => section.HasContent)];
     }
 
-    public string Name => _data.Campaign.Name;
+    public string Name => Memo.Memo.IsTitledByChange ? Memo.Memo.Title : _data.Campaign.Name;
 
     public string Description => _data.Campaign.Description;
 

@@ -45,6 +45,10 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
             ? context.GetRole(cell).ToLowerInvariant()
             : "";
 
+    /// <summary>Returns a verdict. All passes have one colour, so that a smaller cap does not look riskier.</summary>
+    public static MemoValue FormatVerdict(MemoContext context, EvaluatedCell cell) =>
+        MemoContext.FormatVerdict(cell) with { Text = context.FormatQualifiedVerdict(cell).Text };
+
     /// <summary>Returns the first criterion in the worst stress case, or NaN if there is none.</summary>
     public double GetStressedValue(EvaluatedCell cell) =>
         Criteria[0] is { IsExact: false } first && first.FindWorstCase(cell) is { } worst && first.IsComparable(worst)
@@ -71,7 +75,7 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
         table.AddFigures(
             "Worst stress", cell => GetStressedValue(cell) is not double.NaN and var v ? Criteria[0].Format(v) : "");
         Criteria.Skip(1).Take(1).ToList().ForEach(Add);
-        table.Add(new MemoColumn("Verdict"), context.FormatQualifiedVerdict);
+        table.Add(new MemoColumn("Verdict"), cell => FormatVerdict(context, cell));
         return new MemoBlock("caps", "Results by cap", table.Build(cell => cell.Index), []);
     }
 

@@ -1,7 +1,9 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -20,11 +22,23 @@ internal sealed class CapSweepText(MemoContext context, int axis)
         ? $"The largest safe {context.NameParameter(axis)} of those tested is {Format(cell)}"
         : null;
 
-    /// <summary>Returns a sentence about the tested caps, or null if they show nothing.</summary>
+    /// <summary>Returns one or two sentences about the tested caps, or null if they show nothing.</summary>
     public string? Describe()
     {
+        var open = _ladder.Steps.Where(IsWithinSamplingError).Select(Format).ToList();
+        var caps = open.Count > 2 ? $"{open.Count} caps from {open[0]}" : Prose.List(open);
+        var bounds = DescribeBounds();
+        return bounds is null || open.Count == 0 ? bounds : $"{bounds} Sampling error leaves {caps} undecided.";
+    }
+
+    private static bool IsWithinSamplingError(EvaluatedCell cell) => cell.Verdict == Verdict.Undecided
+        && cell.StressCases.SelectMany(result => result.Limits).Concat(cell.Limits)
+            .Any(limit => limit.Verdict == Verdict.Undecided);
+
+    private string? DescribeBounds()
+    {
         var limit = context.Limits.Count == 1 ? "the limit" : "a limit";
-        var breach = _ladder.FirstBreach is { } first ? $"{limit} breaks from a cap of {Format(first)}" : null;
+        var breach = _ladder.FirstBreach is { } first ? $"{limit} clearly breaks from {Format(first)}" : null;
         if (context.Data.Recommendation is not { IsProposal: true, Cell: var proposal })
         {
             var untested = _ladder.Steps.SelectMany(cell => ProposalText.DescribeUntested(context, cell));

@@ -62,9 +62,14 @@ internal static class ChangeEffects
 
         if (asset.ChangesBorrowing)
         {
-            effects.Add(asset.Compare(ReserveFigure.Lendable).Differs
-                ? (ReserveFigure.Lendable, $"New loans of {name} can reach")
-                : (ReserveFigure.BorrowRoom, $"With enough cash, new loans of {name} could reach"));
+            var lendable = asset.Compare(ReserveFigure.Lendable);
+            var lacksCash = lendable.Proposed < asset.Compare(ReserveFigure.BorrowRoom).Proposed;
+            var loans = lacksCash ? $"Today's cash limits new loans of {name} to" : $"New loans of {name} can reach";
+            effects.Add((ReserveFigure.Lendable, loans));
+            if (lacksCash || !lendable.Differs)
+            {
+                effects.Add((ReserveFigure.BorrowRoom, $"With enough cash, new loans of {name} could reach"));
+            }
         }
 
         if (!credit.Differs)

@@ -1,9 +1,9 @@
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Starters;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -22,6 +22,9 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
     /// <summary>Describes a comparison, with the depths in the file of assets.</summary>
     public static ChangeSummary Create(BookComparison comparison) => Create(comparison, AssetLiquidity.FromFile);
 
+    /// <summary>Returns the reason why no lender can simulate a change, with the remedy, or null.</summary>
+    public static string? FindObstacle(BookComparison comparison) => new ProposalRisks(comparison).FindObstacle();
+
     /// <summary>Describes a comparison, with the depths that a function finds.</summary>
     internal static ChangeSummary Create(BookComparison comparison, Func<BookAsset, AssetLiquidity?> findLiquidity)
     {
@@ -30,7 +33,7 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
         [
             ExactBlocks.CreateFigures(comparison, assets), ExactBlocks.CreateCredit(assets),
             HolderBlocks.CreateHolders(assets), HolderBlocks.CreateLiquidity(assets, findLiquidity),
-            CreateSpecification(comparison),
+            CreateSpecification(comparison, assets),
         ];
         var sentences = ChangeEffects.Describe(comparison, assets);
         return new ChangeSummary(GetTitle(comparison, assets), sentences, [.. blocks.Where(block => !block.IsEmpty)]);
@@ -97,13 +100,16 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
     private static string Capitalise(PositionBook book, string text) =>
         book.IndexOfAsset(text.Split(' ')[0]) >= 0 ? text : Prose.Capitalise(text);
 
-    private static MemoBlock CreateSpecification(BookComparison comparison)
+    private static MemoBlock CreateSpecification(BookComparison comparison, IReadOnlyList<ChangedAsset> assets)
     {
         var book = comparison.Current.Book;
-        var table = new TableBuilder<BookChange>(comparison.Changes.Count > 1 ? comparison.Changes : []);
-        table.AddText("Parameter", change => Capitalise(book, SettingLabels.GetName(change.Setting.Key, null)));
-        table.AddFigures("Current", change => BookFigures.FormatTerm(change.Current, change.Setting.GetUnit(book)));
-        table.AddFigures("Proposed", change => BookFigures.FormatTerm(change.Proposed, change.Setting.GetUnit(book)));
-        return new MemoBlock(SpecificationId, "Specification", table.Build(), []);
+        SpecificationRow CreateRow(BookChange change) => new(
+            Capitalise(book, DisplayNames.FromIdentifier(change.Setting.Key)),
+            BookFigures.FormatTerm(change.Current, change.Setting.GetUnit(book)),
+            BookFigures.FormatTerm(change.Proposed, change.Setting.GetUnit(book)));
+
+        var rows = comparison.Changes.Select(CreateRow).Concat(assets.SelectMany(a => a.GetListedTerms())).ToList();
+        var tables = SpecificationRow.Tabulate(rows.Count > 1 ? rows : []);
+        return new MemoBlock(SpecificationId, "Specification", tables, []);
     }
 }

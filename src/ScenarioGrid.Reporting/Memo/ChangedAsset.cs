@@ -1,6 +1,9 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Reserves;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -64,6 +67,29 @@ internal sealed record ChangedAsset(BookComparison Comparison, int Index, IReadO
 
     public ComparedFigure Compare(ReserveFigure figure) =>
         Comparison.Figures.First(row => row.Figure == figure && row.Asset.Name == Name);
+
+    /// <summary>Returns the collateral terms that a listing brings into force without changing them.</summary>
+    public IEnumerable<SpecificationRow> GetListedTerms()
+    {
+        foreach (var mode in IsListing ? Comparison.Proposed.GetOpenModes(Index) : [])
+        {
+            (BookTerm Term, double Value)[] terms =
+            [
+                (BookTerm.Ltv, mode.LoanToValue), (BookTerm.LiquidationThreshold, mode.Threshold),
+                (BookTerm.LiquidationBonus, mode.Bonus),
+            ];
+            foreach (var (term, value) in terms)
+            {
+                var own = new BookSetting(term, Name);
+                var setting = mode.Name == BookReserves.OwnTerms ? own : new BookSetting(term, null, mode.Name);
+                if (Comparison.Changes.All(change => change.Setting != setting))
+                {
+                    var label = DisplayNames.FromIdentifier(own.Key) + ExactBlocks.Locate(mode);
+                    yield return new SpecificationRow(label, "n/a", BookFigures.FormatTerm(value, Fraction.Info));
+                }
+            }
+        }
+    }
 
     /// <summary>Returns the tokens of debt at which the proposed terms earn today's revenue on today's deposits.
     /// </summary>

@@ -25,7 +25,7 @@ internal static class DataNotes
     /// <summary>Returns a caveat if a lender's oracle does not follow the market of its token.</summary>
     public static IEnumerable<string> DescribeFixedOracles(Campaign campaign, Func<string, bool> isSelected) =>
         from names in ListUsedByLenders(campaign, s => FixedOracles.Contains(s.Kind.Name) && isSelected(s.Name))
-        select $"The oracle price of {names} ignores the token's market. A discount triggers no liquidation, "
+        select $"The oracle price from {names} ignores the token's market. A discount triggers no liquidation, "
             + "so the loss depends on the discount that is assumed.";
 
     /// <summary>Returns a caveat if a real book is liquidated on a venue whose depth has no data.</summary>
@@ -55,7 +55,8 @@ internal static class DataNotes
         var used = campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending)
             .SelectMany(lender => lender.Slots.Values).SelectMany(slot => slot);
         var names = campaign.Instances.Where(isSelected).Select(spec => spec.Name).Intersect(used).ToList();
-        return names.Count == 0 ? [] : [MemoContext.Shorten(Prose.List(names.Select(Prose.Quote)))];
+        var labels = names.Select(name => SettingLabels.ToLowerCase(ProposalConditions.Name(campaign, name)));
+        return names.Count == 0 ? [] : [$"the {MemoContext.Shorten(Prose.List(labels), maxWords: 12)}"];
     }
 
     private static IEnumerable<MemoNote> DescribeBook(InputTable book)

@@ -104,6 +104,9 @@ public sealed record DecisionMemo
     /// <summary>True if <see cref="Impact"/> is in the appendix, because the proposal does not affect it.</summary>
     internal bool FoldsSimulation { get; init; }
 
+    /// <summary>True if the title names a change, and so replaces the campaign's name as the heading.</summary>
+    internal bool IsTitledByChange => IsPost && JudgesProposal;
+
     private MemoBlock ShownImpact => FoldsSimulation ? MemoBlock.Empty : Impact;
 
     private MemoBlock FoldedImpact => FoldsSimulation ? Impact : MemoBlock.Empty;

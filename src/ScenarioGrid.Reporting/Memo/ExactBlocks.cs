@@ -89,15 +89,11 @@ internal static class ExactBlocks
         if (asset is { IsListing: true, Proposed.Asset: var terms })
         {
             yield return Create("value of the supply cap", 0, asset.Proposed.SupplyRoom * terms.Price, Usd.Info);
-            foreach (var mode in asset.Comparison.Proposed.GetOpenModes(asset.Index))
-            {
-                yield return Create($"liquidation threshold{Locate(mode)}", null, mode.Threshold, Fraction.Info);
-                yield return Create($"liquidation bonus{Locate(mode)}", null, mode.Bonus, Fraction.Info);
-            }
         }
     }
 
-    private static string Locate(BookMode mode) => mode.Name switch
+    /// <summary>Returns, for example, " in mode eth", or an empty text for an asset's own terms.</summary>
+    public static string Locate(BookMode mode) => mode.Name switch
     {
         BookReserves.OwnTerms => "",
         var name when name.EndsWith("mode", StringComparison.Ordinal) => $" in {name}",

@@ -1,6 +1,8 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -113,7 +115,35 @@ internal sealed class FailuresBlock(MemoContext context)
 
         items.AddRange(attacks.GetUntested());
         items.AddRange(DataNotes.GetUntested(campaign));
-        return items.Count == 0 ? null : new("Not tested", string.Join(' ', items)) { Rank = CaveatRank.Scope };
+
+        // Manipulation is the main risk of a new collateral, so its omission must not move to the appendix.
+        var listed = FindListingsWithoutManipulation().Distinct().ToList();
+        items.InsertRange(0, listed.Count > 0 ? [$"Manipulation of the price of {Prose.List(listed)}."] : []);
+        var rank = listed.Count > 0 ? CaveatRank.Status : CaveatRank.Scope;
+        return items.Count == 0 ? null : new("Not tested", string.Join(' ', items)) { Rank = rank };
+    }
+
+    /// <summary>Returns the new collaterals whose oracle, or a source of it, no attack manipulates.</summary>
+    private IEnumerable<string> FindListingsWithoutManipulation()
+    {
+        static IEnumerable<string> GetLinks(InstanceSpec spec) => spec.Slots.Values.SelectMany(names => names);
+        var instances = context.Campaign.Instances;
+        var targets = instances.Where(spec => spec.Kind.Name == "twap-manipulation").SelectMany(GetLinks).ToHashSet();
+        bool IsManipulated(string name) => instances.Any(spec => spec.Name == name
+            && spec.Kind.Family == Family.Oracles && (targets.Contains(name) || GetLinks(spec).Any(IsManipulated)));
+
+        foreach (var (lender, comparison) in ProposedChange.Find(context)?.Books ?? [])
+        {
+            foreach (var asset in ChangedAsset.List(comparison).Where(asset => asset.IsListing))
+            {
+                var slot = $"{FactorPricing.OraclesKey}.{asset.Proposed.Asset.Factor}";
+                var oracles = lender.Slots.GetValueOrDefault(slot) ?? [];
+                if (comparison.Proposed.GetOpenModes(asset.Index).Any() && !oracles.Any(IsManipulated))
+                {
+                    yield return asset.Name;
+                }
+            }
+        }
     }
 
     /// <summary>Lists the levels of the combined worst case, which can differ between configurations.</summary>

@@ -34,7 +34,8 @@ internal static class HolderBlocks
         var table = new TableBuilder<Sale>(rows);
         table.AddText("Liquidity", row => row.Asset.Name);
         table.AddFigures("Depth within 2 %", row => Figures.FormatDollars(row.Market.DepthAt2Percent));
-        table.AddFigures("Bonus", row => BookFigures.FormatMove(row.CurrentBonus, row.ProposedBonus, Fraction.Info));
+        table.AddFigures("Bonus", row =>
+            BookFigures.FormatMove(row.CurrentBonus, row.ProposedBonus, Fraction.Info) + row.LocateBonus());
         table.AddFigures("Sale within the bonus", row => row.Amount is null
             ? ""
             : BookFigures.FormatMove(row.Market.GetSale(row.CurrentBonus), row.Amount, Usd.Info));
@@ -68,7 +69,7 @@ internal static class HolderBlocks
         table.AddText($"{asset.Name} {(isDeposit ? "holder" : "borrower")}", row => Name(book.Accounts[row].Id));
         table.AddFigures(
             isDeposit ? "Deposit" : "Loan", row => Figures.FormatDollars(GetTokens(row) * prices[asset.Index]));
-        table.AddFigures("Share", row => Figures.Format(GetTokens(row) / total, Fraction.Info));
+        table.AddFigures("Share", row => BookFigures.Format(GetTokens(row) / total, Fraction.Info));
         table.AddFigures("Total debt", row => Figures.FormatDollars(book.Evaluate(book.Accounts[row], prices).Debt));
         table.AddText(
             isDeposit ? "Main debt" : "Main collateral", row => NameLargest(book, row, isDeposit), isOptional: true);
@@ -110,5 +111,15 @@ internal static class HolderBlocks
         private double? Position => Asset.IsListing ? CapValue : Largest;
 
         private double? CapValue => Asset.Proposed.Asset.SupplyCap * Asset.Proposed.Asset.Price;
+
+        /// <summary>Names the mode that pays the bonus, unless it is the asset's own.</summary>
+        public string LocateBonus()
+        {
+            var reserves = Asset.Comparison.Proposed;
+            var mode = reserves.Book.Modes.Concat(reserves.GetOpenModes(Asset.Index))
+                .FirstOrDefault(terms => terms.Bonus == ProposedBonus && terms.Collateral.Contains(Asset.Index));
+            var place = mode is null ? " on the largest position" : ExactBlocks.Locate(mode);
+            return ProposedBonus == Asset.Proposed.Asset.Bonus ? "" : place;
+        }
     }
 }

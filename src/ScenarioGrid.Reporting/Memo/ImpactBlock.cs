@@ -267,7 +267,8 @@ internal sealed class ImpactBlock(MemoContext context)
         return verdict switch
         {
             Verdict.Fail => MemoContext.FormatVerdict(verdict),
-            _ when failsUnderStress && cell.FailsRequiredCases => new MemoValue("fail (stress)", Verdict.Fail),
+            _ when failsUnderStress && cell.FailsRequiredCases =>
+                MemoContext.FormatStressFailure(cell.Limits[limit.Position]),
             Verdict.Undecided when failsUnderStress => new MemoValue("undecided, fails stress", Verdict.Undecided),
             _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
                 new MemoValue(verdict == Verdict.Pass ? "undecided (stress)" : "undecided", Verdict.Undecided),

@@ -179,13 +179,17 @@ internal sealed class MemoContext
         { IsConditional: true } => new MemoValue("conditional", Verdict.Undecided),
         _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
         { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
-        { FailsRequiredCases: true } => new MemoValue("fail (stress)", Verdict.Fail),
+        { FailsRequiredCases: true } => FormatStressFailure(cell.Limits),
         { Passes: false } => FormatVerdict(cell.Verdict),
         { IsTested: false } => new MemoValue("not tested", Verdict.Undecided),
         _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
             new MemoValue($"fails {Prose.Count(failed, "stress case")}", Verdict.Undecided),
         _ => FormatVerdict(Verdict.Pass),
     };
+
+    /// <summary>Returns a failure, and blames the stress cases unless the base case is beyond a limit too.</summary>
+    public static MemoValue FormatStressFailure(params LimitVerdict[] baseCase) =>
+        new(Array.Exists(baseCase, limit => limit.Margin < 0) ? "fail" : "fail (stress)", Verdict.Fail);
 
     /// <summary>Returns "pass", "fail" or "undecided".</summary>
     public static MemoValue FormatVerdict(Verdict verdict) => new(verdict.ToString().ToLowerInvariant(), verdict);

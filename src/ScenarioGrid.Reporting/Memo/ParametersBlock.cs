@@ -56,20 +56,21 @@ internal static class ParametersBlock
     /// <summary>Lists the terms that a proposal changes.</summary>
     private static MemoBlock CreateSpecification(MemoContext context, ProposedChange change)
     {
-        var table = new TableBuilder<int>(MemoContext.GetDifferences(change.Current, change.Proposal));
-        table.AddText("Parameter", context.GetLabel);
-        table.AddFigures("Current", axis => context.FormatSetting(axis, change.Current.Settings[axis]));
-        table.AddFigures("Proposed", axis => context.FormatSetting(axis, change.Proposal.Settings[axis]));
-
-        List<MemoNote> notes = [];
         var recommendation = context.RecommendsChange ? context.Data.Recommendation : null;
-        if (recommendation?.NextStepSettings is { } nextStep && recommendation.Cell.Index == change.Proposal.Index)
+        var nextStep = recommendation?.Cell.Index == change.Proposal.Index ? recommendation.NextStepSettings : null;
+        SpecificationRow CreateRow(int axis)
         {
-            table.AddFigures("Next step", axis => context.FormatSetting(axis, nextStep[axis]));
-            notes.Add(DescribeSteps(context, recommendation));
+            string Format(double[]? settings) => settings is null ? "" : context.FormatSetting(axis, settings[axis]);
+            return new(context.GetLabel(axis), Format(change.Current.Settings), Format(change.Proposal.Settings))
+            {
+                NextStep = Format(nextStep),
+            };
         }
 
-        return new MemoBlock("parameters", "Specification", table.Build(), notes);
+        var rows = MemoContext.GetDifferences(change.Current, change.Proposal).Select(CreateRow)
+            .Concat(change.Assets.SelectMany(asset => asset.GetListedTerms()));
+        MemoNote[] notes = nextStep is null ? [] : [DescribeSteps(context, recommendation!)];
+        return new MemoBlock("parameters", "Specification", SpecificationRow.Tabulate(rows), notes);
     }
 
     private static MemoNote DescribeSteps(MemoContext context, Recommendation recommendation)

@@ -30,8 +30,7 @@ internal static class ProposalConditions
         sentences.AddRange(shocks[true].Take(MaxEvents).Select(shock => DescribeMove(campaign, shock)));
         void Add(string label, IEnumerable<string> kinds)
         {
-            var names = kinds.CountBy(kind => SettingLabels.ToLowerCase(SettingLabels.FromName(kind)))
-                .Select(kind => kind.Value > 1 ? $"{kind.Key} ({kind.Value})" : kind.Key).ToList();
+            var names = kinds.Distinct().Select(SettingLabels.FromName).Select(SettingLabels.ToLowerCase).ToList();
             sentences.AddRange(names.Count == 0 ? [] : [$"{label}: {Prose.Shorten(Prose.List(names), 16)}."]);
         }
 
@@ -50,7 +49,8 @@ internal static class ProposalConditions
         var inputs = campaign.Instances.Where(spec => spec.Kind.Family is Family.Markets or Family.Venues)
             .SelectMany(spec => DescribeInputs(campaign, spec));
         var borrowers = campaign.Instances.Where(spec => IsPassive(campaign, spec))
-            .Select(spec => $"Borrowers of {Prose.Quote(spec.Name)} never repay or add collateral.");
+            .Select(spec => lenders.Count > 1 ? $"Borrowers of {Name(campaign, spec.Name)}" : "Borrowers")
+            .Select(subject => $"{subject} never repay or add collateral.");
         MemoNote[] notes =
         [
             new("Main inputs", Join([.. borrowers, .. inputs])),
@@ -60,7 +60,7 @@ internal static class ProposalConditions
     }
 
     /// <summary>Returns the label of an instance, in which the assets of books keep their spelling.</summary>
-    private static string Name(Campaign campaign, string instance)
+    public static string Name(Campaign campaign, string instance)
     {
         var symbols = campaign.Instances.SelectMany(spec => spec.Kind.Data).OfType<PositionBook>()
             .SelectMany(book => book.Assets).Select(asset => asset.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
@@ -105,7 +105,8 @@ internal static class ProposalConditions
 
     private static string DescribeRules(Campaign campaign, InstanceSpec lender)
     {
-        var name = Prose.Quote(lender.Name);
+        var isOnly = campaign.Instances.Count(spec => spec.Kind.Family == Family.Lending) == 1;
+        var name = isOnly ? "the lender" : Name(campaign, lender.Name);
         if (!IsFixed(campaign, lender, "rules"))
         {
             return $"The rules of {name} depend on the configuration.";

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The parts of a memo that make it a post about a proposal.</summary>
 internal sealed class ProposalPost
 {
-    /// <summary>The words of the status, the campaign's name and other fixed text of a layout.</summary>
+    /// <summary>The words of the status and other fixed text of a layout.</summary>
     private const int LayoutWords = 20;
 
     /// <summary>The length above which the campaign's description moves to the appendix.</summary>

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
@@ -8,24 +9,9 @@ namespace ScenarioGrid.Reporting.Starters;
 public static class TermText
 {
     /// <summary>Returns the name of a term without its asset or mode, such as "supply cap".</summary>
-    public static string GetName(BookSetting setting) => setting.Term switch
-    {
-        BookTerm.SupplyCap => "supply cap",
-        BookTerm.BorrowCap => "borrow cap",
-        BookTerm.DebtCap => "debt cap",
-        BookTerm.Ltv => "LTV",
-        BookTerm.LiquidationThreshold => "liquidation threshold",
-        BookTerm.LiquidationBonus => "liquidation bonus",
-        BookTerm.ProtocolFee => "liquidation fee",
-        BookTerm.Frozen => "freeze",
-        BookTerm.Borrowable => setting.Mode is null ? "borrowing" : $"borrowing of {setting.Asset}",
-        BookTerm.Collateral => $"collateral {setting.Asset}",
-        BookTerm.RateBase => "base rate",
-        BookTerm.RateKink => "optimal utilisation",
-        BookTerm.RateSlope => "slope 1",
-        BookTerm.RateSlopeHigh => "slope 2",
-        _ => "reserve factor",
-    };
+    public static string GetName(BookSetting setting) =>
+        (setting is { Mode: not null, Asset: { } member } ? $"{member} " : "")
+        + DisplayNames.FromTerm(setting.TermName);
 
     /// <summary>Returns the name of the asset or mode to which a term belongs.</summary>
     public static string GetOwner(BookSetting setting) => setting.Mode is { } mode ? $"{mode} mode" : setting.Asset!;

@@ -55,7 +55,12 @@ public static class ConditionText
         // Rounding must not move the value far towards the stated one, or past it.
         var rounded = Enumerable.Range(Digits, 3).Select(digits => QuantityFormat.Rounded(value, digits))
             .FirstOrDefault(near => Math.Abs(near - value) < Math.Abs(input.Value - value) / 4, value);
-        var side = value > input.Value ? "below" : "above";
+        var side = value switch
+        {
+            _ when value > input.Value => "below",
+            _ when input.Value < 0 => "milder than",
+            _ => "above",
+        };
         return $"{Name(campaign, input)} is {side} about {Format(campaign, input, rounded)}";
     }
 }

@@ -48,8 +48,9 @@ internal static class PegText
             _ => "no discount breaches the limit, and ",
         };
         var loss = Dollars(peg.Failure.LossIfWorthless);
-        return $"Peg failure of {name}. {tested}Without liquidations, {breach}"
-            + $"a worthless token costs {loss} on existing loans.";
+        var crash = peg.Failure.BreachingDiscount > 0 ? " In a crash, a smaller discount can breach the limit." : "";
+        return $"Peg failure of {name}. {tested}Without other shocks or liquidations, {breach}"
+            + $"a worthless token costs {loss} on existing loans.{crash}";
     }
 
     private static string Percent(double share) => $"{QuantityFormat.Number(Round(100 * share))} %";

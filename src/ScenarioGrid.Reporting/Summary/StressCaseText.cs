@@ -16,7 +16,7 @@ public static class StressCaseText
     {
         if (campaign.StressCases.All is [.., { Settings: null } last] && last.Name == name)
         {
-            return "Listed uncertainties combined";
+            return "All stresses together";
         }
 
         var changes = FindChanges(campaign, name);

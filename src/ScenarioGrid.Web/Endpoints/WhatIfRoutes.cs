@@ -16,6 +16,7 @@ namespace ScenarioGrid.Web.Endpoints;
 internal static class WhatIfRoutes
 {
     private const int MaxListedRuns = 20;
+    private const int MaxDefaultBooks = 4;
 
     public static void MapWhatIf(this IEndpointRouteBuilder app, RunCache cache)
     {
@@ -60,8 +61,29 @@ internal static class WhatIfRoutes
             .. names.Select(name => (name, files!.IsExample(name) ? $"Example: {name}" : name)),
             .. ids.Select(id => (WhatIfChoice.RunPrefix + id, $"Run {id}")),
         ];
-        choice = choice.Book.Length == 0 && books.Length > 0 ? choice with { Book = books[0].Value } : choice;
-        var view = new WhatIfView(choice, books, CanRun: http.Caller().Role >= Role.Submitter);
+        var form = new WhatIfView(choice, books, CanRun: http.Caller().Role >= Role.Submitter);
+        if (choice.Book.Length > 0 || books.Length == 0)
+        {
+            return await OpenAsync(cache, http, files, form);
+        }
+
+        // A campaign or run without a book is passed over. A file of assets is shown even if it has an error.
+        var candidates = books.Select(book => book.Value).Where((name, at) => at == 0 || !BookFiles.IsCampaign(name));
+        foreach (var name in candidates.Take(MaxDefaultBooks))
+        {
+            var view = await OpenAsync(cache, http, files, form with { Choice = choice with { Book = name } });
+            if (view.Book is not null || (view.Choice.Run is null && !BookFiles.IsCampaign(name)))
+            {
+                return view;
+            }
+        }
+
+        return await OpenAsync(cache, http, files, form);
+    }
+
+    private static async Task<WhatIfView> OpenAsync(RunCache cache, HttpContext http, BookFiles? files, WhatIfView view)
+    {
+        var choice = view.Choice;
         try
         {
             if (choice.Run is { } id && await cache.FindAsync(http, id) is { } snapshot)
@@ -70,7 +92,7 @@ internal static class WhatIfRoutes
                     snapshot, "lenders", http.Caller(), run => CampaignLender.Find(run.Campaign), http.RequestAborted));
             }
 
-            return names.Contains(choice.Book)
+            return choice.Run is null && view.Books.Any(book => book.Value == choice.Book)
                 ? await ReadFileAsync(cache, http, files!, view)
                 : view with { Error = "Choose a book, or a campaign or run that has one." };
         }

@@ -42,10 +42,13 @@ public sealed record WhatIfChoice(string Book, string Lender, string Subject, st
         string Get(string name) => ReadAll(name).FirstOrDefault("");
         var protocol = Array.Find(Enum.GetValues<LendingProtocol>(), known => known.ToString() == Get("protocol"));
 
+        // A switch is chosen from a list, and any other value is typed.
+        var given = Get("value").Length > 0 ? Get("value") : Get("state");
+
         // The button "Add another change" moves the change in the fields to the list.
-        var isAdded = Get("add").Length > 0 && Get("value").Length > 0;
-        var value = isAdded ? "" : Get("value");
-        string[] moved = isAdded ? [$"{Get("subject")}.{Get("term")}={Get("value")}"] : [];
+        var isAdded = Get("add").Length > 0 && given.Length > 0;
+        var value = isAdded ? "" : given;
+        string[] moved = isAdded ? [$"{Get("subject")}.{Get("term")}={given}"] : [];
         return new WhatIfChoice(Get("book"), Get("lender"), Get("subject"), Get("term"), value)
         {
             Protocol = protocol,

@@ -41,6 +41,11 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     /// <summary>The value of the chosen term today, in a form that can be typed.</summary>
     public string CurrentValue { get; private init; } = "";
 
+    /// <summary>The only value that can be proposed if the chosen term is a switch, and otherwise null.</summary>
+    public string? OtherState { get; private init; }
+
+    public bool CanSimulate => CanRun && HasAccounts && Proposal is not null && Obstacle is null;
+
     public bool HasAccounts => Lender is not null || Files is not null;
 
     public ChangeSummary? Summary => Proposal is null ? null : ChangeSummary.Create(Proposal);
@@ -51,6 +56,8 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
 
     public string SimulationNote => (Lender, Files) switch
     {
+        _ when Proposal is null => "",
+        _ when HasAccounts && Obstacle is { } obstacle => $"This change cannot be simulated: {obstacle}.",
         ({ } lender, _) => $"The simulation keeps the scenario and the limits of {lender.Campaign.Name}.",
         (_, not null) => "The simulation is a draft, with assumed markets, price moves and limits.",
         _ => "A simulation also needs a file of positions.",
@@ -72,6 +79,8 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
             yield return new("term", "Term", Choice.Term, [.. terms]);
         }
     }
+
+    private string? Obstacle => Proposal is null ? null : ChangeSummary.FindObstacle(Proposal);
 
     private IReadOnlyList<CampaignLender> Lenders { get; init; } = [];
 
@@ -95,6 +104,11 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         // A value that was typed for another term must not be applied to this one.
         choice = choice == Choice ? choice : choice with { Value = "" };
         var view = this with { Book = book, Choice = choice, Settings = settings, CurrentValue = Format(chosen, book) };
+        if (chosen.GetUnit(book) is null)
+        {
+            view = view with { OtherState = TermText.FormatValue(chosen, 1 - chosen.GetValue(book)) };
+        }
+
         string[] typed = choice.Value.Length > 0 ? [$"{choice.Subject}.{choice.Term}={choice.Value}"] : [];
         string[] changes = [.. choice.Changes, .. typed];
         try

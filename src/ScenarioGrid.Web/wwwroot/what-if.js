@@ -2,7 +2,8 @@
 (() => {
   'use strict';
   const form = document.querySelector('main form');
-  const [value, error, show] = ['value', 'error', 'show'].map(id => document.getElementById(id));
+  const [value, state, error, show, figures] =
+    ['value', 'state', 'error', 'show', 'figures'].map(id => document.getElementById(id));
   let request;
   let timer;
 
@@ -20,14 +21,16 @@
       history.replaceState(null, '', url);
     } catch (problem) {
       if (signal.aborted) return;
-      document.getElementById('figures').replaceChildren();
+      figures.replaceChildren();
       error.textContent = `The figures could not be computed. ${problem.message}`;
     }
+    figures.removeAttribute('aria-busy');
   };
 
   show.hidden = true;
   form.addEventListener('input', ({ target }) => {
-    if (['book', 'lender', 'subject', 'term'].includes(target.name)) value.value = '';
+    if (['book', 'lender', 'subject', 'term'].includes(target.name)) value.value = state.value = '';
+    figures.setAttribute('aria-busy', 'true');
     request?.abort();
     request = new AbortController();
     clearTimeout(timer);

@@ -31,6 +31,12 @@ public sealed partial class WhatIfTests
         await Expect(page.Locator("#figures")).ToContainTextAsync("360k");
         await page.GetByText("Add another change").ClickAsync();
         await Expect(page.GetByLabel("rsETH.supplyCap=1200")).ToBeCheckedAsync();
+        await page.Locator("#term").SelectOptionAsync("frozen");
+        await page.Locator("#state").SelectOptionAsync("true");
+        await Expect(page.Locator("#figures:not([aria-busy])")).ToContainTextAsync("rsETH frozen");
+        await Expect(value).ToBeHiddenAsync();
+        await page.Locator("#term").SelectOptionAsync("supplyCap");
+        await Expect(value).ToBeVisibleAsync();
         await site.AssertHealthyAsync(page, "what-if");
 
         await page.GetByLabel("rsETH.supplyCap=1200").ClickAsync();

@@ -28,6 +28,19 @@ public sealed partial class WhatIfTests : IDisposable
         Assert.Equal("/runs/my-lender-02", await SimulateAsync("run/my-lender-01", "NEW.threshold=80%"));
     }
 
+    [Fact]
+    public async Task The_form_opens_on_a_usable_book_and_offers_only_what_can_be_done()
+    {
+        ReserveBook.Write(_folder);
+        await File.WriteAllTextAsync(_folder["campaign.yaml"], "name: no-book");
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        Task<string> GetAsync(string query) => site.Client.GetStringAsync($"/what-if?subject=rsETH&{query}");
+
+        Assert.Matches("(?s)>Simulate<.*rsETH frozen", await GetAsync("term=frozen&state=true"));
+        Assert.Matches("(?s)change both.*\"1\">Add another change", await GetAsync("term=ltv&value=0.99"));
+        Assert.DoesNotMatch(">Simulate<", await GetAsync("term=supplyCap&value=none"));
+    }
+
     [SkippableFact]
     public async Task The_form_reads_only_listed_files_and_bounded_fields()
     {

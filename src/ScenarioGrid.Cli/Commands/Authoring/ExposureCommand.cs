@@ -47,7 +47,7 @@ internal sealed class ExposureCommand
     private Command CreateCommand()
     {
         var command = new Command("exposure",
-            "Analyse a lender's book, or a change to it, without simulation.\n\n"
+            "Show the exact figures of a book, or of a change to it.\n\n"
             + "Shows totals, concentration, the largest accounts, health factors, and the debt that becomes "
             + "liquidatable after price moves, depegs and threshold cuts. All --shock moves apply together, and an "
             + "asset's own move takes precedence over that of its factor.\n\n"

@@ -5,6 +5,8 @@ using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Reporting.DecisionCharts;
+using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Tests.Engine.Loading;
 
@@ -18,6 +20,7 @@ public class ChangeSummaryTests
     [InlineData("rsETH.supplyCap=530000", "rsETH supply cap from 480,000 to 530,000", "116M USD, up from 0.93M.")]
     [InlineData("rsETH.supplyCap=none", "rsETH supply cap removed", "664M USD")]
     [InlineData("WETH.ltv=0%", "WETH LTV from 80.5 % to 0 %", "0 USD, down from 664M USD")]
+    [InlineData("rsETH.supplyCap=530,000", "rsETH supply cap from 480,000 to 530,000", "116M USD")]
     [InlineData("WETH.frozen=true", "WETH frozen", "0 USD")]
     [InlineData("USDC.borrowable=false", "USDC borrowing disabled", "0 USDC, down from 200,000,000 USDC")]
     [InlineData("LINK.supplyCap=1000000 LINK.ltv=40%", "LINK listing with a supply cap of 1,000,000", "6M USD")]
@@ -70,6 +73,34 @@ public class ChangeSummaryTests
 
         var proceeds = new DepthCurve(new DepthProfile(1e6).CreateBands(isAsk: false)).At(sale).Output[0];
         Assert.Equal(1 + bonus, sale / proceeds, 1e-9);
+    }
+
+    [Theory]
+    [InlineData("WETH.slope1=3")]
+    [InlineData("WETH.reserveFactor=1")]
+    [InlineData("WETH.supplyCap=1,5")]
+    [InlineData("WETH.supplyCap=1,500k")]
+    public void An_ambiguous_number_is_rejected(string change) => Assert.Throws<FormatException>(() => Compare(change));
+
+    [Fact]
+    public void A_large_cap_on_a_dust_loan_names_cash_as_the_bound_and_its_usage_as_a_percentage()
+    {
+        var asset = new BookAsset("A", 1, 0, 0, "A") { Supplied = 1e6, Borrowed = 100, BorrowCap = 1000 };
+
+        var summary = ChangeSummary.Create(ChangeParser.Parse(new PositionBook([asset], []), ["A.borrowCap=500M"]));
+
+        Assert.Matches("cash limits.* 999,900 A.* 499,999,900 A", string.Join(' ', summary.Sentences));
+        Assert.Equal("< 0.001 %", summary.Blocks[0].Tables[0].Rows[0].Values[^1].Text);
+    }
+
+    [Theory]
+    [InlineData("WETH.slope1=2.6%", true)]
+    [InlineData("WETH.slope2=40%", false)]
+    public void The_steep_end_of_the_rate_curves_is_cut_off_unless_it_changes(string change, bool isCut)
+    {
+        var captions = RateChart.Create(ChangedAsset.List(Compare(change))[0])!.Shapes.OfType<Caption>();
+
+        Assert.Equal(isCut, captions.Any(caption => caption.Text.Contains("continue", StringComparison.Ordinal)));
     }
 
     private static BookComparison Compare(string changes, bool hasAccounts = true)

@@ -13,12 +13,14 @@ namespace ScenarioGrid.Tests.Reporting.Memo;
 public class ProposalPostTests
 {
     [Theory]
-    [InlineData("rsETH.supplyCap", "480000", "530000", "fall of rsETH", "89.7M USD in dollars")]
+    [InlineData("rsETH.supplyCap", "480000", "530000", "fall of rsETH", "89.7M USD in dollars", "1 % in mode rseth")]
     [InlineData("WETH.ltv", "80.5 %", "0 %", "fall of WETH", "| WETH LTV | 80.5 % | 0 % |")]
     [InlineData("WETH.rateKink", "92 %", "94 %", "borrow rate", "run on deposits")]
-    [InlineData("LINK.supplyCap", "0", "1000000", "fall of LINK", "| 0 LINK | 1,000,000 LINK |")]
+    [InlineData(
+        "LINK.supplyCap", "0", "1000000", "fall of LINK", "| 0 LINK | 1,000,000 LINK |\n| LINK LTV | n/a | 50 % |",
+        "threshold | n/a | 60 %", "bonus | n/a | 8 %", "Not tested: Manipulation of the price of LINK")]
     public void A_post_has_at_most_450_words_and_the_chart_for_its_type_of_change(
-        string term, string current, string proposed, string chart, string content)
+        string term, string current, string proposed, string chart, params string[] contents)
     {
         var data = Run(term, current, proposed);
         using var stream = new MemoryStream();
@@ -28,7 +30,8 @@ public class ProposalPostTests
         var post = Encoding.UTF8.GetString(stream.ToArray()).Split("<details>")[0];
         var words = post.Split('\n').Where(line => !line.StartsWith('|')).SelectMany(Prose.GetWords);
         Assert.InRange(words.Count(word => word.Any(char.IsLetterOrDigit)), 50, 450);
-        Assert.Contains(content, post, StringComparison.Ordinal);
+        Assert.Matches($"^## .*: {term.Split('.')[0]} ", post);
+        Assert.All(contents, content => Assert.Contains(content, post, StringComparison.Ordinal));
         Assert.DoesNotMatch(@"\bkeep\b|1/yr|merged|(?s:liquidatable at once.*liquidatable at once)", post);
         Assert.Contains(chart, DecisionChart.Create(data).Title, StringComparison.Ordinal);
         MemoLimits.AssertMet(data.Outcome);
