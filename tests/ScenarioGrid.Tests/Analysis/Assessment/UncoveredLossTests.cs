@@ -57,7 +57,7 @@ public class UncoveredLossTests
     {
         var memo = DecisionMemo.Create(new ReportData(Create("both.p50 < 1B USD")));
 
-        Assert.Contains("\"feed\" ignores", memo.Caveats[0], StringComparison.Ordinal);
+        Assert.Contains("the feed ignores", memo.Caveats[0], StringComparison.Ordinal);
     }
 
     [Fact]
