@@ -15,8 +15,8 @@ namespace ScenarioGrid.Analysis.Changes;
 /// </remarks>
 internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
 {
-    /// <summary>The time that borrowers need to react to a rate, in years (assumed: one week).</summary>
-    private const double ReactionTime = 7 / 365.0;
+    /// <summary>The time that borrowers need to react to a rate, in years (assumed: 30 days).</summary>
+    private const double ReactionTime = 30 / 365.0;
 
     private readonly HashSet<int> _limited =
         [.. campaign.Limits.SelectMany(limit => campaign.Measures[limit.Measure].GetMeasuredTerms(limit.Measure))];

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Changes;
@@ -21,7 +22,7 @@ internal sealed class RiskReductionStep : IDecisionStep
     /// <summary>The share of a protocol's positions that may become liquidatable at once (assumed).</summary>
     internal const double MaxLiquidatableShare = 0.001;
 
-    /// <summary>The multiple of today's debt above which a first cap restrains nothing (assumed).</summary>
+    /// <summary>The multiple of today's amount above which a first cap restrains nothing (assumed).</summary>
     private const double MaxGrowthUnderFirstCap = 2;
 
     /// <inheritdoc/>
@@ -57,11 +58,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         }
 
         // A first cap must be a safe one, unless today's loans already breach a limit and it stays close to them.
-        var plan = new ScenarioPlan(state.Campaign);
-        double GetDebt(double[] settings, int lender) => new CaseExposure(plan, settings).GetLargest([lender]);
-        bool IsLoose(SettingChange cap) =>
-            GetDebt(cap.Proposed, cap.Instance) > MaxGrowthUnderFirstCap * GetDebt(cap.Current, cap.Instance);
-        if (changes.Exists(change => AddsCap(change) && (current.Verdict != Verdict.Fail || IsLoose(change))))
+        if (changes.Where(AddsCap).Any(cap => current.Verdict != Verdict.Fail || IsLoose(state.Campaign, cap)))
         {
             return false;
         }
@@ -73,6 +70,25 @@ internal sealed class RiskReductionStep : IDecisionStep
     }
 
     private static bool AddsCap(SettingChange change) => change.IsCap && change.Current[change.Index] is Quantity.None;
+
+    private static bool IsLoose(Campaign campaign, SettingChange cap)
+    {
+        if (cap.Setting is not { } setting)
+        {
+            var plan = new ScenarioPlan(campaign);
+            double GetDebt(double[] settings) => new CaseExposure(plan, settings).GetLargest([cap.Instance]);
+            return GetDebt(cap.Proposed) > MaxGrowthUnderFirstCap * GetDebt(cap.Current);
+        }
+
+        var reserves = BookReserves.Get(cap.GetBook(cap.Proposed)!);
+        var used = setting.Term switch
+        {
+            BookTerm.SupplyCap => reserves[setting.Asset!].Supplied,
+            BookTerm.BorrowCap => reserves[setting.Asset!].Borrowed,
+            _ => reserves.Modes.First(mode => mode.Name == setting.Mode).Debt,
+        };
+        return setting.GetValue(reserves.Book) > MaxGrowthUnderFirstCap * used;
+    }
 
     private static bool LowersRisk(
         DecisionState state, EvaluatedCell proposal, List<SettingChange> changes, PairedCases cases)

@@ -46,8 +46,19 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
             : "";
 
     /// <summary>Returns a verdict. All passes have one colour, so that a smaller cap does not look riskier.</summary>
-    public static MemoValue FormatVerdict(MemoContext context, EvaluatedCell cell) =>
-        MemoContext.FormatVerdict(cell) with { Text = context.FormatQualifiedVerdict(cell).Text };
+    public static MemoValue FormatVerdict(MemoContext context, EvaluatedCell cell)
+    {
+        var verdict = MemoContext.FormatVerdict(cell);
+        var isQualified = context.FormatQualifiedVerdict(cell).Text != verdict.Text;
+        if (!isQualified)
+        {
+            return verdict;
+        }
+
+        // The condition of the reported cap may apply to those that were not checked too.
+        var colour = context.Data.Reported is { IsConditional: true } ? Verdict.Undecided : Verdict.Pass;
+        return new MemoValue("pass at stated values", colour);
+    }
 
     /// <summary>Returns the first criterion in the worst stress case, or NaN if there is none.</summary>
     public double GetStressedValue(EvaluatedCell cell) =>
@@ -67,9 +78,11 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
             .ThenByDescending(row => Differs(row, row - 1) || Differs(row, row + 1)).Take(MaxRows).Order();
         var table = new TableBuilder<EvaluatedCell>(rows.Select(row => Cells[row]));
         table.AddText(context.GetLabel(Axis), Name);
-        void Add(Criterion criterion) => table.AddFigures(
-            criterion.Label, cell => criterion.Format(context.GetEstimate(cell, criterion).Value),
-            isOptional: criterion != Criteria[0]);
+        string Format(Criterion criterion, EvaluatedCell cell) =>
+            criterion.Format(context.GetEstimate(cell, criterion).Value)
+            + (cell.IsStopped && !criterion.IsExact ? " (rough)" : "");
+        void Add(Criterion criterion) =>
+            table.AddFigures(criterion.Label, cell => Format(criterion, cell), isOptional: criterion != Criteria[0]);
 
         Add(Criteria[0]);
         table.AddFigures(

@@ -82,7 +82,7 @@ internal static class ChangeEffects
             ? (ReserveFigure.BorrowRate, $"At today's utilisation, {name} borrowers pay")
             : (ReserveFigure.MaxBorrowRate, $"At full utilisation, {name} borrowers pay"));
         effects.Add((ReserveFigure.Revenue, $"Annual revenue from {name} becomes"));
-        if (!credit.Differs && DescribeOtherLtv(asset) is { } otherLtv)
+        if (DescribeOtherLtv(asset) is { } otherLtv)
         {
             yield return otherLtv;
         }
@@ -102,7 +102,11 @@ internal static class ChangeEffects
 
         if (asset.ChangesCredit && credit is { Differs: false, Proposed: > 0 and var open })
         {
-            yield return $"New {name} could borrow {Contrast(open, open, Usd.Info)}.";
+            var mode = OpenLoan.Find(asset.Comparison.Proposed, asset.Proposed)[0].Mode;
+            var reason = asset.Has(BookTerm.Ltv) && mode.Name != BookReserves.OwnTerms
+                ? $", because mode {mode.Name} lends at {Figures.Format(mode.LoanToValue, Fraction.Info)}"
+                : "";
+            yield return $"New {name} could borrow {Contrast(open, open, Usd.Info)}{reason}.";
         }
 
         if (asset.ChangesLiquidation && asset.Compare(ReserveFigure.DebtBacked).Current is > 0 and var backed)

@@ -51,7 +51,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
         (FindingCode.PeakExceedsLimit, _) => [.. FindingText.GetSentences(context.Data, [_reason])],
         (_, null) => ["The sweep varies circumstances rather than decisions.", .. DescribeWorstCircumstance()],
         (_, { Error: not null } check) => [DescribeResult(context, check)],
-        (_, var check) => [DescribeResult(context, check), DescribeRemedy(check)],
+        (_, var check) => [DescribeResult(context, check), DescribeRemedy()],
     };
 
     /// <summary>States the result for the tightest limit when the assumed inputs vary.</summary>
@@ -93,7 +93,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
             : $"{context.DescribeTightestLimit(worst.Limits)}.";
     }
 
-    private string DescribeRemedy(AssumptionCheck check)
+    private string DescribeRemedy()
     {
         if (context.Cells.FirstOrDefault(cell => cell.HoldsAcrossRanges) is { } other)
         {
@@ -102,7 +102,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
         var option = context.Data.Recommendation?.Options.FirstOrDefault(o => o.Kind == OptionKind.Unconditional);
         return option is null
-            ? $"Measure {check.Condition?.Input.Key}, or sweep safer settings."
+            ? "Measure what is assumed, or choose safer settings."
             : $"{context.DescribeDifferences(option.Cell, context.Data.Recommendation!.Cell)} holds throughout.";
     }
 }

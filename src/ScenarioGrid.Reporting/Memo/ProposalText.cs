@@ -117,7 +117,7 @@ internal sealed class ProposalText
             UntestedReason.FixedPositions =>
                 ("allows leverage that the simulated positions do not use", $"Set \"{adaptation}: true\""),
             UntestedReason.Interest =>
-                ("makes loans liquidatable within a week, which is not simulated", "Raise the rate in smaller steps"),
+                ("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps"),
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),
         };
         return [$"{subject} {problem}.", $"{remedy}."];

@@ -30,13 +30,14 @@ internal static class BlockedAttackText
         var currentNote = finding.GetFigure("currentSuccessRate") is > 0 and var share
             ? $" In the current configuration it succeeds on {Figures.Format(share, Fraction.Info)} of paths."
             : "";
-        return $"{subject} never started with the file's tactic: {reason}.{currentNote}";
+        return $"{subject} never started as scripted: {reason}.{currentNote}";
     }
 
     /// <summary>Returns the role of a finding's configuration, or null if the memo shows only one.</summary>
     private static string? GetRole(ReportData data, Finding finding) => data.Campaign.Current switch
     {
         _ when finding.Cell != data.Reported?.Index => "current",
+        _ when finding.Cell == data.Campaign.Proposal => "proposed",
         { } current when current != finding.Cell && data.Recommendation is { } choice =>
             choice.Passes ? "recommended" : "closest",
         _ => null,

@@ -148,7 +148,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
 
     [Theory]
     [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", "^Adopt")]
-    [InlineData("USDC.rateSlope: 900 %/yr, WETH.supplyCap: 6250", "^Not tested.* within a week")]
+    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", "^Not tested.* within a month")]
     [InlineData("USDC.rateSlope: 8 %/yr", "^Do not adopt.* same under the current terms")]
     public async Task A_cap_cut_carries_only_a_harmless_change_of_rates(string changes, string pattern)
     {
