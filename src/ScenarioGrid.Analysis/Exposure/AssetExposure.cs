@@ -11,7 +11,7 @@ namespace ScenarioGrid.Analysis.Exposure;
 public sealed record AssetExposure(BookAsset Asset, double Supplied, double Borrowed, double MeanThreshold)
 {
     /// <summary>Computes the totals of every asset, in the order of the book.</summary>
-    internal static AssetExposure[] Compute(PositionBook book)
+    public static AssetExposure[] Compute(PositionBook book)
     {
         var supplied = new double[book.Assets.Count];
         var borrowed = new double[book.Assets.Count];

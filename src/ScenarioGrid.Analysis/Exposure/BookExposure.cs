@@ -112,7 +112,7 @@ public sealed class BookExposure
     /// <summary>An assumed limit on bad debt: 1 % of the debt, plus any dollar debt already above collateral.</summary>
     public double DefaultLimit { get; }
 
-    /// <summary>The failure of each collateral whose factor's name suggests a peg, most fragile first.</summary>
+    /// <summary>The failure of each collateral that appears to be pegged, most fragile first.</summary>
     public IReadOnlyList<PegFailure> PegFailures { get; }
 
     /// <summary>Returns the debt above collateral of the accounts that owe only dollars.</summary>
@@ -128,10 +128,10 @@ public sealed class BookExposure
 
     private IEnumerable<PegFailure> ComputePegFailures(PositionBook book)
     {
-        var factors = Assets.Where(total => total.Supplied + total.Borrowed > 0)
-            .Select(total => total.Asset.Factor).Except([BookAsset.DollarFactor]).ToList();
-        var dependants = factors.ToLookup(factor => FactorNames.FindUnderlying(factor, factors));
-        return PegFailure.FindCollateralFactors(book).Where(factor => FactorNames.IsPegged(factor, factors))
+        var pegs = PegEvidence.Assess(book);
+        var dependants = pegs.ToLookup(peg => peg.Value.Underlying, peg => peg.Key);
+        return PegFailure.FindCollateralFactors(book)
+            .Where(factor => pegs.GetValueOrDefault(factor)?.Target is not null || FactorNames.IsStakedEther(factor))
             .Select(factor => PegFailure.Compute(book, factor, dependants[factor], DefaultLimit));
     }
 

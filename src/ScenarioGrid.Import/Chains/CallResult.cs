@@ -19,6 +19,9 @@ internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint end
     private const int AddressBits = 160;
     private const int MaxTextBytes = 1024;
 
+    /// <summary>The sign that stands for the T in the symbols of USDT on several chains.</summary>
+    private const char TetherSign = '\u20ae';
+
     /// <summary>Whether the call returned at least one word. A function that does not exist returns none.</summary>
     public bool Succeeded => data.Length >= WordBytes;
 
@@ -60,7 +63,7 @@ internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint end
     public string GetText()
     {
         var bytes = WordCount == 1 ? GetWord(0).TrimEnd((byte)0) : GetBytes(GetTarget(0), MaxTextBytes);
-        return endpoint.CleanData(Encoding.UTF8.GetString(bytes));
+        return endpoint.CleanData(Encoding.UTF8.GetString(bytes).Replace(TetherSign, 'T'));
     }
 
     /// <summary>Returns the string whose length is in the given word, as a short line of printable ASCII.</summary>

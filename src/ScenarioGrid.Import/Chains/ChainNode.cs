@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 using Nethereum.Hex.HexTypes;
+using Nethereum.JsonRpc.Client;
 using Nethereum.RPC.Eth;
 using Nethereum.RPC.Eth.Blocks;
 using Nethereum.RPC.Eth.DTOs;
@@ -24,54 +25,43 @@ internal sealed class ChainNode(ChainOptions options, CancellationToken stop) : 
 
     public int RequestCount => _client.RequestCount;
 
-    public async Task<long> GetChainIdAsync() =>
-        ToInteger(await _client.RequestAsync(client => new EthChainId(client).SendRequestAsync()), MaxNumber);
+    public Task<long> GetChainIdAsync() =>
+        _client.RequestAsync(client => new EthChainId(client).SendRequestAsync(), id => ToInteger(id, MaxNumber));
 
-    /// <summary>Returns the header of a block, or null if the node does not have it.</summary>
+    /// <summary>Returns the header of a block, and waits for a node that does not have it yet.</summary>
     /// <param name="chainId">The chain id to put into the result.</param>
     /// <param name="number">The block's number, or null for the latest block.</param>
-    public async Task<PinnedBlock?> FindBlockAsync(long chainId, long? number)
+    public Task<PinnedBlock> GetBlockAsync(long chainId, long? number)
     {
         var parameter = number is null ? BlockParameter.CreateLatest() : ToParameter(number.Value);
-        var block = await _client.RequestAsync(
-            client => new EthGetBlockWithTransactionsHashesByNumber(client).SendRequestAsync(parameter));
-        if (block is null)
-        {
-            return null;
-        }
-
-        var hashValue = Hex.ParseNumber(block.BlockHash, Hex.WordDigits) ?? throw Malformed();
-        var hash = Hex.FormatNumber(hashValue, Hex.WordDigits);
-        var found = ToInteger(block.Number, MaxNumber);
-        return found == (number ?? found)
-            ? new PinnedBlock(chainId, found, hash, ToInteger(block.Timestamp, MaxTimestamp))
-            : throw Malformed();
+        return _client.RequestAsync(
+            client => new EthGetBlockWithTransactionsHashesByNumber(client).SendRequestAsync(parameter),
+            block => ToHeader(block ?? throw NoResult(RejectionCause.Lagging), chainId, number));
     }
 
-    public async Task<bool> HasCodeAsync(Address address, long block)
+    /// <summary>Returns true if an address has code. With <paramref name="doubtsEmpty"/>, it asks again if not.
+    /// </summary>
+    public async Task<bool> HasCodeAsync(Address address, long block, bool doubtsEmpty = false)
     {
-        var code = await _client.RequestAsync(
-            client => new EthGetCode(client).SendRequestAsync(address.ToString(), ToParameter(block)));
-        return (Hex.ParseBytes(code) ?? throw Malformed()).Length > 0;
+        var code = await RequestBytesAsync(
+            client => new EthGetCode(client).SendRequestAsync(address.ToString(), ToParameter(block)), doubtsEmpty);
+        return code.Length > 0;
     }
 
-    public async Task<byte[]> CallAsync(Address target, byte[] data, long block)
-    {
-        var input = new CallInput { To = target.ToString(), Data = Hex.FormatBytes(data) };
-        var result = await _client.RequestAsync(
-            client => new EthCall(client).SendRequestAsync(input, ToParameter(block)));
-        return Hex.ParseBytes(result) ?? throw Malformed();
-    }
+    /// <summary>Calls a contract. With <paramref name="doubtsEmpty"/>, it asks again if that returns nothing.</summary>
+    public Task<byte[]> CallAsync(Address target, byte[] data, long block, bool doubtsEmpty) =>
+        RequestBytesAsync(CreateCall(target, data, block), doubtsEmpty);
 
-    public async Task<BigInteger> GetStorageAsync(Address address, BigInteger slot, long block)
-    {
-        var result = await _client.RequestAsync(client =>
-            new EthGetStorageAt(client).SendRequestAsync(address.ToString(), new(slot), ToParameter(block)));
-        return Hex.ParseNumber(result, Hex.WordDigits) ?? throw Malformed();
-    }
+    /// <summary>Calls a function that always returns data, so that an empty result comes from a lagging node.</summary>
+    public Task<byte[]> CallForDataAsync(Address target, byte[] data, long block, bool canShrink) =>
+        _client.RequestAsync(CreateCall(target, data, block), text => ToBytes(text, RejectionCause.Lagging), canShrink);
+
+    public Task<BigInteger> GetStorageAsync(Address address, BigInteger slot, long block) => _client.RequestAsync(
+        client => new EthGetStorageAt(client).SendRequestAsync(address.ToString(), new(slot), ToParameter(block)),
+        text => Hex.ParseNumber(text, Hex.WordDigits) ?? throw Malformed());
 
     /// <summary>Returns the address in one topic of each matching event in a range, which includes both ends.</summary>
-    public async Task<Address[]> GetAccountsAsync(AccountEvent query, long first, long last)
+    public Task<Address[]> GetAccountsAsync(AccountEvent query, long first, long last)
     {
         var filter = new NewFilterInput
         {
@@ -80,11 +70,38 @@ internal sealed class ChainNode(ChainOptions options, CancellationToken stop) : 
             FromBlock = ToParameter(first),
             ToBlock = ToParameter(last),
         };
-        var logs = await _client.RequestAsync(client => new EthGetLogs(client).SendRequestAsync(filter));
-        return [.. (logs ?? throw Malformed()).Select(log => ToAddress(log?.Topics, query.AccountTopic)).Distinct()];
+        Address[] Read(FilterLog[]? logs) =>
+            [.. (logs ?? throw Malformed()).Select(log => ToAddress(log?.Topics, query.AccountTopic)).Distinct()];
+        return _client.RequestAsync(
+            client => new EthGetLogs(client).SendRequestAsync(filter), Read, canShrink: last > first);
     }
 
+    /// <inheritdoc cref="RetryingRpcClient.WaitAsync"/>
+    public Task WaitAsync(int attempt, string reason) => _client.WaitAsync(attempt, reason);
+
     public void Dispose() => _client.Dispose();
+
+    private static Func<IClient, Task<string>> CreateCall(Address target, byte[] data, long block)
+    {
+        var input = new CallInput { To = target.ToString(), Data = Hex.FormatBytes(data) };
+        return client => new EthCall(client).SendRequestAsync(input, ToParameter(block));
+    }
+
+    private static PinnedBlock ToHeader(Block block, long chainId, long? number)
+    {
+        var hashValue = Hex.ParseNumber(block.BlockHash, Hex.WordDigits) ?? throw Malformed();
+        var hash = Hex.FormatNumber(hashValue, Hex.WordDigits);
+        var found = ToInteger(block.Number, MaxNumber);
+        return found == (number ?? found)
+            ? new PinnedBlock(chainId, found, hash, ToInteger(block.Timestamp, MaxTimestamp))
+            : throw Malformed();
+    }
+
+    private static byte[] ToBytes(string? text, RejectionCause? causeIfEmpty)
+    {
+        var bytes = Hex.ParseBytes(text) ?? throw Malformed();
+        return bytes.Length == 0 && causeIfEmpty is { } cause ? throw NoResult(cause) : bytes;
+    }
 
     private static BlockParameter ToParameter(long block) => new((ulong)block);
 
@@ -101,4 +118,19 @@ internal sealed class ChainNode(ChainOptions options, CancellationToken stop) : 
 
     private static RpcRejectionException Malformed() =>
         new(RejectionCause.Unknown, "the node's result has the wrong format");
+
+    private static RpcRejectionException NoResult(RejectionCause cause) => new(cause, "the node's result is empty");
+
+    private async Task<byte[]> RequestBytesAsync(Func<IClient, Task<string>> request, bool doubtsEmpty)
+    {
+        RejectionCause? causeIfEmpty = doubtsEmpty ? RejectionCause.Empty : null;
+        try
+        {
+            return await _client.RequestAsync(request, text => ToBytes(text, causeIfEmpty));
+        }
+        catch (RpcRejectionException e) when (e.Cause == RejectionCause.Empty)
+        {
+            return [];
+        }
+    }
 }

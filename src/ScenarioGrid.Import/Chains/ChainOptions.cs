@@ -6,8 +6,11 @@ namespace ScenarioGrid.Import.Chains;
 /// <param name="Rpc">The connection to the node.</param>
 public sealed record ChainOptions(RpcOptions Rpc)
 {
-    /// <summary>The block's number, or null for the latest block.</summary>
+    /// <summary>The block's number, or null for a block shortly before the head of the chain.</summary>
     public long? Block { get; init; }
+
+    /// <summary>The block of an earlier import, or null. No older block of that chain is chosen.</summary>
+    public (long ChainId, long Number)? EarlierBlock { get; init; }
 
     /// <summary>The chain id that the node must report, or null to accept any.</summary>
     public long? ChainId { get; init; }

@@ -17,6 +17,7 @@ internal sealed class ChainReader : IDisposable
 
     private readonly CallCache _cache;
     private readonly RequestSize _batchSize;
+    private readonly bool _hasMulticall;
 
     private ChainReader(ChainNode node, ChainOptions options, PinnedBlock block, CallCache cache, bool hasMulticall)
     {
@@ -24,6 +25,7 @@ internal sealed class ChainReader : IDisposable
         Options = options;
         Block = block;
         _cache = cache;
+        _hasMulticall = hasMulticall;
         _batchSize = new RequestSize(hasMulticall ? MaxBatchCalls : 1);
     }
 
@@ -35,6 +37,9 @@ internal sealed class ChainReader : IDisposable
     public ChainOptions Options { get; }
 
     public PinnedBlock Block { get; }
+
+    /// <summary>The number of the newest block that was known when the block was pinned.</summary>
+    public long Head { get; private init; }
 
     /// <summary>Pins the block, and checks that the contract exists at it.</summary>
     /// <param name="node">The node, which the caller disposes.</param>
@@ -49,17 +54,17 @@ internal sealed class ChainReader : IDisposable
                 $"the node serves chain {chainId}, but --chain-id is {expected}; use an endpoint of that chain");
         }
 
-        var block = await TranslateAsync(node.FindBlockAsync(chainId, options.Block), "reading the block")
-            ?? throw new ImportException(ImportFailure.MissingState, $"the node does not have block {options.Block} "
-                + $"of chain {chainId}; choose an earlier block, or leave out --block to read the latest");
+        var head = await TranslateAsync(node.GetBlockAsync(chainId, number: null), "reading the latest block");
+        var block = await TranslateAsync(BlockChoice.ChooseAsync(node, options, head), "reading the block");
+        var doubtsEmpty = !block.IsOnDevelopmentChain;
         var action = $"reading the state of block {block.Number}";
-        if (!await TranslateAsync(node.HasCodeAsync(contract, block.Number), action))
+        if (!await TranslateAsync(node.HasCodeAsync(contract, block.Number, doubtsEmpty), action))
         {
             throw new ImportException(ImportFailure.InvalidInput, $"there is no contract at {contract} on {block}; "
                 + "check the address, the chain of the endpoint and the block");
         }
 
-        var hasMulticall = await TranslateAsync(node.HasCodeAsync(Multicall, block.Number), action);
+        var hasMulticall = await TranslateAsync(node.HasCodeAsync(Multicall, block.Number, doubtsEmpty), action);
         var cache = new CallCache(options.CacheFolder, block, contract.ToString());
         options.OnMessage($"reading {block}" + (cache.Count > 0 ? $"; resuming with {cache.Count} cached calls" : ""));
         if (!hasMulticall)
@@ -67,7 +72,8 @@ internal sealed class ChainReader : IDisposable
             options.OnMessage("Multicall3 does not exist at this block, so every call needs its own request");
         }
 
-        return new ChainReader(node, options, block, cache, hasMulticall);
+        var newest = Math.Max(head.Number, block.Number);
+        return new ChainReader(node, options, block, cache, hasMulticall) { Head = newest };
     }
 
     /// <summary>Calls one function.</summary>
@@ -118,9 +124,8 @@ internal sealed class ChainReader : IDisposable
         TranslateAsync(Node.GetStorageAsync(address, slot, Block.Number), $"reading the storage of {address}");
 
     /// <summary>Returns the header of an earlier block.</summary>
-    public async Task<PinnedBlock> GetBlockAsync(long number) =>
-        await TranslateAsync(Node.FindBlockAsync(Block.ChainId, number), $"reading block {number}")
-        ?? throw new ImportException(ImportFailure.MissingState, $"the node does not have block {number}");
+    public Task<PinnedBlock> GetBlockAsync(long number) =>
+        TranslateAsync(Node.GetBlockAsync(Block.ChainId, number), $"reading block {number}");
 
     /// <summary>Checks that the block was not replaced by a reorganisation while it was read.</summary>
     public async Task ConfirmBlockAsync()
@@ -174,7 +179,14 @@ internal sealed class ChainReader : IDisposable
     {
         try
         {
-            var result = await Node.CallAsync(call.Target, call.Data, Block.Number);
+            var doubtsEmpty = !_hasMulticall && !Block.IsOnDevelopmentChain;
+            var result = await Node.CallAsync(call.Target, call.Data, Block.Number, doubtsEmpty);
+            if (result.Length == 0 && _hasMulticall)
+            {
+                // Multicall3 tells a function without a result from a node that lacks the block.
+                return (await AggregateAsync([call]))[0];
+            }
+
             return result.Length <= MaxResultBytes
                 ? result
                 : throw new ImportException(ImportFailure.InvalidData, $"{call} returned {result.Length} bytes");
@@ -192,7 +204,8 @@ internal sealed class ChainReader : IDisposable
             Calls = [.. batch.Select(call =>
                 new Call3 { Target = call.Target.ToString(), CallData = call.Data, AllowFailure = true })],
         };
-        var data = await Node.CallAsync(Multicall, function.GetCallData(), Block.Number);
+        var data = await Node.CallForDataAsync(
+            Multicall, function.GetCallData(), Block.Number, canShrink: batch.Length > 1);
 
         // The result is an array of (bool success, bytes returnData).
         var result = new CallResult(new ContractCall(Multicall, "aggregate3"), data, Options.Rpc.Endpoint);

@@ -19,9 +19,12 @@ internal sealed record Erc20Token(Address Address, string Symbol, int Decimals)
         "LUSD", "FRAX", "crvUSD",
     ];
 
+    /// <summary>The symbol without the suffix that tells tokens with the same symbol apart.</summary>
+    public string Stem { get; private init; } = Symbol;
+
     /// <summary>Whether the symbol is that of a widely used dollar stablecoin. Any token can claim any symbol, so a
     /// price that follows from this must be marked as assumed.</summary>
-    public bool HasDollarSymbol => DollarSymbols.Contains(Symbol, StringComparer.OrdinalIgnoreCase);
+    public bool HasDollarSymbol => DollarSymbols.Contains(Stem, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Reads tokens. If several have the same symbol, the later ones get a number as a suffix.</summary>
     public static async Task<Erc20Token[]> ReadAsync(ChainReader chain, IReadOnlyList<Address> addresses)
@@ -39,7 +42,7 @@ internal sealed record Erc20Token(Address Address, string Symbol, int Decimals)
                 symbol = $"{stem}_{number}";
             }
 
-            tokens.Add(new Erc20Token(address, symbol, (int)result[1].GetInteger(0, 0, MaxDecimals)));
+            tokens.Add(new Erc20Token(address, symbol, (int)result[1].GetInteger(0, 0, MaxDecimals)) { Stem = stem });
         }
 
         return [.. tokens];

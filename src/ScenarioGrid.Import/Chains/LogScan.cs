@@ -23,9 +23,6 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
     private long _totalBlocks;
     private long _announcedSize;
 
-    /// <summary>Whether the last scan left out blocks because they were cached.</summary>
-    public bool HasUsedCache { get; private set; }
-
     /// <summary>The first block of the last scan.</summary>
     public long FirstBlock { get; private set; }
 
@@ -41,15 +38,30 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
         _remainingBlocks = _totalBlocks;
         _announcedSize = long.MaxValue;
         var cachedBlocks = chain.Block.Number - FirstBlock + 1 - _totalBlocks;
-        HasUsedCache = cachedBlocks > 0;
         chain.Options.OnMessage($"scanning the logs of blocks {FirstBlock} to {chain.Block.Number}"
-            + (HasUsedCache ? $"; {cachedBlocks} of them are cached" : ""));
+            + (cachedBlocks > 0 ? $"; {cachedBlocks} of them are cached" : ""));
         var size = new RequestSize(maxRange ?? Math.Max(_totalBlocks, 1));
         foreach (var gap in gaps)
         {
             await ScanAsync(gap, size);
         }
 
+        return _accounts;
+    }
+
+    /// <summary>Scans the newest blocks again, whose events a lagging node omits without an error.</summary>
+    /// <remarks>The range extends towards the head, so that the provider cannot answer from its own cache. Further
+    /// accounts do no harm, because their debts are read at the pinned block.</remarks>
+    /// <param name="maxRange">The most blocks in one request, or null to find the provider's limit.</param>
+    /// <returns>The accounts of all scans so far.</returns>
+    /// <exception cref="ImportException">The node gives no usable answer.</exception>
+    public async Task<IReadOnlySet<Address>> RepeatNewestAsync(long? maxRange)
+    {
+        var first = Math.Max(FirstBlock, chain.Block.Number - ReorganisationDepth + 1);
+        var range = new BlockRange(first, Math.Min(chain.Head, chain.Block.Number + ReorganisationDepth));
+        _totalBlocks += range.Length;
+        _remainingBlocks = range.Length;
+        await ScanAsync(range, new RequestSize(maxRange ?? range.Length));
         return _accounts;
     }
 

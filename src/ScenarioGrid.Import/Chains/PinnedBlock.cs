@@ -13,6 +13,10 @@ public sealed record PinnedBlock(long ChainId, long Number, string Hash, long Ti
     public string Time =>
         DateTimeOffset.FromUnixTimeSeconds(Timestamp).ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
+    /// <summary>True for the chain ids of anvil, Hardhat and geth --dev, which are single nodes that mine on demand.
+    /// </summary>
+    internal bool IsOnDevelopmentChain => ChainId is 31_337 or 1337;
+
     /// <inheritdoc/>
     public override string ToString() => $"chain {ChainId}, block {Number} ({Time})";
 }

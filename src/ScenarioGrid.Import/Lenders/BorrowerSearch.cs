@@ -6,6 +6,10 @@ namespace ScenarioGrid.Import.Lenders;
 /// <summary>Finds all borrowers of a lender, which no contract lists, and proves that none is missing.</summary>
 internal static class BorrowerSearch
 {
+    /// <summary>With the default delays, a node gets about 8 seconds to index the events of the newest blocks.
+    /// </summary>
+    private const int MaxRepeats = 5;
+
     /// <summary>Reads the accounts of the listed borrowers and of those that the logs name.</summary>
     /// <param name="chain">The chain.</param>
     /// <param name="borrowEvent">The event that names a debtor.</param>
@@ -25,28 +29,53 @@ internal static class BorrowerSearch
         using var scan = options.Borrowers is null || options.FromBlock is not null
             ? new LogScan(chain, borrowEvent)
             : null;
-        while (true)
+        T[] accounts = [];
+        List<string> gaps = [];
+        var candidateCount = -1;
+        await foreach (var logged in ScanAsync(chain, scan, options))
         {
-            var logged = scan is null ? null : await scan.RunAsync(options.FromBlock, options.MaxLogRange);
-            var candidates = (logged?.AsEnumerable() ?? []).Union(options.Borrowers ?? []);
-            var accounts = await readAccounts([.. candidates.Order()]);
-            var gaps = findGaps(accounts).ToList();
+            Address[] candidates = [.. logged.Union(options.Borrowers ?? []).Order()];
+            if (candidates.Length > candidateCount)
+            {
+                candidateCount = candidates.Length;
+                accounts = await readAccounts(candidates);
+                gaps = [.. findGaps(accounts)];
+            }
+
             if (gaps.Count == 0)
             {
                 return accounts;
             }
-
-            // The provider may have left out events, so its answers must not be used again.
-            scan?.ClearCache();
-            if (scan is not { HasUsedCache: true })
-            {
-                throw new ImportException(ImportFailure.InvalidData, "the import is incomplete, and nothing was "
-                    + $"written. The debts of the {accounts.Length} borrowers found do not add up to the contract's "
-                    + $"totals: {string.Join("; ", gaps)}. {GetAdvice(options, scan)}");
-            }
-
-            chain.Options.OnMessage("debt is missing, so the logs are scanned again without the cache");
         }
+
+        throw new ImportException(ImportFailure.InvalidData, "the import is incomplete, and nothing was "
+            + $"written. The debts of the {accounts.Length} borrowers found do not add up to the contract's "
+            + $"totals: {string.Join("; ", gaps)}. {GetAdvice(options, scan)}");
+    }
+
+    /// <summary>Returns the accounts in the logs, and searches further each time that the caller continues.</summary>
+    private static async IAsyncEnumerable<IEnumerable<Address>> ScanAsync(
+        ChainReader chain, LogScan? scan, LenderOptions options)
+    {
+        if (scan is null)
+        {
+            yield return [];
+            yield break;
+        }
+
+        yield return await scan.RunAsync(options.FromBlock, options.MaxLogRange);
+        for (var attempt = 1; attempt <= MaxRepeats; attempt++)
+        {
+            await chain.Node.WaitAsync(attempt, "the logs do not name all borrowers");
+            yield return await scan.RepeatNewestAsync(options.MaxLogRange);
+        }
+
+        chain.Options.OnMessage("debt is missing, so all logs are scanned again");
+        scan.ClearCache();
+        yield return await scan.RunAsync(options.FromBlock, options.MaxLogRange);
+
+        // The provider may have left out events, so its answers must not be used again.
+        scan.ClearCache();
     }
 
     private static string GetAdvice(LenderOptions options, LogScan? scan)

@@ -42,11 +42,10 @@ internal sealed class LenderFiles
         _result = result;
         _tokens = tokens;
         _options = options;
-        var factors = PriceFactorChoice.Choose(tokens, book, options.Follows);
-        _book = book with { Assets = [.. book.Assets.Zip(factors, (asset, factor) => asset with { Factor = factor })] };
+        _book = new PriceFactorChoice(tokens, book, options).Apply(result);
         var csv = new BookCsv(_book);
         AssetColumns = result.AddTable(AssetsFile, csv.FormatAssets())
-            .Assume("follows", "the price factor", PriceFactorChoice.Reason);
+            .Assume("follows", "the price factor", "see 'factors' for the reasons; change it with --follows");
         PositionColumns = result.AddTable(PositionsFile, csv.FormatPositions())
             .Read("account", "the address", "every account with debt")
             .Read("asset", "the symbol", "symbol()");

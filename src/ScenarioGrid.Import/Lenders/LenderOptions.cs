@@ -22,6 +22,10 @@ public sealed record LenderOptions
     /// <summary>Price factors by the symbols of assets. They replace the factors that the importer assumes.</summary>
     public IReadOnlyDictionary<string, string> Follows { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>The price factors of an earlier import, by symbol. They are kept, because campaigns refer to them.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> EarlierFactors { get; init; } = new Dictionary<string, string>();
+
     /// <summary>The Uniswap pools in which liquidators sell, by the symbol of the collateral.</summary>
     public IReadOnlyDictionary<string, Address> Venues { get; init; } = new Dictionary<string, Address>();
 }

@@ -1,57 +1,61 @@
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Import.Lenders;
 
-/// <summary>Assumes a price factor for each asset, from its symbol and its size. No chain has this information.
-/// </summary>
+/// <summary>Assumes a price factor for each asset. No chain has this information.</summary>
 /// <remarks>
 /// Only widely used stablecoins near 1 USD are constant. Every other large asset gets its own factor, so that it can
-/// lose its peg. Small assets share a factor, which keeps the campaign of a market with many reserves manageable.
+/// lose its peg. Small assets share a factor with those that have the same peg according to <see cref="PegEvidence"/>,
+/// which keeps the campaign of a market with many reserves manageable.
 /// </remarks>
-internal static class PriceFactorChoice
+internal sealed class PriceFactorChoice
 {
+    private const string Dollar = BookAsset.DollarFactor;
+    private const string SharedVolatile = "ALT";
+    private const string SharedPrefix = "OTHER";
+
     /// <summary>The share of the book's value from which an asset gets its own factor.</summary>
     private const double MinOwnShare = 0.01;
 
     private const double MaxStablecoinDeviation = 0.02;
     private const int MaxNameLength = 32;
 
-    /// <summary>The reason that provenance.json gives for the factors.</summary>
-    public const string Reason = "chosen from the symbol and the size of each asset; change it with --follows";
+    private readonly IReadOnlyList<Erc20Token> _tokens;
+    private readonly PositionBook _book;
+    private readonly double[] _values;
+    private readonly Dictionary<int, string> _given = [];
+    private readonly LenderOptions _options;
 
-    /// <summary>Returns the factor of each asset.</summary>
     /// <param name="tokens">The tokens, in the order of the book's assets.</param>
     /// <param name="book">The book. Its present factors are ignored.</param>
-    /// <param name="chosen">The user's factors by symbol.</param>
+    /// <param name="options">The user's factors, and those of an earlier import.</param>
     /// <exception cref="ImportException">The user's choice has an unknown symbol or an invalid factor.</exception>
-    public static string[] Choose(
-        IReadOnlyList<Erc20Token> tokens, PositionBook book, IReadOnlyDictionary<string, string> chosen)
+    public PriceFactorChoice(IReadOnlyList<Erc20Token> tokens, PositionBook book, LenderOptions options)
     {
-        var values = new double[tokens.Count];
-        foreach (var holding in book.Accounts.SelectMany(account => account.Holdings))
+        _tokens = tokens;
+        _book = book;
+        _options = options;
+        _values = [.. AssetExposure.Compute(book).Select(total => total.Supplied + total.Borrowed)];
+        foreach (var (symbol, factor) in options.Follows)
         {
-            values[holding.Asset] += (holding.Supplied + holding.Borrowed) * book.Assets[holding.Asset].Price;
-        }
-
-        var minOwnValue = MinOwnShare * values.Sum();
-        var factors = tokens
-            .Select((token, index) => Choose(token, book.Assets[index].Price, values[index] >= minOwnValue)).ToArray();
-        foreach (var (symbol, factor) in chosen)
-        {
-            var name = factor.ToUpperInvariant();
-            var isValid = name.Length <= MaxNameLength && name.All(char.IsAsciiLetterOrDigit)
-                && name is not ("CHAIN" or "LENDING");
-            factors[FindAsset(tokens, symbol, "--follows")] = isValid
-                ? name
-                : throw new ImportException(ImportFailure.InvalidInput,
+            if (!IsValid(factor) || !factor.All(char.IsAsciiLetterOrDigit))
+            {
+                throw new ImportException(ImportFailure.InvalidInput,
                     $"--follows {symbol}: the name of a price factor must have at most {MaxNameLength} letters and "
                     + "digits, and cannot be 'chain' or 'lending'");
-        }
+            }
 
-        return factors;
+            // A token may be delisted after the first import, which must not stop the later ones.
+            if (options.EarlierFactors.Count == 0 || IsListed(symbol))
+            {
+                _given[FindAsset(tokens, symbol, "--follows")] = factor.ToUpperInvariant();
+            }
+        }
     }
 
     /// <summary>Returns the index of the token that an option names. Case is ignored.</summary>
@@ -65,23 +69,141 @@ internal static class PriceFactorChoice
             + $"the assets are {string.Join(", ", symbols)}");
     }
 
-    private static string Choose(Erc20Token token, double price, bool isLarge)
+    /// <summary>Returns the book with its factors, and adds each choice and each open question to a result.</summary>
+    public PositionBook Apply(ImportResult result)
     {
-        var name = string.Concat(token.Symbol.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-        bool Contains(string part) => name.Contains(part, StringComparison.Ordinal);
+        var separate = WithFactors(NameFactors());
+        var ownPegs = PegEvidence.Assess(separate, AssetExposure.Compute(separate));
+        var choices = separate.Assets.Select((asset, index) => Choose(index, asset.Factor, ownPegs)).ToList();
+
+        // A book has one spelling of each factor, and campaigns use the earlier one.
+        var spellings = _options.EarlierFactors.Values.ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var book = WithFactors(choices.Select(c => spellings.TryGetValue(c.Factor, out var kept) ? kept : c.Factor));
+        var pegs = PegEvidence.Assess(book);
+        foreach (var (index, asset) in book.Assets.Index())
+        {
+            var hasOwnFactor = asset.Factor == separate.Assets[index].Factor;
+            var peg = pegs.GetValueOrDefault(asset.Factor);
+            var model = peg is not null && (hasOwnFactor || IsLarge(index)) ? $"; {peg.Description}" : "";
+            result.Factors.Assume(asset.Name, asset.Factor, choices[index].Reason + model);
+            if (IsLarge(index) && FindQuestion(index, asset, peg) is { } question)
+            {
+                result.Warn(question);
+            }
+        }
+
+        foreach (var symbol in _options.Follows.Keys.Where(name => !IsListed(name)).Order(StringComparer.Ordinal))
+        {
+            result.Factors.Assume(symbol, _options.Follows[symbol], "without effect, as the lender has no such asset");
+        }
+
+        return book;
+    }
+
+    /// <summary>Returns true if a name needs no quotes, and is not that of an instance of the campaign.</summary>
+    private static bool IsValid(string factor) =>
+        factor.Length is > 0 and <= MaxNameLength && factor.ToUpperInvariant() is not ("CHAIN" or "LENDING")
+        && factor.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.');
+
+    private static bool IsShared(string factor) =>
+        factor == SharedVolatile || factor.StartsWith(SharedPrefix, StringComparison.Ordinal);
+
+    private bool IsListed(string symbol) =>
+        _tokens.Any(token => token.Symbol.Equals(symbol, StringComparison.OrdinalIgnoreCase));
+
+    private bool IsLarge(int index) => _values[index] >= MinOwnShare * _values.Sum();
+
+    private bool IsAtPar(int index) => Math.Abs(_book.Assets[index].Price - 1) <= MaxStablecoinDeviation;
+
+    private PositionBook WithFactors(IEnumerable<string> factors) =>
+        _book with { Assets = [.. _book.Assets.Zip(factors, (asset, factor) => asset with { Factor = factor })] };
+
+    /// <summary>Returns a distinct factor for each asset that is not constant. Of namesakes, the one that an earlier
+    /// import had, or else the larger, gets no suffix.</summary>
+    private string[] NameFactors()
+    {
+        var names = new string[_tokens.Count];
+        var order = Enumerable.Range(0, names.Length)
+            .OrderByDescending(index => _options.EarlierFactors.ContainsKey(_tokens[index].Symbol))
+            .ThenByDescending(index => _values[index]);
+        foreach (var index in order)
+        {
+            var stem = NameFactor(index);
+            var name = stem;
+            for (var number = 2; name != Dollar && names.Contains(name); number++)
+            {
+                name = $"{stem}{number}";
+            }
+
+            names[index] = name;
+        }
+
+        return names;
+    }
+
+    private string NameFactor(int index)
+    {
+        var name = string.Concat(_tokens[index].Stem.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+        var hasMajorPrice = _book.Assets[index].Price >= FactorNames.MinMajorPrice;
+        var isReserved = name == Dollar || IsShared(name) || !IsValid(name)
+            || (FactorNames.IsMajor(name) && !hasMajorPrice);
         return name switch
         {
-            _ when token.HasDollarSymbol && Math.Abs(price - 1) <= MaxStablecoinDeviation => BookAsset.DollarFactor,
-            "WETH" => "ETH",
+            _ when _tokens[index].HasDollarSymbol && IsAtPar(index) => Dollar,
+            _ when isReserved => IsShared(name) ? "TOKEN" + name : name + "TOKEN",
+            "WETH" or "WETHE" when hasMajorPrice => "ETH",
             "WBTC" => "BTC",
-
-            // The factors USD and ALT have a meaning, and "chain" and "lending" are instances of the campaign.
-            "USD" or "ALT" or "CHAIN" or "LENDING" => name + "TOKEN",
-            _ when isLarge => name,
-            _ when name.EndsWith("ETH", StringComparison.Ordinal) => "OTHERETH",
-            _ when name.EndsWith("BTC", StringComparison.Ordinal) => "OTHERBTC",
-            _ when Contains("USD") || Contains("DAI") => "OTHERUSD",
-            _ => "ALT",
+            _ => name,
         };
+    }
+
+    private (string Factor, string Reason) Choose(int index, string own, IReadOnlyDictionary<string, FactorPeg> pegs)
+    {
+        if (_given.TryGetValue(index, out var given))
+        {
+            return (given, "given by --follows");
+        }
+
+        var fresh = own == Dollar
+            ? (Factor: own, Reason: "constant, because it has the symbol and the price of a known stablecoin")
+            : ChooseBySize(index, own, pegs);
+        var earlier = _options.EarlierFactors.GetValueOrDefault(_tokens[index].Symbol, fresh.Factor);
+        return earlier != fresh.Factor && IsValid(earlier) ? (earlier, "kept from the earlier import") : fresh;
+    }
+
+    private (string Factor, string Reason) ChooseBySize(
+        int index, string own, IReadOnlyDictionary<string, FactorPeg> pegs)
+    {
+        var peg = pegs[own];
+        var isTarget = peg.Target is null && pegs.Values.Any(other => other.Target == own);
+        if (IsLarge(index) || isTarget || FactorNames.IsMajor(own))
+        {
+            return (own, "its own factor");
+        }
+
+        var target = peg.Underlying is { } underlying ? pegs[underlying].Target ?? underlying : peg.Target;
+        return (target is null ? SharedVolatile : SharedPrefix + target, $"below 1 % of the book; {peg.Description}");
+    }
+
+    /// <summary>Returns a request to choose an asset's factor, or null. It has no figure that changes with each block.
+    /// </summary>
+    private string? FindQuestion(int index, BookAsset asset, FactorPeg? peg)
+    {
+        if (asset.Factor == Dollar && _tokens[index].HasDollarSymbol && !IsAtPar(index))
+        {
+            return $"{asset.Name} is more than 2 % from 1 USD, but follows USD and so moves no further. To let it "
+                + $"move, give --follows {asset.Name}={NameFactor(index)}.";
+        }
+
+        if (IsShared(asset.Factor) && !_given.ContainsKey(index))
+        {
+            return $"{asset.Name} has grown to 1 % of the book, but still moves with all assets that follow "
+                + $"{asset.Factor}. Confirm or change this with --follows {asset.Name}={asset.Factor}.";
+        }
+
+        return peg is { IsWeak: true } && !_given.ContainsKey(index)
+            ? $"{asset.Name} is assumed to be {peg.Description}. Confirm this with --follows "
+                + $"{asset.Name}={asset.Factor}, or name the factor that it follows."
+            : null;
     }
 }

@@ -108,6 +108,12 @@ public static class ImportFiles
         }
     }
 
+    /// <summary>Returns the price factors of the import in a folder by symbol, or none if it has no import.</summary>
+    public static IReadOnlyDictionary<string, string> ReadFactors(string folder) =>
+        (ReadProvenance(Path.Combine(folder, Provenance))?.Factors ?? [])
+            .Where(factor => factor is { Name: not null, Value: not null }).DistinctBy(factor => factor.Name)
+            .ToDictionary(factor => factor.Name, factor => factor.Value);
+
     /// <summary>Replaces the files of an earlier import. The campaign and all other files are kept.</summary>
     /// <exception cref="IOException">A file cannot be written.</exception>
     public static void Update(IReadOnlyDictionary<string, string> files, string folder)
@@ -202,6 +208,7 @@ public static class ImportFiles
             result.Checks,
             result.Warnings,
             Facts = result.Facts.Items,
+            Factors = result.Factors.Items,
             Instances = instances,
             Tables = tables,
             Sha256 = hashes,
@@ -209,5 +216,5 @@ public static class ImportFiles
         return JsonSerializer.Serialize(provenance, Json) + "\n";
     }
 
-    private sealed record EarlierImport(string? Address, Dictionary<string, string>? Sha256);
+    private sealed record EarlierImport(string? Address, Dictionary<string, string>? Sha256, ImportedValue[]? Factors);
 }

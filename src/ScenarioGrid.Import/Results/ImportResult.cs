@@ -37,6 +37,9 @@ public sealed class ImportResult(string kind, Address address, PinnedBlock block
     /// <summary>Values that are not parameters, such as the addresses of related contracts.</summary>
     public ValueList Facts { get; } = new();
 
+    /// <summary>The price factor of each of a lender's assets, with the reason for it.</summary>
+    public ValueList Factors { get; } = new();
+
     public IReadOnlyList<ImportedInstance> Instances => _instances;
 
     public IReadOnlyList<ImportedTable> Tables => _tables;

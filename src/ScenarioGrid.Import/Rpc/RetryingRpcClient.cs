@@ -18,7 +18,13 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     /// <summary>With the default delays, a busy provider gets about three minutes to recover.</summary>
     private const int MaxAttemptsWhenBusy = 11;
 
-    private const int MaxAttemptsWithoutConnection = 5;
+    /// <summary>A node that lags or restarts gets about 30 seconds.</summary>
+    private const int MaxAttemptsInFault = 8;
+
+    /// <summary>An answer that is probably final is doubted for about 4 seconds.</summary>
+    private const int MaxAttemptsInDoubt = 5;
+
+    private const int MaxAttemptsBeforeShrinking = 2;
     private const int MaxAttemptsOtherwise = 3;
 
     private static readonly JsonSerializerOptions Json =
@@ -28,6 +34,7 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     private readonly Action<string> _onLongWait;
     private readonly CancellationToken _stop;
     private readonly HttpClient _http;
+    private bool _hasAnswered;
 
     /// <param name="options">The settings.</param>
     /// <param name="onLongWait">Receives a message before each wait of several seconds.</param>
@@ -58,35 +65,46 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Runs a request of Nethereum, and reports a result that it cannot decode as a rejection.</summary>
+    /// <summary>Runs a request of Nethereum until it gives a usable result.</summary>
+    /// <param name="request">Sends the request.</param>
+    /// <param name="read">Converts the result, or throws an <see cref="RpcRejectionException"/>.</param>
+    /// <param name="canShrink">True if the caller can make a smaller request, so that waiting is not the only remedy.
+    /// </param>
     /// <exception cref="RpcRejectionException">The request failed, and retries did not help.</exception>
-    public async Task<T> RequestAsync<T>(Func<IClient, Task<T>> request)
-    {
-        try
-        {
-            return await request(this);
-        }
-        catch (Exception e) when (e is not (RpcRejectionException or OperationCanceledException))
-        {
-            // Nethereum throws many types of exception, including Exception itself, with text from the node.
-            throw new RpcRejectionException(RejectionCause.Unknown, "the node's result has the wrong format");
-        }
-    }
-
-    public override async Task<RpcResponseMessage> SendAsync(RpcRequestMessage rpcRequestMessage, string? route = null)
+    public async Task<T> RequestAsync<TResult, T>(
+        Func<IClient, Task<TResult>> request, Func<TResult, T> read, bool canShrink = false)
     {
         for (var attempt = 1; ; attempt++)
         {
             try
             {
-                return await SendOnceAsync(rpcRequestMessage);
+                var value = read(await DecodeAsync(request));
+                _hasAnswered = true;
+                return value;
             }
-            catch (RpcRejectionException e) when (attempt < GetMaxAttempts(e.Cause))
+            catch (RpcRejectionException e) when (attempt < GetMaxAttempts(e, canShrink))
             {
-                await WaitAsync(e, attempt);
+                await WaitAsync(attempt, e.Message, e.RetryAfter);
             }
         }
     }
+
+    /// <summary>Waits after a failed attempt. The delay doubles with the attempt's number, which starts at 1.</summary>
+    public Task WaitAsync(int attempt, string reason, TimeSpan? retryAfter = null)
+    {
+        var backoff = _options.RetryDelay * (1 << (attempt - 1));
+        var wanted = retryAfter > backoff ? retryAfter.Value : backoff;
+        var delay = wanted < _options.MaxRetryDelay ? wanted : _options.MaxRetryDelay;
+        if (delay >= TimeSpan.FromSeconds(4))
+        {
+            _onLongWait($"waiting {delay.TotalSeconds:0} s for the provider ({reason})");
+        }
+
+        return Task.Delay(delay, _stop);
+    }
+
+    public override Task<RpcResponseMessage> SendAsync(RpcRequestMessage rpcRequestMessage, string? route = null) =>
+        SendOnceAsync(rpcRequestMessage);
 
     /// <summary>Sends the requests one by one, because many providers limit or reject JSON-RPC batches.</summary>
     protected override async Task<RpcResponseMessage[]> SendAsync(RpcRequestMessage[] requests)
@@ -100,17 +118,10 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         return [.. responses];
     }
 
-    private static int GetMaxAttempts(RejectionCause cause) => cause switch
-    {
-        RejectionCause.Busy => MaxAttemptsWhenBusy,
-        RejectionCause.NoConnection => MaxAttemptsWithoutConnection,
-        RejectionCause.Unknown or RejectionCause.Timeout or RejectionCause.NotAllowed => MaxAttemptsOtherwise,
-        _ => 1,
-    };
-
     private static RejectionCause Classify(HttpStatusCode status) => status switch
     {
-        HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable => RejectionCause.Busy,
+        HttpStatusCode.TooManyRequests => RejectionCause.Busy,
+        HttpStatusCode.ServiceUnavailable => RejectionCause.Unavailable,
         HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.PaymentRequired =>
             RejectionCause.NotAllowed,
         HttpStatusCode.RequestEntityTooLarge => RejectionCause.TooLarge,
@@ -134,17 +145,30 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     private static JsonElement? FindField(JsonElement value, string name) =>
         value.ValueKind == JsonValueKind.Object && value.TryGetProperty(name, out var field) ? field : null;
 
-    private Task WaitAsync(RpcRejectionException rejection, int attempt)
+    private int GetMaxAttempts(RpcRejectionException rejection, bool canShrink) => rejection.Cause switch
     {
-        var backoff = _options.RetryDelay * (1 << (attempt - 1));
-        var wanted = rejection.RetryAfter > backoff ? rejection.RetryAfter.Value : backoff;
-        var delay = wanted < _options.MaxRetryDelay ? wanted : _options.MaxRetryDelay;
-        if (delay >= TimeSpan.FromSeconds(4))
-        {
-            _onLongWait($"waiting {delay.TotalSeconds:0} s for the provider ({rejection.Message})");
-        }
+        RejectionCause.Reverted => 1,
+        RejectionCause.TooLarge when canShrink => 1,
+        _ when canShrink && rejection.MayBeTooLarge => MaxAttemptsBeforeShrinking,
+        RejectionCause.Busy or RejectionCause.Unavailable => MaxAttemptsWhenBusy,
+        RejectionCause.Timeout or RejectionCause.NotAllowed => MaxAttemptsOtherwise,
+        RejectionCause.Empty or RejectionCause.MissingState => MaxAttemptsInDoubt,
 
-        return Task.Delay(delay, _stop);
+        // An endpoint that has never answered is probably wrong.
+        _ => _hasAnswered ? MaxAttemptsInFault : MaxAttemptsInDoubt,
+    };
+
+    private async Task<T> DecodeAsync<T>(Func<IClient, Task<T>> request)
+    {
+        try
+        {
+            return await request(this);
+        }
+        catch (Exception e) when (e is not (RpcRejectionException or OperationCanceledException))
+        {
+            // Nethereum throws many types of exception, including Exception itself, with text from the node.
+            throw new RpcRejectionException(RejectionCause.Unknown, "the node's result has the wrong format");
+        }
     }
 
     private async Task<RpcResponseMessage> SendOnceAsync(RpcRequestMessage request)
@@ -175,7 +199,10 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         {
             // The exception's message may contain the host.
             var error = (e as HttpRequestException)?.HttpRequestError ?? HttpRequestError.InvalidResponse;
-            throw new RpcRejectionException(RejectionCause.NoConnection, $"no connection to the node: {error}");
+
+            // A node may close the connection because the request is too large.
+            var cause = error == HttpRequestError.ResponseEnded ? RejectionCause.Unknown : RejectionCause.NoConnection;
+            throw new RpcRejectionException(cause, $"no connection to the node: {error}");
         }
         catch (OperationCanceledException) when (!_stop.IsCancellationRequested)
         {
@@ -195,7 +222,8 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
             var text = (FindField(fields, "message") ?? fields).ToString();
             var code = int.TryParse(FindField(fields, "code")?.ToString(), out var number) ? number : 0;
             var stated = RpcRejectionException.Classify(code, text[..Math.Min(text.Length, 1000)]);
-            cause = stated == RejectionCause.Unknown || cause == RejectionCause.Busy ? cause : stated;
+            var isStatusDecisive = cause is RejectionCause.Busy or RejectionCause.Unavailable;
+            cause = stated == RejectionCause.Unknown || isStatusDecisive ? cause : stated;
             message = $"the node answered: {_options.Endpoint.CleanMessage(text)}";
         }
 

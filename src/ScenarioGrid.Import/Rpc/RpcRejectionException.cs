@@ -8,8 +8,17 @@ internal enum RejectionCause
     /// <summary>The cause is not recognised. It may be temporary.</summary>
     Unknown,
 
-    /// <summary>The provider's rate limit was reached, or its service is temporarily unavailable.</summary>
+    /// <summary>The provider's rate limit was reached.</summary>
     Busy,
+
+    /// <summary>HTTP 503. A load balancer gives it in an outage, and for a request that overloads its nodes.</summary>
+    Unavailable,
+
+    /// <summary>The node that answered does not have the block yet.</summary>
+    Lagging,
+
+    /// <summary>The result is "0x". That may be true, but some nodes also give it for a block that they lack.</summary>
+    Empty,
 
     NoConnection,
 
@@ -39,7 +48,9 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
     public TimeSpan? RetryAfter { get; init; }
 
     /// <summary>Whether a smaller request may succeed.</summary>
-    public bool MayBeTooLarge => Cause is RejectionCause.TooLarge or RejectionCause.Timeout or RejectionCause.Unknown;
+    public bool MayBeTooLarge =>
+        Cause is RejectionCause.TooLarge or RejectionCause.Timeout or RejectionCause.Unknown
+            or RejectionCause.Unavailable;
 
     /// <summary>Classifies a JSON-RPC error.</summary>
     /// <remarks>Providers use the same codes for different errors, so the text decides.</remarks>
@@ -47,6 +58,7 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
     {
         _ when code == RevertCode || Revert().IsMatch(text) => RejectionCause.Reverted,
         _ when code == RateLimitCode || RateLimit().IsMatch(text) => RejectionCause.Busy,
+        _ when Lagging().IsMatch(text) => RejectionCause.Lagging,
         _ when TooLarge().IsMatch(text) => RejectionCause.TooLarge,
         _ when MissingState().IsMatch(text) => RejectionCause.MissingState,
         _ when NotAllowed().IsMatch(text) => RejectionCause.NotAllowed,
@@ -60,6 +72,9 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
         RejectionCause.MissingState => new(ImportFailure.MissingState,
             $"{action} failed, because the node does not keep the data of that block ({Message}); use an archive "
             + "node, or leave out --block to read the latest block"),
+        RejectionCause.Lagging => new(ImportFailure.MissingState,
+            $"{action} failed, because the node does not have the block ({Message}); try again later, or choose "
+            + "another block with --block"),
         RejectionCause.NotAllowed => new(ImportFailure.NotAllowed,
             $"{action} failed, because the provider denied access ({Message}); check the key in the endpoint"),
         _ => new(ImportFailure.Unreachable, $"{action} failed ({Message}); check the endpoint, or try again later"),
@@ -72,6 +87,12 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
         @"\brate\b|ratelimit|too many requests|per second|/second|capacity|throttl|request (limit|count)|quota",
         RegexOptions.IgnoreCase)]
     private static partial Regex RateLimit();
+
+    [GeneratedRegex(
+        @"(header|block)\b.{0,80}not (be )?found|unknown block|(not|n't) find block|unfinali[sz]ed|syncing"
+        + "|(beyond|after|ahead of|greater than) (the )?(current|head|latest|last)",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex Lagging();
 
     [GeneratedRegex(
         "missing trie|prun|archive|historical state|state.*(not available|unavailable)|BlockOutOfRange",

@@ -1,7 +1,9 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Registry;
@@ -125,7 +127,8 @@ internal abstract partial class RegisteredInstanceGrain
         {
             var owner = Key.Owner;
             var schedule = started.Status.Schedule;
-            var snapshot = await Task.Run(() => context.Importer.ImportAsync(schedule, owner, stop), stop);
+            var earlier = await LockAsync(ReadEarlierAsync);
+            var snapshot = await Task.Run(() => context.Importer.ImportAsync(schedule, owner, earlier, stop), stop);
             foreach (var table in snapshot.Tables.All)
             {
                 await WriteTableAsync(table, snapshot.Tables);
@@ -146,6 +149,30 @@ internal abstract partial class RegisteredInstanceGrain
         {
             _firstTransientError ??= Now;
             throw;
+        }
+    }
+
+    private async Task<EarlierSnapshot> ReadEarlierAsync(InstanceState state)
+    {
+        if (state.Versions is not [.., var latest])
+        {
+            return EarlierSnapshot.None;
+        }
+
+        var earlier = EarlierSnapshot.None with { Block = latest.Summary.ConfirmedBlock };
+        try
+        {
+            var content = (await ReadBodyAsync(latest)).Content;
+            var tables = await Tables.ReadAsync(TableReferences.Find(content.Definition));
+            var instance = await Task.Run(() => SnapshotRules.Bind(content, tables, context.Catalog));
+            var assets = instance.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Assets ?? [];
+            return earlier with { Factors = assets.ToDictionary(asset => asset.Name, asset => asset.Factor) };
+        }
+        catch (Exception e) when (e is GridException or TableException && !IsTransient(e))
+        {
+            // A refresh must be able to replace a damaged version.
+            context.Log.LogWarning("the latest version of {Instance} cannot be read: {Error}", Key, Describe(e));
+            return earlier;
         }
     }
 

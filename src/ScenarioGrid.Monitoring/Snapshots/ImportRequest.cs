@@ -41,18 +41,21 @@ internal sealed class ImportRequest
 
     private readonly Dictionary<string, string> _values;
     private readonly List<string> _knownOptions = [];
+    private readonly EarlierSnapshot _earlier;
 
     /// <exception cref="GridException">INVALID.</exception>
-    public ImportRequest(RefreshSchedule schedule, MonitoringOptions options)
+    public ImportRequest(RefreshSchedule schedule, MonitoringOptions options, EarlierSnapshot? earlier = null)
     {
         CheckShape(schedule, options);
         Require(Address.TryParse(schedule.Address ?? "", out var address), $"the address must be {Address.Format}");
         _values = schedule.Options ?? [];
+        _earlier = earlier ?? EarlierSnapshot.None;
         Kind = Imports[schedule.Import].Kind;
         Importer = CreateImporter(schedule.Import, address);
         Chain = new ChainOptions(new RpcOptions(options.Endpoints[schedule.Endpoint]))
         {
             ChainId = Integer("chain-id", 1, long.MaxValue),
+            EarlierBlock = _earlier.Block is { } block ? (block.ChainId, block.Number) : null,
             CacheFolder = options.ImportCacheFolder,
         };
         var instance = Imports[schedule.Import].Instance;
@@ -149,6 +152,7 @@ internal sealed class ImportRequest
             MaxLogRange = Integer("log-range", 1, int.MaxValue),
             QuotePrice = Number("quote-price", MinPrice, MaxPrice),
             Follows = follows,
+            EarlierFactors = _earlier.Factors,
         };
     }
 

@@ -12,9 +12,10 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 /// <summary>The source of the snapshots of scheduled refreshes.</summary>
 internal interface ISnapshotImporter
 {
-    /// <summary>Reads the latest block.</summary>
+    /// <summary>Reads a recent block.</summary>
     /// <exception cref="GridException">The import failed. The message does not contain the endpoint.</exception>
-    Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, string owner, CancellationToken stop);
+    Task<PreparedSnapshot> ImportAsync(
+        RefreshSchedule schedule, string owner, EarlierSnapshot earlier, CancellationToken stop);
 }
 
 /// <summary>Runs the imports of a silo, a few at a time. One owner can use only some of the slots.</summary>
@@ -31,9 +32,10 @@ internal sealed class SnapshotImporter(MonitoringOptions options, ComponentCatal
     private readonly SemaphoreSlim _slots = new(MaxConcurrentImports);
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _ownerSlots = new(StringComparer.Ordinal);
 
-    public async Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, string owner, CancellationToken stop)
+    public async Task<PreparedSnapshot> ImportAsync(
+        RefreshSchedule schedule, string owner, EarlierSnapshot earlier, CancellationToken stop)
     {
-        var request = new ImportRequest(schedule, options);
+        var request = new ImportRequest(schedule, options, earlier);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(TimeLimit);
         var ownerSlots = _ownerSlots.GetOrAdd(owner, _ => new SemaphoreSlim(MaxConcurrentImportsPerOwner));

@@ -40,7 +40,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
     /// <summary>The measured depth at 2 % on Ethereum, which is known for the major tokens only.</summary>
     private double? MajorDepth => factor.Name.ToUpperInvariant() switch
     {
-        _ when factor.NamedUnderlying is not null => null,
+        _ when factor.PegTarget is not null => null,
         "ETH" or "WETH" => EtherDepth,
         "BTC" or "WBTC" => BitcoinDepth,
         _ => null,
@@ -80,10 +80,13 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
             settings.Add(FormatPriceProcess());
         }
 
-        if (factor.IsPegged)
+        if (factor.FittedMarket is null && MajorDepth is null)
         {
-            var target = factor.Underlying is { } underlying ? Quote(underlying.Name) : "the dollar";
-            yield return $"# ASSUMED from its name to be pegged to {target}.";
+            yield return $"# ASSUMED to be {factor.Peg.Description}.";
+            if (factor.Peg.IsWeak)
+            {
+                yield return "# The evidence is weak. Check this market, or name another factor in 'follows'.";
+            }
         }
 
         // The starter does not override a choice in the file of markets.
@@ -125,7 +128,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
     {
         var oracle = question.Oracles.GetValueOrDefault(factor.Name);
         var market = $"market: {Quote(factor.Market)}";
-        var underlying = factor.NamedUnderlying is { } other ? $", underlying: {other.Prefix}-feed" : "";
+        var underlying = factor.PegTarget is { } other ? $", underlying: {other.Prefix}-feed" : "";
         var updates = question.Protocol == LendingProtocol.Maker ? "osmDelay: 1h" : "heartbeat: 1h, deviation: 0.5 %";
         var feed = $"kind: push-feed, {Links}, {updates}";
         return oracle.Type switch

@@ -76,9 +76,11 @@ public sealed class StarterCampaign
         var exposure = new BookExposure(book);
         var priced = question.FindPricedAssets(book).ToDictionary(asset => asset.Name);
         var totals = exposure.Assets.Where(total => priced.ContainsKey(total.Asset.Name))
-            .Select(total => total with { Asset = priced[total.Asset.Name] });
+            .Select(total => total with { Asset = priced[total.Asset.Name] }).ToList();
+        var ratePriced = question.Oracles.Where(oracle => oracle.Value.Type == OracleType.ExchangeRate);
+        var pegs = PegEvidence.Assess(book, totals, [.. ratePriced.Select(oracle => oracle.Key)]);
         var markets = marketsPath is null ? [] : ReadMarkets(marketsPath, files.Markets!, problems);
-        var factors = StarterFactor.Find(book, totals, markets, problems);
+        var factors = StarterFactor.Find(book, totals, pegs, markets, problems);
         if (factors.Length == 0)
         {
             problems.Add(files.Assets, 1, 1, "NO_EFFECT", "every asset that an account holds follows USD, so no price "
@@ -111,8 +113,8 @@ public sealed class StarterCampaign
         question.Oracles.GetValueOrDefault(factor.Name) switch
         {
             { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
-                $"an exchange rate needs an underlying asset, but the name {factor.Name} neither contains USD or DAI "
-                + "nor ends in another factor of the book; rename it in 'follows', or choose another --oracle",
+                $"an exchange rate needs an underlying asset, but neither its name nor a mode ties {factor.Name} to "
+                + "the dollar or another factor; rename it in 'follows', or choose another --oracle",
             { Type: OracleType.Floor } oracle when oracle.MinPrice > factor.Price =>
                 $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower it in --oracle",
             _ => null,
@@ -351,6 +353,7 @@ public sealed class StarterCampaign
     private string FormatChain()
     {
         var ether = _factors.Where(factor => factor.Prefix.EndsWith("eth", StringComparison.Ordinal))
+            .Where(factor => FactorNames.IsMajor(factor.Name) || factor.Price >= FactorNames.MinMajorPrice)
             .MinBy(factor => factor.Prefix.Length);
         var market = ether is null ? "gas-token" : Quote(ether.Market);
         var chain = $"    chain: {{kind: proof-of-stake-chain, market: {market}}}  # ASSUMED";

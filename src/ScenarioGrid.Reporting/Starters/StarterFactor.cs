@@ -19,15 +19,17 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>The factor of its assets in their file. It differs for an asset that is priced separately.</summary>
     public string? FileFactor { get; private init; }
 
-    /// <summary>The factor to which its name suggests a peg, or null.</summary>
-    public StarterFactor? NamedUnderlying { get; private init; }
+    /// <summary>The peg that the book suggests, with the reason.</summary>
+    public FactorPeg Peg { get; private init; } = new(null, "");
+
+    /// <summary>The factor to which it is pegged, or null.</summary>
+    public StarterFactor? PegTarget { get; private init; }
 
     /// <summary>The factor whose market its own market follows, or null. A fitted market follows no other.</summary>
-    public StarterFactor? Underlying => FittedMarket is null ? NamedUnderlying : null;
+    public StarterFactor? Underlying => FittedMarket is null ? PegTarget : null;
 
-    /// <summary>Whether its name or its file suggests a peg to another factor or to the dollar.</summary>
-    public bool HasKnownPeg =>
-        NamedUnderlying is not null || FactorNames.IsDollarToken(Name) || FileFactor == BookAsset.DollarFactor;
+    /// <summary>Whether the book suggests a peg to another factor or to the dollar.</summary>
+    public bool HasKnownPeg => Peg.Target is not null;
 
     /// <summary>Whether the campaign models that peg with a <c>peg-market</c>.</summary>
     public bool IsPegged => FittedMarket is null && HasKnownPeg;
@@ -45,22 +47,26 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>Returns the factors of a book, largest first.</summary>
     /// <param name="book">The book as its files state it.</param>
     /// <param name="assets">The totals of the assets that need a market.</param>
+    /// <param name="pegs">The peg of each factor.</param>
     /// <param name="markets">The instances of the file of markets. Each must have the name of a factor or an asset.
     /// </param>
     /// <param name="problems">Receives an error for each market that cannot be assigned to a factor.</param>
     public static StarterFactor[] Find(
-        PositionBook book, IEnumerable<AssetExposure> assets, IEnumerable<SpecEntry> markets, DiagnosticBag problems)
+        PositionBook book, IEnumerable<AssetExposure> assets, IReadOnlyDictionary<string, FactorPeg> pegs,
+        IEnumerable<SpecEntry> markets, DiagnosticBag problems)
     {
         string GetFileFactor(BookAsset asset) => book.Assets[book.IndexOfAsset(asset.Name)].Factor;
         var factors = assets.OrderByDescending(total => total.Supplied + total.Borrowed)
             .GroupBy(total => total.Asset.Factor, (name, totals) => new StarterFactor(name, [.. totals]))
-            .Select(factor => factor with { FileFactor = GetFileFactor(factor.Assets[0].Asset) }).ToArray();
+            .ToArray();
+        factors = Array.ConvertAll(factors,
+            factor => factor with { FileFactor = GetFileFactor(factor.Assets[0].Asset), Peg = pegs[factor.Name] });
         foreach (var market in markets)
         {
             Assign(factors, market, problems);
         }
 
-        return Array.ConvertAll(factors, factor => factor with { NamedUnderlying = factor.FindUnderlying(factors) });
+        return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
     }
 
     private static void Assign(StarterFactor[] factors, SpecEntry market, DiagnosticBag problems)
@@ -90,13 +96,6 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         }
     }
 
-    /// <summary>Returns the factor with the shortest name in which this name ends, such as ETH for STETH.</summary>
-    private StarterFactor? FindUnderlying(StarterFactor[] factors)
-    {
-        var name = FactorNames.FindUnderlying(Name, factors.Select(other => other.Name));
-        var isNamedAfterFileFactor = FileFactor is not null && FileFactor != Name
-            && Name.Contains(FileFactor, StringComparison.OrdinalIgnoreCase);
-        name ??= isNamedAfterFileFactor ? FileFactor : null;
-        return Array.Find(factors, other => other.Name == name);
-    }
+    private StarterFactor? FindUnderlying(StarterFactor[] factors) =>
+        Array.Find(factors, other => other.Name == Peg.Underlying);
 }

@@ -20,7 +20,7 @@ internal static class PegText
     /// <summary>Returns a table of the pegged collateral of a book, or no table if there is none.</summary>
     public static MemoTable[] Tabulate(BookExposure exposure)
     {
-        var caption = "Failure of collateral whose name suggests a peg, without liquidations. The assumed limit on "
+        var caption = "Failure of collateral that appears to be pegged, without liquidations. The assumed limit on "
             + $"debt above collateral is {Dollars(exposure.DefaultLimit)}";
         string[] headings = ["factor", "discount that breaches the limit", "loss if worthless"];
         return exposure.PegFailures.Count == 0

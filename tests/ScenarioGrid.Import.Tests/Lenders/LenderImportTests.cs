@@ -96,7 +96,7 @@ public sealed class LenderImportTests
 
         var result = await new FakeAave(collaterals: symbols).ImportAsync();
 
-        Assert.Empty(ImportedBook.LoadCampaign(result).Warnings);
+        Assert.Equal(result.Warnings, ImportedBook.LoadCampaign(result).Warnings.Select(warning => warning.Message));
         Assert.Equal(symbols.Length + 1, ImportedBook.Read(result).Assets.Count);
         Assert.All(ImportFiles.Format(result).Values, text =>
         {
@@ -185,7 +185,7 @@ public sealed class LenderImportTests
 
         var factors = ImportedBook.Read(result).Assets.Select(asset => asset.Factor);
         Assert.Equal(["USD", "ETH", "WSTETH", "SUSDE", "DAI", "ETH"], factors);
-        Assert.Contains("name: susde-depeg", result.Campaign, StringComparison.Ordinal);
+        Assert.Contains("name: wsteth-depeg", result.Campaign, StringComparison.Ordinal);
     }
 
     [Fact]

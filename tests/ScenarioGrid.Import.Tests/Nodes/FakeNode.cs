@@ -19,6 +19,8 @@ internal sealed class FakeNode : HttpMessageHandler
     private readonly Dictionary<(Address, string), Func<BigInteger[], byte[]?>> _functions = [];
     private readonly List<FakeLog> _logs = [];
 
+    public long ChainId { get; set; } = 31_337;
+
     public long LatestBlock { get; set; } = 1000;
 
     public long Timestamp { get; set; } = 1_700_000_000;
@@ -106,7 +108,7 @@ internal sealed class FakeNode : HttpMessageHandler
 
     private JsonNode? Answer(string method, JsonArray arguments) => method switch
     {
-        "eth_chainId" => "0x7a69",
+        "eth_chainId" => $"0x{ChainId:x}",
         "eth_getBlockByNumber" => GetBlock(arguments[0]),
         "eth_getCode" => HasCode(ToAddress(arguments[0]), GetStateBlock(arguments[1])) ? "0x00" : "0x",
         "eth_getStorageAt" => Hex.FormatNumber(

@@ -181,6 +181,7 @@ public sealed class ProviderTests : IDisposable
     [InlineData("Block range limit exceeded. Upgrade to an archive plan", HttpStatusCode.OK)]
     [InlineData("query returned more than 10000 results", HttpStatusCode.OK)]
     [InlineData("limit exceeded", HttpStatusCode.OK)]
+    [InlineData("no backend is currently healthy to serve traffic", HttpStatusCode.ServiceUnavailable)]
     [InlineData("bad gateway", HttpStatusCode.BadGateway)]
     public async Task Any_rejection_of_a_wide_range_makes_it_narrower(string message, HttpStatusCode status)
     {
@@ -244,6 +245,69 @@ public sealed class ProviderTests : IDisposable
 
             Assert.True(error is null or ImportException, $"word {position} = {word}: {error}");
         }
+    }
+
+    [Theory]
+    [InlineData("eth_getBlockByNumber", """{"result": null}""")]
+    [InlineData("eth_getCode", """{"error": {"code": -32000, "message": "header not found"}}""")]
+    [InlineData("eth_getCode", """{"result": "0x"}""")]
+    [InlineData("eth_call", """{"result": "0x"}""")]
+    [InlineData("eth_call", """{"error": {"code": -32000, "message": "missing trie node"}}""")]
+    [InlineData("eth_getLogs", """{"error": {"message": "block range extends beyond current head block"}}""")]
+    [InlineData("eth_getLogs", """{"result": []}""")]
+    public async Task A_brief_fault_from_any_request_on_does_not_change_the_files(string method, string body)
+    {
+        const int Faults = 4;
+        var aave = new FakeAave(borrowers: 2);
+        aave.Node.ChainId = 1;
+        var expected = ImportFiles.Format(await aave.ImportAsync());
+        using var node = new HttpMessageInvoker(aave.Node, disposeHandler: false);
+
+        foreach (var first in Enumerable.Range(0, aave.Node.Requests.Count(name => name == method)))
+        {
+            var position = -first;
+            var handler = new Responder(request => GetMethod(request) == method && ++position is > 0 and <= Faults
+                ? new HttpResponseMessage { Content = new StringContent(body) }
+                : node.SendAsync(request, default).Result);
+
+            Assert.Equal(expected, ImportFiles.Format(await aave.ImportAsync(chain: FakeNode.CreateOptions(handler))));
+        }
+    }
+
+    [Theory]
+    [InlineData(1, true, 0, 998)]
+    [InlineData(1, true, 999, 999)]
+    [InlineData(1, false, 0, 1000)]
+    [InlineData(31_337, true, 0, 1000)]
+    public async Task A_live_chain_is_read_behind_its_head_but_not_before_an_earlier_import(
+        int chainId, bool isLive, int earlier, int expected)
+    {
+        _aave.Node.ChainId = chainId;
+        _aave.Node.Timestamp = DateTimeOffset.UtcNow.AddDays(isLive ? 1 : -1).ToUnixTimeSeconds();
+        var options = FakeNode.CreateOptions(_aave.Node) with { EarlierBlock = (chainId, earlier) };
+
+        Assert.Equal(expected, (await _aave.ImportAsync(chain: options)).Block.Number);
+    }
+
+    [Fact]
+    public async Task Logs_that_a_lagging_node_omits_are_read_again_without_losing_the_cache()
+    {
+        var options = new LenderOptions { MaxLogRange = 200 };
+        _aave.Node.LatestBlock = 800;
+        await _aave.ImportAsync(options, Cached(_aave.Node));
+
+        // The cache then ends before block 750, and lacks the borrowers of the last 50 blocks.
+        var file = Directory.GetFiles(_cache.Path).MaxBy(path => new FileInfo(path).Length)!;
+        await File.WriteAllLinesAsync(file, (await File.ReadAllLinesAsync(file))[..^1]);
+        using var node = new HttpMessageInvoker(_aave.Node, disposeHandler: false);
+        var logRequests = 0;
+        var handler = new Responder(request => GetMethod(request) == "eth_getLogs" && ++logRequests <= 2
+            ? new HttpResponseMessage { Content = new StringContent("""{"result": []}""") }
+            : node.SendAsync(request, default).Result);
+
+        var result = await _aave.ImportAsync(options, Cached(handler));
+
+        Assert.Equal((60, 3), (ImportedBook.Read(result).Accounts.Count, logRequests));
     }
 
     private static HttpResponseMessage ReplaceWord(HttpResponseMessage response, string word, ref int position)

@@ -54,6 +54,20 @@ public sealed class RefreshTests(RegistryFixture fixture)
     }
 
     [Fact]
+    public async Task A_refresh_receives_the_block_and_the_price_factors_of_the_latest_version()
+    {
+        await Registry.SetRefreshAsync("pool", _schedule with { Import = "aave-v3" }, _user);
+        await Registry.RefreshInstanceAsync("pool", _user);
+        var first = Lender(10, block: 3);
+        fixture.Answer(_schedule, () => first);
+
+        await FinishAsync(() => first.Content);
+
+        var earlier = fixture.Earlier[_user.Name];
+        Assert.Equal((first.Content.Block, "USD"), (earlier.Block, earlier.Factors["USDC"]));
+    }
+
+    [Fact]
     public async Task A_request_during_a_refresh_causes_another_one()
     {
         await Registry.SetRefreshAsync("pool", _schedule, _user);

@@ -29,6 +29,9 @@ public sealed class RegistryFixture : IAsyncLifetime
 
     public MonitoringCluster Cluster { get; private set; } = null!;
 
+    /// <summary>The earlier snapshot that each owner's last import received.</summary>
+    internal ConcurrentDictionary<string, EarlierSnapshot> Earlier { get; } = [];
+
     public async Task InitializeAsync() => Cluster = await MonitoringCluster.StartAsync(
         Options, configure: silo => silo.Services.AddSingleton<ISnapshotImporter>(new ScriptedImporter(this)));
 
@@ -51,8 +54,11 @@ public sealed class RegistryFixture : IAsyncLifetime
     private sealed class ScriptedImporter(RegistryFixture fixture) : ISnapshotImporter
     {
         public async Task<PreparedSnapshot> ImportAsync(
-            RefreshSchedule schedule, string owner, CancellationToken stop) =>
-            (await fixture.GetOutcomes(schedule).Reader.ReadAsync(stop))();
+            RefreshSchedule schedule, string owner, EarlierSnapshot earlier, CancellationToken stop)
+        {
+            fixture.Earlier[owner] = earlier;
+            return (await fixture.GetOutcomes(schedule).Reader.ReadAsync(stop))();
+        }
     }
 }
 

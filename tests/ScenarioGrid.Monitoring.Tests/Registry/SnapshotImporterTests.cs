@@ -20,7 +20,7 @@ public sealed class SnapshotImporterTests
         var endpoint = RpcEndpoint.Parse($"http://{node.LocalEndpoint}/{RegistryFixture.Secret}", "the test");
         var options = new MonitoringOptions { Endpoints = new Dictionary<string, RpcEndpoint> { ["node"] = endpoint } };
         using var importer = new SnapshotImporter(options, MonitoringCluster.Catalog);
-        var import = importer.ImportAsync(CreateSchedule("node"), "alice", default);
+        var import = importer.ImportAsync(CreateSchedule("node"), "alice", EarlierSnapshot.None, default);
 
         // The import repeats a request that is denied.
         var response = Encoding.ASCII.GetBytes("HTTP/1.1 401 Unauthorized\r\nConnection: close\r\n"
@@ -53,8 +53,9 @@ public sealed class SnapshotImporterTests
         using var importer = new SnapshotImporter(new() { Endpoints = endpoints }, MonitoringCluster.Catalog);
         using var stop = new CancellationTokenSource();
         var imports = Enumerable.Range(0, 8)
-            .Select(_ => importer.ImportAsync(CreateSchedule("silent"), "alice", stop.Token)).ToList();
-        imports.Add(importer.ImportAsync(CreateSchedule("other"), "bob", stop.Token));
+            .Select(_ => importer.ImportAsync(CreateSchedule("silent"), "alice", EarlierSnapshot.None, stop.Token))
+            .ToList();
+        imports.Add(importer.ImportAsync(CreateSchedule("other"), "bob", EarlierSnapshot.None, stop.Token));
 
         using var connection = await other.AcceptSocketAsync().WaitAsync(TimeSpan.FromMinutes(1));
         Assert.DoesNotContain(imports, import => import.IsCompleted);

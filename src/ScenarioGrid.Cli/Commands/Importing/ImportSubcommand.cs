@@ -15,6 +15,8 @@ namespace ScenarioGrid.Cli.Commands.Importing;
 internal sealed class ImportSubcommand
 {
     private const int MaxTimeoutSeconds = 3600;
+    private const string FolderOption = "--dir";
+    private const string UpdateOption = "--update";
 
     private readonly Argument<string> _address = new("address");
 
@@ -31,13 +33,13 @@ internal sealed class ImportSubcommand
         HelpName = "id",
     };
 
-    private readonly Option<string> _folder = new("--dir")
+    private readonly Option<string> _folder = new(FolderOption)
     {
         Description = "New or empty folder to write to",
         HelpName = "folder",
     };
 
-    private readonly Option<bool> _update = new("--update")
+    private readonly Option<bool> _update = new(UpdateOption)
     {
         Description = "Replace the data of an earlier import in the folder, and keep its campaign.yaml",
     };
@@ -85,6 +87,12 @@ internal sealed class ImportSubcommand
         ? address
         : throw new CommandException(ExitCode.Usage, $"{name} must be {Address.Format}");
 
+    /// <summary>Returns the price factors of the import that the command updates, if any.</summary>
+    public static IReadOnlyDictionary<string, string> ReadEarlierFactors(ParseResult parsed) =>
+        parsed.GetValue<bool>(UpdateOption)
+            ? ImportFiles.ReadFactors(parsed.GetValue<string>(FolderOption)!)
+            : new Dictionary<string, string>();
+
     private static string GetDefaultCache()
     {
         var root = OperatingSystem.IsWindows()
@@ -101,6 +109,11 @@ internal sealed class ImportSubcommand
         foreach (var check in result.Checks)
         {
             terminal.WriteItem("Checked: ", check);
+        }
+
+        foreach (var group in result.Factors.Items.GroupBy(item => $"{item.Value} ({item.Source})", item => item.Name))
+        {
+            terminal.WriteItem("Factor:  ", $"{string.Join(", ", group)}: {group.Key}");
         }
 
         foreach (var warning in result.Warnings)

@@ -93,6 +93,7 @@ internal sealed class LenderImports
             Borrowers = borrowers is null ? null : BorrowerFile.Read(borrowers),
             QuotePrice = _quotePrice.Read(parsed),
             Follows = CommonOptions.ParsePairs(parsed, _follows),
+            EarlierFactors = ImportSubcommand.ReadEarlierFactors(parsed),
             Venues = CommonOptions.ParsePairs(parsed, _venues).ToDictionary(
                 pair => pair.Key, pair => ImportSubcommand.ParseAddress(pair.Value, $"the pool of --venue {pair.Key}")),
         };

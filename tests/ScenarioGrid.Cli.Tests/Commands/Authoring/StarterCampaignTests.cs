@@ -113,13 +113,19 @@ public sealed class StarterCampaignTests : IDisposable
     [InlineData("WBTC", "wbtc: .*assetClass: major}", "7M")]
     [InlineData("ETHFI", "ethfi: .*assetClass: long-tail}", "40k")]
     [InlineData("XBTC", "xbtc: .*assetClass: long-tail}", "40k")]
-    [InlineData("RETH", "reth: .*assetClass: pegged}", "40k")]
-    [InlineData("XUSD", "xusd: .*assetClass: pegged}", "40k")]
-    public async Task The_name_of_a_factor_determines_its_class_and_depth(string factor, string market, string depth)
+    [InlineData("RETH", "reth: .*assetClass: pegged}", "40k", 2000)]
+    [InlineData("RETH", "reth: .*assetClass: long-tail}", "40k")]
+    [InlineData("XUSD", "xusd: .*assetClass: pegged}", "40k", 1)]
+    [InlineData("XUSD", "xusd: .*assetClass: long-tail}", "40k")]
+    public async Task The_name_and_the_price_of_a_factor_determine_its_class_and_depth(
+        string factor, string market, string depth, int price = 40_000)
     {
         var assets = await File.ReadAllTextAsync(_folder["my assets.csv"]);
+        var positions = await File.ReadAllTextAsync(_folder["p.csv"]);
+        await File.WriteAllTextAsync(_folder["my assets.csv"],
+            assets.Replace("40000,0.7,0.05,BTC", $"{price},0.7,0.05,{factor}", StringComparison.Ordinal));
         await File.WriteAllTextAsync(
-            _folder["my assets.csv"], assets.Replace(",BTC", $",{factor}", StringComparison.Ordinal));
+            _folder["p.csv"], positions.Replace("BTC.b,100", $"BTC.b,{4_000_000 / price}", StringComparison.Ordinal));
 
         var text = await InitAsync();
 
