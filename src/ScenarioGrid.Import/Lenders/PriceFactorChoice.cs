@@ -111,7 +111,7 @@ internal sealed class PriceFactorChoice
     private bool IsListed(string symbol) =>
         _tokens.Any(token => token.Symbol.Equals(symbol, StringComparison.OrdinalIgnoreCase));
 
-    private bool IsLarge(int index) => _values[index] >= MinOwnShare * _values.Sum();
+    private bool IsLarge(int index) => _values[index] > 0 && _values[index] >= MinOwnShare * _values.Sum();
 
     private bool IsAtPar(int index) => Math.Abs(_book.Assets[index].Price - 1) <= MaxStablecoinDeviation;
 
