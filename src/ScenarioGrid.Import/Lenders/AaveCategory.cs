@@ -26,7 +26,9 @@ internal sealed partial class AaveCategory
         if (bitmaps[0].Succeeded)
         {
             _collateral = bitmaps[0].GetUnsigned(0, AaveReserve.MaxCount);
-            _borrowable = bitmaps[1].GetUnsigned(0, AaveReserve.MaxCount);
+
+            // Without a list, all bits are set, so that open credit is not understated.
+            _borrowable = bitmaps[1].Succeeded ? bitmaps[1].GetUnsigned(0, AaveReserve.MaxCount) : BigInteger.MinusOne;
             _ltvZero = bitmaps[2].Succeeded ? bitmaps[2].GetUnsigned(0, AaveReserve.MaxCount) : null;
         }
 
@@ -63,7 +65,7 @@ internal sealed partial class AaveCategory
     {
         var ids = Enumerable.Range(1, byte.MaxValue).ToArray();
         var data = await chain.CallAsync(ids.Select(id => new ContractCall(pool, "getEModeCategoryData(uint8)", id)));
-        var defined = Array.FindAll(ids, id => GetThreshold(data[id - 1]) > 0);
+        var defined = Array.FindAll(ids, id => data[id - 1].Succeeded && GetThreshold(data[id - 1]) > 0);
         var bitmaps = await chain.CallForEachAsync(defined, id =>
         [
             new(pool, "getEModeCategoryCollateralBitmap(uint8)", id),

@@ -23,7 +23,7 @@ internal sealed class AaveReserve
     private readonly BigInteger _storedDebtIndex;
     private readonly BigInteger _scaledTreasuryShare;
     private readonly CallResult _price;
-    private BigInteger _scaledSupply;
+    private BigInteger? _scaledSupply;
 
     private AaveReserve(Erc20Token token, CallResult[] results)
     {
@@ -79,8 +79,11 @@ internal sealed class AaveReserve
     public double Debt => ToTokens(ScaledDebt, DebtIndex) + Token.ToTokens(StableDebt);
 
     /// <summary>The whole tokens that count towards the supply cap, with the treasury's share of interest.</summary>
-    public double Supplied => ToTokens(_scaledSupply + _scaledTreasuryShare, SupplyIndex)
-        + ReserveFactor * ToTokens(ScaledDebt, DebtIndex - _storedDebtIndex);
+    /// <remarks>It is null if the aToken does not report its supply.</remarks>
+    public double? Supplied => _scaledSupply is { } supply
+        ? ToTokens(supply + _scaledTreasuryShare, SupplyIndex)
+            + ReserveFactor * ToTokens(ScaledDebt, DebtIndex - _storedDebtIndex)
+        : null;
 
     /// <summary>The curve of the variable borrow rate, or null if the strategy is of an unknown kind.</summary>
     public RateCurveParameters? Rates { get; private set; }
@@ -172,7 +175,7 @@ internal sealed class AaveReserve
             reserve.ScaledDebt = total[0].GetUnsigned(0, 128);
             reserve.StableDebt = total[1].Succeeded ? total[1].GetUnsigned(0, 128) : 0;
             reserve.Cash = total[total[2].Succeeded ? 2 : 3].GetUnsigned(0, 128);
-            reserve._scaledSupply = total[4].GetUnsigned(0, 128);
+            reserve._scaledSupply = total[4].Succeeded ? total[4].GetUnsigned(0, 128) : null;
             reserve.Rates = DecodeRates(total[5..9]) ?? DecodeRates(total[9..]);
         }
 

@@ -134,6 +134,16 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    public async Task A_pool_need_not_report_its_supply_or_its_undefined_categories()
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeNode.At(2001), "scaledTotalSupply()", _ => null)
+            .Define(FakeAave.Pool, "getEModeCategoryData(uint8)", _ => null);
+
+        Assert.Null(ImportedBook.Read(await aave.ImportAsync()).Assets[1].Supplied);
+    }
+
+    [Fact]
     public async Task An_unused_reserve_is_imported_unless_it_has_no_price()
     {
         var aave = new FakeAave(borrowers: 1, "WETH", "RETIRED", "NEW");
