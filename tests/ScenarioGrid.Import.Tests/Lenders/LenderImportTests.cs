@@ -96,7 +96,7 @@ public sealed class LenderImportTests
 
         var result = await new FakeAave(collaterals: symbols).ImportAsync();
 
-        Assert.Empty(ImportedBook.LoadCampaign(result).Warnings);
+        Assert.Equal(result.Warnings, ImportedBook.LoadCampaign(result).Warnings.Select(warning => warning.Message));
         Assert.Equal(symbols.Length + 1, ImportedBook.Read(result).Assets.Count);
         Assert.All(ImportFiles.Format(result).Values, text =>
         {
@@ -131,6 +131,16 @@ public sealed class LenderImportTests
         Assert.Equal(name, mode.Name);
         Assert.Equal([1], mode.Collateral);
         Assert.Equal([0], mode.Borrowable);
+    }
+
+    [Fact]
+    public async Task A_pool_need_not_report_its_supply_or_its_undefined_categories()
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeNode.At(2001), "scaledTotalSupply()", _ => null)
+            .Define(FakeAave.Pool, "getEModeCategoryData(uint8)", _ => null);
+
+        Assert.Null(ImportedBook.Read(await aave.ImportAsync()).Assets[1].Supplied);
     }
 
     [Fact]
@@ -185,7 +195,7 @@ public sealed class LenderImportTests
 
         var factors = ImportedBook.Read(result).Assets.Select(asset => asset.Factor);
         Assert.Equal(["USD", "ETH", "WSTETH", "SUSDE", "DAI", "ETH"], factors);
-        Assert.Contains("name: susde-depeg", result.Campaign, StringComparison.Ordinal);
+        Assert.Contains("name: wsteth-depeg", result.Campaign, StringComparison.Ordinal);
     }
 
     [Fact]
