@@ -250,12 +250,28 @@ internal sealed class ResultReader(
     private async IAsyncEnumerable<IReadOnlyList<CellResult>> ReadShardAsync(
         int shard, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
     {
+        // A batch can expand a thousandfold, so a large page is not unpacked all at once.
+        const int MaxPackedBytes = 256 << 10;
         while (true)
         {
             stop.ThrowIfCancellationRequested();
             var page = await service.GetResultsAsync(campaign, shard, _readPositions[shard], caller);
+            var results = new List<CellResult>();
+            var packedBytes = 0L;
+            foreach (var batch in page.Batches)
+            {
+                if (packedBytes > MaxPackedBytes && results.Count > 0)
+                {
+                    yield return results;
+                    results = [];
+                    packedBytes = 0;
+                }
+
+                results.AddRange(PackedResults.ReadOrEmpty(batch));
+                packedBytes += batch.Length;
+            }
+
             _readPositions[shard] = page.Next;
-            var results = page.Batches.SelectMany(PackedResults.ReadOrEmpty).ToList();
             if (results.Count > 0)
             {
                 yield return results;

@@ -12,6 +12,8 @@ namespace ScenarioGrid.Client;
 /// <remarks>If a silo does not respond, the next call goes to the next URL.</remarks>
 public sealed class HttpTransport : IDisposable
 {
+    private const int MaxResponseBytes = 256 << 20;
+
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>
@@ -32,7 +34,7 @@ public sealed class HttpTransport : IDisposable
 
         // A redirect would carry the token to another host.
         var handler = new SocketsHttpHandler { ConnectTimeout = ConnectTimeout, AllowAutoRedirect = false };
-        _http = new HttpClient(handler) { Timeout = CallTimeout };
+        _http = new HttpClient(handler) { Timeout = CallTimeout, MaxResponseContentBufferSize = MaxResponseBytes };
         if (token is not null)
         {
             _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
@@ -83,6 +85,11 @@ public sealed class HttpTransport : IDisposable
             return response.IsSuccessStatusCode
                 ? await read(response.Content)
                 : throw await CreateErrorAsync(response);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            throw new GridException(GridErrorCode.Protocol, $"the response of {_urls[urlIndex].Authority} exceeds "
+                + $"{MaxResponseBytes >> 20} MiB; check that it is a ScenarioGrid cluster");
         }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException
             or LostConnectionException { IsBusy: false })

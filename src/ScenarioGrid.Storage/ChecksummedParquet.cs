@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Parquet;
 using Parquet.Schema;
+using ScenarioGrid.Engine.Decoding;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Storage;
@@ -52,9 +53,14 @@ public static class ChecksummedParquet
         to.Write(bytes.AsSpan(footer));
     }
 
-    /// <summary>Reads a file and verifies its checksum.</summary>
-    /// <exception cref="InvalidDataException">The file is truncated or its checksum does not match.</exception>
-    public static byte[] Read(string path)
+    /// <summary>Opens a file after verifying its checksum.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="expectedBytes">The size of the plain values that the campaign can have produced.</param>
+    /// <exception cref="InvalidDataException">The file is damaged or its checksum does not match.</exception>
+    public static ParquetFile Open(string path, double expectedBytes = 0) =>
+        new(new MemoryStream(Read(path)), expectedBytes);
+
+    private static byte[] Read(string path)
     {
         var bytes = BoundedFile.ReadToLength(path);
         var checksumStart = FindFooter(bytes) - ChecksumBytes;

@@ -1,4 +1,3 @@
-using Parquet;
 using Parquet.Schema;
 using ScenarioGrid.Analysis.Attribution;
 
@@ -69,26 +68,20 @@ public static class FeedbackTable
 
     private static async Task<IReadOnlyList<FeedbackAttribution>> ReadAsync(string path)
     {
-        using var file = new MemoryStream(ChecksummedParquet.Read(path));
-        await using var reader = await ParquetReader.CreateAsync(file);
-        using var group = reader.OpenRowGroupReader(0);
-        var fields = reader.Schema.GetDataFields();
-        var cells = new long[group.RowCount];
-        var names = new string?[group.RowCount];
-        await group.ReadAsync(fields[0], cells.AsMemory());
-        await group.ReadAsync(fields[1], names.AsMemory());
-        var numbers = new double[fields.Length - KeyColumns][];
+        using var file = ChecksummedParquet.Open(path);
+        var cells = await file.ReadAsync<long>(0);
+        var names = await file.ReadTextsAsync(1);
+        var numbers = new double[Fields.Length - KeyColumns][];
         for (var i = 0; i < numbers.Length; i++)
         {
-            numbers[i] = new double[group.RowCount];
-            await group.ReadAsync(fields[i + KeyColumns], numbers[i].AsMemory());
+            numbers[i] = await file.ReadAsync<double>(i + KeyColumns);
         }
 
         LoopEffect ReadEffect(int row, int column) =>
             new(numbers[column][row], numbers[column + 1][row], numbers[column + 2][row]);
 
         return [.. cells.Select((cell, row) =>
-            new FeedbackAttribution(cell, names[row]!, ReadEffect(row, 0), ReadEffect(row, ColumnsPerEffect)))];
+            new FeedbackAttribution(cell, names[row], ReadEffect(row, 0), ReadEffect(row, ColumnsPerEffect)))];
     }
 
     private static double[] GetValues(FeedbackAttribution loop) =>

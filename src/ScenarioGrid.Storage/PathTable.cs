@@ -1,5 +1,4 @@
 using System.Globalization;
-using Parquet;
 using Parquet.Schema;
 using ScenarioGrid.Engine.Simulation;
 
@@ -115,22 +114,28 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         }
     }
 
+    /// <summary>Returns the size of the plain values of one cell, over the base case and all stress cases.</summary>
+    private double GetCellBytes()
+    {
+        const int CharactersPerNumber = 26;
+        var campaign = folder.Campaign;
+        var axes = folder.Grid.Axes.Concat(campaign.StressCases.Axes);
+        var keyBytes = 2 * sizeof(long) + axes.Sum(axis => axis.Name.Length + CharactersPerNumber);
+        var baseBytes = keyBytes + campaign.Measures.Count * sizeof(double);
+        double stressBytes = keyBytes + (campaign.Objectives.Count + campaign.Limits.Count) * sizeof(double);
+        return campaign.Paths * (baseBytes + campaign.StressCases.All.Count * stressBytes);
+    }
+
     private async Task<IReadOnlyList<StressCasePaths>> ReadFileAsync(string path)
     {
-        using var file = new MemoryStream(ChecksummedParquet.Read(path));
-        await using var reader = await ParquetReader.CreateAsync(file);
-        using var group = reader.OpenRowGroupReader(0);
-        var fields = reader.Schema.GetDataFields();
-        var rows = (int)group.RowCount;
-        var paths = new int[rows];
-        var settings = new string?[rows];
-        await group.ReadAsync(fields[1], paths.AsMemory());
-        await group.ReadAsync(fields[2], settings.AsMemory());
+        using var file = ChecksummedParquet.Open(path, GetCellBytes());
+        var paths = await file.ReadAsync<int>(1);
+        var settings = await file.ReadSequencesAsync<char>(2);
+        var rows = paths.Length;
         var columns = new Dictionary<string, double[]>();
-        foreach (var field in fields[3..])
+        foreach (var (column, field) in file.Fields.Index().Skip(3))
         {
-            columns[field.Name] = new double[rows];
-            await group.ReadAsync(field, columns[field.Name].AsMemory());
+            columns[field.Name] = await file.ReadAsync<double>(column);
         }
 
         double[]?[] values = [.. folder.Campaign.Measures.Select(
@@ -138,7 +143,12 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
 
         // The rows of each case start with path 0.
         int[] starts = [.. Enumerable.Range(0, rows).Where(row => paths[row] == 0), rows];
+        if ((long)starts.Length * values.Length * sizeof(double) > MaxBytes)
+        {
+            throw new InvalidDataException("it has too many cases");
+        }
+
         return [.. starts.Zip(starts.Skip(1), (first, end) =>
-            new StressCasePaths(ParseSettings(settings[first]!), [.. values.Select(v => v?[first..end])]))];
+            new StressCasePaths(ParseSettings(settings[first].ToString()), [.. values.Select(v => v?[first..end])]))];
     }
 }

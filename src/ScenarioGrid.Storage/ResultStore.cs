@@ -278,7 +278,7 @@ internal sealed class ResultStore : IDisposable
     {
         try
         {
-            ChecksummedParquet.Read(file);
+            ChecksummedParquet.Open(file).Dispose();
         }
         catch (InvalidDataException e)
         {

@@ -1,6 +1,7 @@
 using Parquet;
 using Parquet.Schema;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Decoding;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 
@@ -130,16 +131,17 @@ public sealed class ResultTable
     {
         try
         {
-            using var file = new MemoryStream(ChecksummedParquet.Read(path));
-            await using var reader = await ParquetReader.CreateAsync(file);
-            using var group = reader.OpenRowGroupReader(0);
-            var rows = (int)group.RowCount;
-            var fields = reader.Schema.GetDataFields();
+            using var file = ChecksummedParquet.Open(path, GetPartBytes());
+            if (file.RowCounts.Single() > RunFolder.CellsPerShard)
+            {
+                throw new InvalidDataException("it has more rows than a shard");
+            }
+
+            var fields = file.Fields;
             if (fields[^1].Name == ResultColumn)
             {
-                var results = new byte[]?[rows];
-                await group.ReadAsync(fields[^1], results.AsMemory());
-                return [.. results.Select(bytes => CellResult.Read(bytes))];
+                var results = await file.ReadSequencesAsync<byte>(fields.Count - 1);
+                return [.. results.Select(bytes => CellResult.Read(bytes.Span))];
             }
 
             // Values are read by position, so other columns would assign them to the wrong measures.
@@ -149,23 +151,9 @@ public sealed class ResultTable
             }
 
             var columns = new List<Array>();
-            foreach (var field in fields)
+            for (var column = 0; column < fields.Count; column++)
             {
-                if (field.Name is ErrorColumn or PackedColumn)
-                {
-                    var texts = new string?[rows];
-                    await group.ReadAsync(field, texts.AsMemory());
-                    columns.Add(texts);
-                }
-                else
-                {
-                    columns.Add(Type.GetTypeCode(field.ClrType) switch
-                    {
-                        TypeCode.Int64 => await ReadColumnAsync<long>(group, field, rows),
-                        TypeCode.Int32 => await ReadColumnAsync<int>(group, field, rows),
-                        _ => await ReadColumnAsync<double>(group, field, rows),
-                    });
-                }
+                columns.Add(await ReadColumnAsync(file, column));
             }
 
             return [.. Enumerable.Range(0, columns[0].Length).Select(row => ReadRow(columns, row))];
@@ -268,11 +256,21 @@ public sealed class ResultTable
     private async Task AddAsync<T>(ParquetRowGroupWriter group, int column, T[] values)
         where T : struct => await group.WriteAsync<T>(_fields[column], values.AsMemory());
 
-    private static async Task<T[]> ReadColumnAsync<T>(ParquetRowGroupReader group, DataField field, int rows)
-        where T : struct
+    private static async Task<Array> ReadColumnAsync(ParquetFile file, int column) =>
+        Type.GetTypeCode(file.Fields[column].ClrType) switch
+        {
+            TypeCode.Int64 => await file.ReadAsync<long>(column),
+            TypeCode.Int32 => await file.ReadAsync<int>(column),
+            TypeCode.Double => await file.ReadAsync<double>(column),
+            _ => await file.ReadTextsAsync(column),
+        };
+
+    /// <summary>Returns the size of the serialised results of the largest shard.</summary>
+    private double GetPartBytes()
     {
-        var values = new T[rows];
-        await group.ReadAsync(field, values.AsMemory());
-        return values;
+        var estimates = _campaign.Measures.Count * _campaign.Statistics.Count;
+        var criteria = _campaign.Objectives.Count + _campaign.Limits.Count;
+        double resultBytes = CellResult.GetByteCount(estimates, _campaign.StressCases.All.Count, criteria, criteria);
+        return Math.Min(_grid.Count, RunFolder.CellsPerShard) * resultBytes;
     }
 }

@@ -78,7 +78,7 @@ public sealed record EventFacts
         var path = Path.Combine(folder, FileName);
         try
         {
-            var facts = JsonSerializer.Deserialize<EventFacts>(File.ReadAllText(path), Options) ?? new EventFacts();
+            var facts = JsonSerializer.Deserialize<EventFacts>(BoundedFile.ReadAllText(path), Options) ?? new();
             var errors = facts.FindErrors().ToList();
             errors.ForEach(message => problems.Add(path, 1, 1, "EVENT_FACTS", message));
             return errors.Count > 0 ? null : facts with { Folder = folder };

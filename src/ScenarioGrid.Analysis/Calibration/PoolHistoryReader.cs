@@ -23,8 +23,22 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
     private readonly TimeFormat _iso = TimeFormat.Iso();
 
     /// <summary>Returns the prices of each series in order of time, or null after reporting an error.</summary>
-    public PoolObservation[][]? ReadPrices(string path) =>
-        Read(path, [Time, Price, Series], file => file.Positive(Price));
+    public PoolObservation[][]? ReadPrices(string path)
+    {
+        var series = Read(path, [Time, Price, Series], file => file.Positive(Price));
+        foreach (var rows in series ?? [])
+        {
+            if (ScaleBreaks.Find(Array.ConvertAll(rows, row => row.Value)) is [var index, ..])
+            {
+                var change = ScaleBreaks.Describe(ScaleBreaks.GetRatio(rows[index].Value, rows[index - 1].Value));
+                problems.Add(path, 1, 1, "BASE_UNITS",
+                    $"at {PriceBars.FormatTime(rows[index].Time)}, {change}; correct or remove those rows");
+                return null;
+            }
+        }
+
+        return series;
+    }
 
     /// <summary>Returns the depths in order of time, or null after reporting an error.</summary>
     public PoolObservation[]? ReadDepths(string path) => Read(path, [Time, Depth], file => file.NonNegative(Depth))?[0];

@@ -17,6 +17,9 @@ public static class PackedResults
     /// <summary>Maximum uncompressed size of the results in one entry, in bytes.</summary>
     private const int MaxEntryBytes = 1 << 28;
 
+    /// <summary>The largest ratio that the Deflate format can reach.</summary>
+    private const long MaxCompressionRatio = 1032;
+
     private const int HeaderBytes = 1 + sizeof(ulong);
 
     /// <summary>Packs serialised results (<see cref="CellResult.ToBytes"/>), at most one per cell of a shard.</summary>
@@ -61,10 +64,11 @@ public static class PackedResults
             using var packed = new MemoryStream(entry, HeaderBytes, entry.Length - HeaderBytes);
             using var reader = new BinaryReader(new DeflateStream(packed, CompressionMode.Decompress));
             var lengths = new int[CheckRange(reader.ReadInt32(), Shard.Capacity)];
+            var maxLength = (int)Math.Min(MaxEntryBytes, MaxCompressionRatio * entry.Length);
             var totalLength = 0;
             for (var i = 0; i < lengths.Length; i++)
             {
-                lengths[i] = CheckRange(reader.ReadInt32(), MaxEntryBytes - totalLength);
+                lengths[i] = CheckRange(reader.ReadInt32(), maxLength - totalLength);
                 totalLength += lengths[i];
             }
 

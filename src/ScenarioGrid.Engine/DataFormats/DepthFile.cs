@@ -187,7 +187,7 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
             }
         }
 
-        if (!selection.Validate())
+        if (!selection.Validate() || !CheckScale(rows))
         {
             return null;
         }
@@ -214,6 +214,24 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
         return size is { } value && impact is { } loss && sold is { } tokens
             ? new QuoteRow(file.Line, time, new ImpactQuote(value, loss), value / tokens)
             : null;
+    }
+
+    /// <summary>Rejects a quote whose amounts imply a price of another magnitude than the median quote.</summary>
+    private bool CheckScale(List<QuoteRow> rows)
+    {
+        var median = rows.Select(row => row.MarketPrice).Order().ElementAtOrDefault(rows.Count / 2);
+        double GetRatio(QuoteRow row) => ScaleBreaks.GetRatio(row.MarketPrice, median);
+
+        // The rounding of an impact near 1 distorts the implied price.
+        const double MaxImpact = 0.99;
+        var outlier = rows.Find(row => row.Quote.Impact < MaxImpact && GetRatio(row) >= ScaleBreaks.Ratio);
+        if (outlier is not null)
+        {
+            keys.Problems.Add(file.Name, outlier.Line, 1, "BASE_UNITS", "against the median quote, "
+                + $"{ScaleBreaks.Describe(GetRatio(outlier))}; give sold and bought in whole tokens");
+        }
+
+        return outlier is null;
     }
 
     /// <summary>Warns if the largest tenth of the quotes implies another market price than the smallest ones.</summary>

@@ -29,8 +29,10 @@ public sealed class ColumnFile : IDisposable
     private IEnumerator<SourceRow>? _rows;
     private IReadOnlyList<string> _headers = [];
     private Dictionary<FileColumn, int> _indices = [];
+    private Lazy<bool> _hasDecimalPoint = new(value: true);
     private SourceRow _row;
     private int _rowCount;
+    private bool _isUnreadable;
 
     private ColumnFile(string name, DiagnosticBag problems, int maxRows)
     {
@@ -136,6 +138,8 @@ public sealed class ColumnFile : IDisposable
             Report(e);
             _rows!.Dispose();
             _rows = Enumerable.Empty<SourceRow>().GetEnumerator();
+            _row = _row with { Cell = _ => "" };
+            _isUnreadable = true;
             return "";
         }
     }
@@ -153,7 +157,17 @@ public sealed class ColumnFile : IDisposable
     /// <summary>Returns the finite number in a cell, or reports an error and returns null.</summary>
     /// <param name="column">The column.</param>
     /// <param name="ifEmpty">The value of an empty cell, or null if an empty cell is an error.</param>
-    public double? Number(FileColumn column, double? ifEmpty = null) => Parse(column, Text(column), ifEmpty);
+    public double? Number(FileColumn column, double? ifEmpty = null)
+    {
+        var text = Text(column);
+        if (!PriceText.IsAmbiguous(text) || _hasDecimalPoint.Value)
+        {
+            return Parse(column, text, ifEmpty);
+        }
+
+        return Invalid(column, "NOT_A_NUMBER", "that is ambiguous, because the point can be a thousands separator; "
+            + $"write {text.Replace(".", "", StringComparison.Ordinal)} if it is one, and {text}0 if it is not");
+    }
 
     /// <summary>Returns a number that is at least 0, or reports an error and returns null.</summary>
     /// <inheritdoc cref="Number" path="/param"/>
@@ -186,8 +200,13 @@ public sealed class ColumnFile : IDisposable
     /// <param name="column">The column, or null if the error concerns the whole row.</param>
     /// <param name="code">The stable code.</param>
     /// <param name="message">The problem and its remedy.</param>
-    public void Error(FileColumn? column, string code, string message) =>
-        _problems.Add(Name, Line, column is null ? 1 : _indices.GetValueOrDefault(column) + 1, code, message);
+    public void Error(FileColumn? column, string code, string message)
+    {
+        if (!_isUnreadable)
+        {
+            _problems.Add(Name, Line, column is null ? 1 : _indices.GetValueOrDefault(column) + 1, code, message);
+        }
+    }
 
     /// <summary>Reports an error that quotes a cell of the current row, and returns null.</summary>
     public double? Invalid(FileColumn column, string code, string advice)
@@ -226,6 +245,11 @@ public sealed class ColumnFile : IDisposable
         _headers = header.Headers;
         _indices = header.Match(columns) ?? [];
 
+        if (!source.PrefersDecimalPoint)
+        {
+            _hasDecimalPoint = new(() => ShowsDecimalPoint(resolved));
+        }
+
         // A file without the expected columns may be another file that contains secrets.
         if (source is CsvRows csv && _indices.Count > 0)
         {
@@ -233,6 +257,35 @@ public sealed class ColumnFile : IDisposable
         }
 
         return !HasErrors;
+    }
+
+    /// <summary>Reads the file again to see whether a known column has a number that needs a decimal point, while no
+    /// column has one that needs a decimal comma.</summary>
+    private bool ShowsDecimalPoint(string path)
+    {
+        try
+        {
+            using var stream = PriceFile.Open(path, Name);
+            var cells = new CsvRows(Name, stream).ReadRows().Skip(1).SelectMany(row => row.ToArray().Index());
+            var hasPoint = false;
+            foreach (var (index, text) in cells.Where(cell => cell.Item.AsSpan().ContainsAny('.', ',')))
+            {
+                var mark = PriceText.FindDecimalMark(text.TrimEnd('%'));
+                if (mark == ',')
+                {
+                    return false;
+                }
+
+                hasPoint |= mark == '.' && _indices.ContainsValue(index);
+            }
+
+            return hasPoint;
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            // The main pass reports the error when it reaches it.
+            return false;
+        }
     }
 
     private bool IsOverLimit()

@@ -24,6 +24,7 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
 
     public IEnumerable<SourceRow> ReadRows()
     {
+        RejectOtherFormats();
         stream.Position = 0;
         using var reader = new StreamReader(stream, Encoding.UTF8, true, bufferSize: 1 << 16, leaveOpen: true);
         var buffer = new char[MaxLineLength];
@@ -62,6 +63,27 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
         catch (Exception e) when (e is PriceFileException or IOException or UnauthorizedAccessException)
         {
             return null;
+        }
+    }
+
+    /// <summary>Names the formats that are often saved under the name of a CSV file.</summary>
+    private void RejectOtherFormats()
+    {
+        stream.Position = 0;
+        using var reader = new StreamReader(stream, leaveOpen: true);
+        var head = new char[64];
+        var start = string.Concat(head.Take(reader.ReadBlock(head)).Where(character => !char.IsWhiteSpace(character)));
+        var problem = start switch
+        {
+            ['{', '"' or '}', ..] or ['[', '{' or '[' or '"' or ']', ..] => "it is JSON; convert it to CSV or Parquet",
+            ['P', 'K', '\u0003', ..] => "it is a zip archive or a workbook; extract it, or save it as CSV",
+            ['\u001f', '\ufffd', ..] => "it is compressed with gzip; decompress it",
+            ['P', 'A', 'R', '1', '\u0015', ..] => "it is Parquet; give it a name that ends in .parquet",
+            _ => null,
+        };
+        if (problem is not null)
+        {
+            throw new PriceFileException($"{file}: {problem}");
         }
     }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
-using Parquet;
-using Parquet.Schema;
+using ScenarioGrid.Engine.Decoding;
 
 namespace ScenarioGrid.Engine.MarketData;
 
@@ -16,7 +15,7 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
     private static readonly Dictionary<Type, Decoder> Decoders = CreateDecoders();
 
     /// <summary>Decodes a column and returns a function from a row's index to its text.</summary>
-    private delegate Task<Func<int, string>> Decoder(ParquetRowGroupReader group, DataField field);
+    private delegate Task<Func<int, string>> Decoder(ParquetFile content, int column, int group);
 
     public string RowName => "row";
 
@@ -24,56 +23,48 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
 
     public IEnumerable<SourceRow> ReadRows()
     {
-        stream.Position = 0;
-        var reader = Decode(() => ParquetReader.CreateAsync(stream, leaveStreamOpen: true));
-        try
-        {
-            var fields = Decode(() => Task.FromResult(reader.Schema.GetDataFields()));
-            yield return new SourceRow(0, fields.Length, column => fields[column].Name);
+        using var content = Decode(() => new ParquetFile(stream));
+        var fields = content.Fields;
+        yield return new SourceRow(0, fields.Count, column => fields[column].Name);
 
-            var number = 0;
-            for (var index = 0; index < reader.RowGroupCount; index++)
+        var number = 0;
+        foreach (var (group, rowCount) in content.RowCounts.Index())
+        {
+            if (rowCount > MaxRows - number)
             {
-                using var group = Decode(() => Task.FromResult(reader.OpenRowGroupReader(index)));
-                if (group.RowCount > MaxRows - number)
-                {
-                    throw new PriceFileException($"{file}: it has more than {MaxRows} rows; export a smaller part");
-                }
-
-                var columns = Array.ConvertAll(fields,
-                    field => new Lazy<Func<int, string>>(() => Decode(() => ReadColumnAsync(group, field))));
-                foreach (var row in Enumerable.Range(0, (int)Math.Max(0, group.RowCount)))
-                {
-                    number++;
-                    yield return new SourceRow(number, fields.Length, column => columns[column].Value(row));
-                }
+                throw new PriceFileException($"{file}: it has more than {MaxRows} rows; export a smaller part");
             }
-        }
-        finally
-        {
-            reader.DisposeAsync().AsTask().GetAwaiter().GetResult();
+
+            var columns = Enumerable.Range(0, fields.Count)
+                .Select(column => new Lazy<Func<int, string>>(() => ReadColumn(content, column, group)))
+                .ToArray();
+            foreach (var row in Enumerable.Range(0, (int)rowCount))
+            {
+                number++;
+                yield return new SourceRow(number, fields.Count, column => columns[column].Value(row));
+            }
         }
     }
 
-    /// <summary>Runs a step of the decoder, which has no synchronous interface and fails in many ways on bad input.
-    /// </summary>
-    private T Decode<T>(Func<Task<T>> step)
+    private T Decode<T>(Func<T> step)
     {
         try
         {
-            return Task.Run(step).GetAwaiter().GetResult();
+            return step();
         }
-        catch (Exception e) when (e is not PriceFileException)
+        catch (InvalidDataException e)
         {
-            throw new PriceFileException($"{file}: cannot be read as Parquet ({e.GetType().Name})");
+            throw new PriceFileException($"{file}: cannot be read as Parquet: {e.Message}; export it again, or as CSV");
         }
     }
 
-    private Task<Func<int, string>> ReadColumnAsync(ParquetRowGroupReader group, DataField field) =>
-        Decoders.TryGetValue(field.ClrType, out var decode)
-            ? decode(group, field)
-            : throw new PriceFileException(
-                $"{file}: a column has the type {field.ClrType.Name}; use numbers, dates or text");
+    private Func<int, string> ReadColumn(ParquetFile content, int column, int group)
+    {
+        var type = content.Fields[column].ClrType;
+        return Decoders.TryGetValue(type, out var decode)
+            ? Decode(() => Task.Run(() => decode(content, column, group)).GetAwaiter().GetResult())
+            : throw new PriceFileException($"{file}: a column has the type {type.Name}; use numbers, dates or text");
+    }
 
     private static Dictionary<Type, Decoder> CreateDecoders()
     {
@@ -101,38 +92,37 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
         return decoders;
 
         void Add<T>(string format)
-            where T : struct => decoders[typeof(T)] = (group, field) => ReadValuesAsync<T>(group, field, format);
+            where T : struct =>
+            decoders[typeof(T)] = (content, column, group) => ReadValuesAsync<T>(content, column, group, format);
     }
 
-    private static async Task<Func<int, string>> ReadTextAsync(ParquetRowGroupReader group, DataField field)
+    private static async Task<Func<int, string>> ReadTextAsync(ParquetFile content, int column, int group)
     {
-        var values = new string?[group.RowCount];
-        await group.ReadAsync(field, values.AsMemory());
-        return row => values[row] ?? "";
+        var values = await ReadCellsAsync<char>(content, column, group);
+        return row => values[row].ToString();
     }
 
     /// <summary>Reads binary values, such as addresses, as hexadecimal text.</summary>
-    private static async Task<Func<int, string>> ReadBytesAsync(ParquetRowGroupReader group, DataField field)
+    private static async Task<Func<int, string>> ReadBytesAsync(ParquetFile content, int column, int group)
     {
-        var values = new byte[]?[group.RowCount];
-        await group.ReadAsync(field, values.AsMemory());
-        return row => values[row] is { } bytes ? "0x" + Convert.ToHexStringLower(bytes) : "";
+        var values = await ReadCellsAsync<byte>(content, column, group);
+        return row => values[row].IsEmpty ? "" : "0x" + Convert.ToHexStringLower(values[row].Span);
+    }
+
+    private static async Task<ReadOnlyMemory<T>[]> ReadCellsAsync<T>(ParquetFile content, int column, int group)
+    {
+        var values = await content.ReadSequencesAsync<T>(column, group);
+        return Array.TrueForAll(values, value => value.Length <= CsvRows.MaxLineLength)
+            ? values
+            : throw new InvalidDataException($"a cell has more than {CsvRows.MaxLineLength} characters");
     }
 
     private static async Task<Func<int, string>> ReadValuesAsync<T>(
-        ParquetRowGroupReader group, DataField field, string format)
+        ParquetFile content, int column, int group, string format)
         where T : struct
     {
-        if (field.IsNullable)
-        {
-            var optional = new T?[group.RowCount];
-            await group.ReadAsync<T>(field, optional.AsMemory());
-            return row => optional[row] is { } value ? Format(value, format) : "";
-        }
-
-        var values = new T[group.RowCount];
-        await group.ReadAsync<T>(field, values.AsMemory());
-        return row => Format(values[row], format);
+        var (values, isNull) = await content.ReadWithNullsAsync<T>(column, group);
+        return row => isNull(row) ? "" : Format(values[row], format);
     }
 
     private static string Format<T>(T value, string format)

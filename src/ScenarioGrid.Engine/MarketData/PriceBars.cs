@@ -29,6 +29,9 @@ public sealed class PriceBars
     /// <summary>The minimum number of rows.</summary>
     public const int MinRows = 3;
 
+    /// <summary>The largest ratio of the prices in a bar. It is assumed, and leaves room for a flash crash.</summary>
+    private const double MaxRangeRatio = 500_000;
+
     private readonly string _rowName;
 
     /// <summary>Validates rows, sorts them by time, and moves slightly irregular times onto the usual step.</summary>
@@ -65,6 +68,7 @@ public sealed class PriceBars
 
         Warnings = Snap(sorted, grid, shift: isStampedAtEnd ? -Step : 0);
         CheckDistinctTimes(sorted);
+        CheckScale(sorted);
         Rows = sorted;
     }
 
@@ -232,6 +236,32 @@ public sealed class PriceBars
                 throw Error(
                     sorted[i], $"the bar of {FormatTime(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
                     + "remove one of the rows");
+            }
+        }
+    }
+
+    private void CheckScale(PriceBar[] sorted)
+    {
+        const string Advice = "; correct the rows, or shorten the period with from and to";
+        foreach (var index in ScaleBreaks.Find(Array.ConvertAll(sorted, row => row.Close)))
+        {
+            // A bar that opens near the previous close shows that the fall was traded.
+            var row = sorted[index];
+            var previous = sorted[index - 1].Close;
+            var fall = previous / row.Close;
+            if (fall is < 1 or > MaxRangeRatio || ScaleBreaks.GetRatio(row.Open, previous) >= ScaleBreaks.CalmRatio)
+            {
+                throw Error(row, ScaleBreaks.Describe(ScaleBreaks.GetRatio(row.Close, previous)) + Advice);
+            }
+        }
+
+        foreach (var (index, row) in sorted.Index())
+        {
+            var previous = sorted[Math.Max(index - 1, 0)].Close;
+            var excursion = Math.Max(row.High / Math.Max(previous, row.Close), Math.Min(previous, row.Close) / row.Low);
+            if (excursion > MaxRangeRatio)
+            {
+                throw Error(row, ScaleBreaks.Describe(excursion) + Advice);
             }
         }
     }

@@ -32,6 +32,17 @@ internal static partial class PriceText
         return Grouped().IsMatch(digits) && TryParse(GroupSeparator().Replace(digits, ""), out number) ? number : null;
     }
 
+    /// <summary>Returns whether the point in a number can also be a thousands separator, as in 60.000.</summary>
+    public static bool IsAmbiguous(string text) => text is [.., '.', _, _, _] && OneGroup().IsMatch(text);
+
+    /// <summary>Returns the only decimal mark with which a cell is a number, or null.</summary>
+    public static char? FindDecimalMark(string text) => (Parse(text, '.'), Parse(text, ',')) switch
+    {
+        (not null, null) when !IsAmbiguous(text) => '.',
+        (null, not null) => ',',
+        _ => null,
+    };
+
     private static char SwapMarks(char character) => character switch
     {
         ',' => '.',
@@ -41,6 +52,9 @@ internal static partial class PriceText
 
     private static bool TryParse(string text, out double number) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out number);
+
+    [GeneratedRegex(@"^[-+]?[1-9]\d{0,2}\.\d{3}$")]
+    private static partial Regex OneGroup();
 
     [GeneratedRegex(@"^-?[1-9]\d{0,2}([,'\s]\d{3})+(\.\d+)?$")]
     private static partial Regex Grouped();

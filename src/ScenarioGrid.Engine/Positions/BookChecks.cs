@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Positions;
@@ -35,10 +36,17 @@ internal sealed class BookChecks(
     /// <summary>The share of the debt that may be liquidatable at the start without a warning.</summary>
     private const double MaxUnremarkableShare = 0.01;
 
+    /// <summary>The largest plausible ratio of collateral to debt for most borrowers.</summary>
+    private const double MaxCover = 100;
+
+    /// <summary>The same ratio for base units, in which mistaken decimals cause far larger errors.</summary>
+    private const double MaxBaseUnitCover = 1000;
+
     /// <summary>Runs the checks. Wrong units also distort health, so only the first failure is reported.</summary>
-    public void Run()
+    /// <param name="path">The file of positions.</param>
+    public void Run(string path)
     {
-        if (CheckUnits())
+        if (CheckUnits() && CheckCover(path))
         {
             CheckHealth();
         }
@@ -68,6 +76,43 @@ internal sealed class BookChecks(
             $"this position in {book.Assets[worst].Name} is worth {Dollars(sizes[worst].Largest)}, so the amounts of "
                 + $"{names}{(suspects.Count > 10 ? " and others" : "")} seem to be in base units instead of tokens. "
                 + advice);
+        return false;
+    }
+
+    /// <summary>Returns whether the provenance of an import beside a file has the hash of that file.</summary>
+    private static bool IsImported(string path)
+    {
+        try
+        {
+            var provenance = Path.Combine(Path.GetDirectoryName(path) ?? "", "provenance.json");
+            using var file = BoundedFile.OpenShared(path);
+            return new FileInfo(provenance) is { Exists: true, Length: > 0, LinkTarget: null }
+                && BoundedFile.ReadAllText(provenance)
+                    .Contains(Convert.ToHexStringLower(SHA256.HashData(file)), StringComparison.Ordinal);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Rejects a book that is implausibly healthy, unless the user or an import vouches for it.</summary>
+    private bool CheckCover(string path)
+    {
+        var isBase = options.Units == AmountUnits.Base;
+        if (options.Units == AmountUnits.Tokens
+            || IdleCollateral.Find(book, isBase ? MaxBaseUnitCover : MaxCover) is not { Largest: { } largest } idle
+            || IsImported(path))
+        {
+            return true;
+        }
+
+        var subject = idle.Asset is null ? "the book is" : $"the accounts in {idle.Asset} are";
+        var remedy = isBase ? "convert them to tokens and set" : "set";
+        var finding = $"{subject} implausibly healthy: borrowers owe only {Dollars(idle.Debt)} against "
+            + $"{Dollars(idle.Collateral)} of collateral";
+        problems.Add(rows.File, rows.FindLine(largest), 1, "BASE_UNITS", $"{finding}. Look for thousands separators, "
+            + $"and for wrong decimals or prices. If the amounts are right, {remedy} {options.FormatUnits("tokens")}");
         return false;
     }
 

@@ -58,7 +58,7 @@ public static class PositionFiles
         }
 
         var book = new PositionBook(assets.Assets, accounts) { Modes = modes };
-        new BookChecks(book, rows, options, problems).Run();
+        new BookChecks(book, rows, options, problems).Run(positionsPath);
         if (problems.Count == errorsBefore && assets.Assets.Any(asset => (asset.Supplied ?? asset.Borrowed) >= 0))
         {
             CheckTotals(book, assets, problems);

@@ -44,6 +44,11 @@ internal sealed class LaneBlockCodec : IFieldCodec<LaneBlock>
         field.EnsureWireType(WireType.LengthPrefixed);
         ReferenceCodec.MarkValueField(reader.Session);
         var bytes = reader.ReadVarUInt32();
+        if (bytes < sizeof(int) || bytes > reader.Length)
+        {
+            throw new InvalidDataException("a lane block does not fit into its message");
+        }
+
         var address = reader.ReadInt32();
         var values = new double[(bytes - sizeof(int)) / sizeof(double)];
         reader.ReadBytes(MemoryMarshal.AsBytes(values.AsSpan()));

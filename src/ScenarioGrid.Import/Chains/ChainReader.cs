@@ -198,11 +198,16 @@ internal sealed class ChainReader : IDisposable
         var result = new CallResult(new ContractCall(Multicall, "aggregate3"), data, Options.Rpc.Endpoint);
         var lengthWord = result.GetTarget(0);
         var results = new byte[result.GetInteger(lengthWord, batch.Length, batch.Length)][];
+        var unreadBytes = data.Length;
         for (var index = 0; index < results.Length; index++)
         {
             var entry = result.GetTarget(lengthWord + 1 + index, origin: lengthWord + 1);
             var succeeded = result.GetInteger(entry, 0, 1) == 1;
-            results[index] = succeeded ? [.. result.GetBytes(result.GetTarget(entry + 1, entry), MaxResultBytes)] : [];
+
+            // Offsets can point to the same bytes, but the results together cannot be longer than the response.
+            var maxBytes = Math.Min(MaxResultBytes, unreadBytes);
+            results[index] = succeeded ? [.. result.GetBytes(result.GetTarget(entry + 1, entry), maxBytes)] : [];
+            unreadBytes -= results[index].Length;
         }
 
         return results;

@@ -166,7 +166,7 @@ public sealed class ChainlinkImporter(Address address) : Importer(Kind, address)
         return start ?? (Rounds is null ? chain.Block.Timestamp - DefaultHistory : 0);
     }
 
-    /// <summary>Adds the table of all rounds, and returns those with a positive answer.</summary>
+    /// <summary>Adds the table of all rounds, and returns those with a positive answer of the right scale.</summary>
     private async Task<FeedRound[]> ReadRoundsAsync(
         ChainReader chain, CallResult latest, int decimals, ImportResult result)
     {
@@ -197,7 +197,7 @@ public sealed class ChainlinkImporter(Address address) : Importer(Kind, address)
                 + $"{reader.MissingCount + rounds.Length - positive.Length}.");
         }
 
-        return positive;
+        return FeedScale.KeepConsistent(positive, result);
     }
 
     /// <summary>Adds the aggregator's limits on its answers, if the price of a market can reach them.</summary>

@@ -121,6 +121,13 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     /// <summary>Returns the JSON value of a response, or an undefined value if it is not JSON.</summary>
     private static JsonElement Parse(byte[] body)
     {
+        // The parser allocates for every value. The largest accepted response of logs has about 800,000.
+        const int MaxValues = 1_000_000;
+        if (body.AsSpan().CountAny(",[{"u8) > MaxValues)
+        {
+            throw new RpcRejectionException(RejectionCause.TooLarge, $"the response exceeds {MaxValues} values");
+        }
+
         try
         {
             return JsonElement.Parse(body, new JsonDocumentOptions { MaxDepth = MaxJsonDepth });

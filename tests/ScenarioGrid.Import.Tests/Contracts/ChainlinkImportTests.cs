@@ -175,6 +175,34 @@ public sealed class ChainlinkImportTests : IDisposable
         await _node.Define(Feed, "latestRoundData()", _ => null).FailAsync(_importer, ImportFailure.InvalidInput);
     }
 
+    [Theory]
+    [InlineData(1, 20, 1e10)]
+    [InlineData(1, 20, 1e-3)]
+    [InlineData(50, 1, 1e10)]
+    [InlineData(50, 5, 100)]
+    public async Task Rounds_of_another_scale_are_left_out_of_the_prices(int first, int count, double scale)
+    {
+        AddHourly(1, count: 130, Start);
+        foreach (var number in Enumerable.Range(first, count))
+        {
+            Add(1, number, Start + (number - 1) * Hour, 2000 * scale);
+        }
+
+        var bars = (await _node.ImportAsync(_importer)).GetRows("prices.csv");
+
+        Assert.All(bars.SelectMany(bar => bar.Skip(1)), price => Assert.Matches("^2[01][0-9]{2}$", price));
+        Assert.Equal(first == 1 ? "2021" : "2001", bars[0][1]);
+    }
+
+    [Fact]
+    public async Task A_latest_answer_of_another_scale_ends_the_import()
+    {
+        AddHourly(1, count: 30, Start);
+        Add(1, 31, Start + 30 * Hour, 2e6);
+
+        await _node.FailAsync(_importer, ImportFailure.InvalidInput);
+    }
+
     private static BigInteger GetId(int phase, long number) => ((BigInteger)phase << 64) + number;
 
     private void Add(int phase, long number, long time, double price)

@@ -231,6 +231,24 @@ public sealed class PriceFileTests : IDisposable
         Assert.Throws<PriceFileException>(() => sparse.ToSeries(fillGaps: true));
     }
 
+    [Theory]
+    [InlineData("2e13 2.1e13 2000 2010", true)]
+    [InlineData("2000 2010 2e13 2020", true)]
+    [InlineData("998 999 1.001 1.002", true)]
+    [InlineData("20 21 2100 2150", true)]
+    [InlineData("64 30 17 1.08 0.0003 0.0001 0.0004", false)]
+    [InlineData("100 100 1 1", false)]
+    [InlineData("2,2,2,2 2,2e10,2,2 2,2,2,2", true)]
+    [InlineData("320,320,320,320 320,320,0.1,300 300,300,300,300", false)]
+    [InlineData("9,9,9,9 9,9,0.001,0.001 0.001,0.001,0.001,0.001", false)]
+    public void A_change_of_scale_is_rejected_but_a_crash_is_read(string bars, bool isRejected)
+    {
+        var header = bars.Contains(',', StringComparison.Ordinal) ? "date,open,high,low,close" : "date,close";
+        var rows = bars.Split(' ').Select((bar, day) => $"\n2023-01-0{day + 1},{bar}");
+
+        Assert.Equal(isRejected, Record.Exception(() => Read(header + string.Concat(rows))) is PriceFileException);
+    }
+
     [Fact]
     public async Task Parquet_is_read_like_text()
     {

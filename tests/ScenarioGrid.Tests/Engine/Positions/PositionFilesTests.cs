@@ -182,6 +182,46 @@ public sealed class PositionFilesTests : IDisposable
         Assert.Equal(code, Assert.Single(_problems.Sorted()).Code);
     }
 
+    [Theory]
+    [InlineData("account;asset;supplied;borrowed\na;WETH;50;\na;USDC;;60.000", "NOT_A_NUMBER")]
+    [InlineData("account\tasset\tsupplied\tborrowed\na\tWETH\t1.250\t\na\tUSDC\t\t600", "NOT_A_NUMBER")]
+    [InlineData("account;asset;supplied;borrowed;x\na;WETH;1.250;;0,5\na;USDC;;600.5;", "NOT_A_NUMBER")]
+    [InlineData("account;asset;supplied;borrowed\na;WETH;1.250;\na;USDC;;600.5", null)]
+    [InlineData(Header + "\na,WETH,1.250,\na,USDC,,600", null)]
+    [InlineData(Header + "\na,WETH,50,\na,USDC,,60.000", "BASE_UNITS")]
+    [InlineData(Positions + "whale,WETH,50000,\nwhale,USDC,,60", null)]
+    [InlineData("{\"data\": {\"items\": [{\"user\": \"0xab\", \"borrowAssets\": 6}]}}", "UNREADABLE_FILE")]
+    [InlineData("[\n  {\"account\": \"a\", \"asset\": \"WETH\"}\n]", "UNREADABLE_FILE")]
+    public void A_book_is_read_only_if_its_format_and_magnitudes_are_clear(string positions, string? code)
+    {
+        Read(positions);
+
+        Assert.Equal(code, _problems.Sorted().SingleOrDefault()?.Code);
+    }
+
+    [Fact]
+    public void Misscaled_loans_in_one_asset_are_found_among_correct_loans()
+    {
+        var misscaled = Enumerable.Range(0, 5).Select(account => $"{account},WETH,50,\n{account},USDC,,60\n");
+
+        Assert.Null(Read($"{Header}\na,WETH,1000,500\n{string.Concat(misscaled)}"));
+        Assert.Equal("BASE_UNITS", Assert.Single(_problems.Sorted()).Code);
+    }
+
+    [Fact]
+    public void A_very_healthy_book_is_accepted_if_the_user_or_an_import_vouches_for_it()
+    {
+        const string Healthy = Header + "\na,WETH,50,\na,USDC,,6";
+        Assert.NotNull(Read(Healthy, options: new() { Units = AmountUnits.Tokens }));
+
+        var hash = new Table(File.ReadAllBytes(Path.Combine(_folder, "p.csv"))).Hash;
+        File.WriteAllText(Path.Combine(_folder, "provenance.json"), $"{{\"sha256\": {{\"p.csv\": \"{hash}\"}}}}");
+
+        Assert.NotNull(Read(Healthy));
+        Assert.Empty(_problems.Warnings);
+        Assert.Null(Read(Healthy + "0"));
+    }
+
     private PositionFileOptions WriteModes(string assets)
     {
         var path = Path.Combine(_folder, "m.csv");
