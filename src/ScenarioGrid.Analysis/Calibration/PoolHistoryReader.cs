@@ -25,7 +25,8 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
     /// <summary>Returns the prices of each series in order of time, or null after reporting an error.</summary>
     public PoolObservation[][]? ReadPrices(string path)
     {
-        var series = Read(path, [Time, Price, Series], file => file.Positive(Price));
+        var series = Read(path, [Time, Price, Series], file => file.Positive(Price))
+            ?.Select(rows => RemoveOutliers(path, rows)).ToArray();
         foreach (var rows in series ?? [])
         {
             if (ScaleBreaks.Find(Array.ConvertAll(rows, row => row.Value)) is [var index, ..])
@@ -73,6 +74,21 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
         }
 
         return file.HasErrors ? null : [.. series.Values.Select(observations => observations.ToArray())];
+    }
+
+    /// <summary>Removes single prices of another scale, which the rounding of a swap of dust can imply.</summary>
+    private PoolObservation[] RemoveOutliers(string path, PoolObservation[] rows)
+    {
+        var breaks = ScaleBreaks.Find(Array.ConvertAll(rows, row => row.Value)).ToHashSet();
+        var outliers = breaks.Where(index => breaks.Contains(index + 1)
+            && ScaleBreaks.GetRatio(rows[index - 1].Value, rows[index + 1].Value) < ScaleBreaks.CalmRatio).ToHashSet();
+        if (outliers.Count > 0)
+        {
+            problems.Warn(path, 1, 1, "BASE_UNITS", "prices that are left out because both neighbours have another "
+                + $"scale: {outliers.Count}, the first at {PriceBars.FormatTime(rows[outliers.Min()].Time)}");
+        }
+
+        return [.. rows.Where((_, index) => !outliers.Contains(index))];
     }
 
     private double? ReadTime(ColumnFile file, List<PoolObservation> earlier)

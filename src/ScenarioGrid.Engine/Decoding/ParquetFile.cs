@@ -36,6 +36,10 @@ public sealed class ParquetFile : IDisposable
             var reader = ParquetReader.CreateAsync(_buffer.BaseStream).GetAwaiter().GetResult();
             _groups = reader.RowGroups;
             Fields = reader.Schema.GetDataFields();
+
+            // The library takes the bit width of runs of Booleans from this length, which writers leave out.
+            reader.Metadata!.Schema.FindAll(element => element.Type == Parquet.Meta.Type.BOOLEAN)
+                .ForEach(element => element.TypeLength = 1);
         }
         catch (Exception e) when (IsDamage(e))
         {

@@ -134,12 +134,18 @@ internal sealed class ParquetPages(BinaryReader input, DecodingBudget budget) : 
         }
     }
 
-    /// <summary>Checks or expands delta-encoded values, and returns the details of the resulting page.</summary>
+    /// <summary>Prepares the values for the library, and returns the details of the resulting page.</summary>
     private ThriftValue CheckValues(ThriftValue details, ref byte[] page, bool hasLevels, ColumnMetaData column)
     {
         var field = details.Get(details.Id == DataV2 ? EncodingV2 : EncodingV1);
         var encoding = (Encoding)field.Number;
         var start = hasLevels ? CountLevelBytes(details, page) : 0;
+        if (encoding == Encoding.RLE && column.Type == Parquet.Meta.Type.BOOLEAN && start < page.Length)
+        {
+            // The library would read the length that precedes the runs as a run.
+            page = [.. page.AsSpan(0, start), .. page.AsSpan(start + sizeof(int))];
+        }
+
         if (encoding is < Encoding.DELTA_BINARY_PACKED or > Encoding.DELTA_BYTE_ARRAY || start == page.Length)
         {
             return details;

@@ -77,6 +77,15 @@ public sealed class ParquetFileTests
     }
 
     [Fact]
+    public async Task Runs_of_Booleans_keep_their_values()
+    {
+        var page = Page(3, Encoding.RLE, [.. BitConverter.GetBytes(4), 2 << 1, 1, 1 << 1, 0]);
+        using var file = new ParquetFile(new MemoryStream(CreateFile(3, page, isBoolean: true)));
+
+        Assert.Equal([true, true, false], (await file.ReadAsync<bool>(0)).ToList());
+    }
+
+    [Fact]
     public void Deep_nesting_does_not_overflow_the_stack()
     {
         const byte ListOfOneList = 0x19;
@@ -113,12 +122,13 @@ public sealed class ParquetFileTests
         return error;
     }
 
-    /// <summary>Creates a file with one column of required texts.</summary>
-    private static byte[] CreateFile(int rows, byte[] pages, int depth = 1)
+    /// <summary>Creates a file with one column of required texts or Booleans.</summary>
+    private static byte[] CreateFile(int rows, byte[] pages, int depth = 1, bool isBoolean = false)
     {
         var name = new ThriftValue(ThriftType.Binary) { Id = 4, Bytes = [(byte)'a'] };
-        var type = Integer(1, (int)Parquet.Meta.Type.BYTE_ARRAY);
-        var leaf = Struct(0, type, Integer(3, 0), name, Integer(6, (int)ConvertedType.UTF8));
+        var type = Integer(1, (int)(isBoolean ? Parquet.Meta.Type.BOOLEAN : Parquet.Meta.Type.BYTE_ARRAY));
+        ThriftValue[] annotation = isBoolean ? [] : [Integer(6, (int)ConvertedType.UTF8)];
+        var leaf = Struct(0, [type, Integer(3, 0), name, .. annotation]);
         var schema = List(2, [.. Enumerable.Repeat(Struct(0, name, Integer(5, 1)), depth), leaf]);
         var column = Struct(3, type, List(3, name), LongInteger(5, rows), LongInteger(9, 4));
         var group = Struct(0, List(1, Struct(0, column)), LongInteger(3, rows));

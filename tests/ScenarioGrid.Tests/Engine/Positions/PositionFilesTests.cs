@@ -56,10 +56,11 @@ public sealed class PositionFilesTests : IDisposable
             Units = AmountUnits.Base,
         };
         var book = Read(
-            "day;addr;Symbol;supplied;debt\nx;a;WETH;2000000000000000000;0\nx;a;USDC;0;1500000\n",
+            "day;addr;Symbol;supplied;debt\nx;a;WETH;2000000000000000000;0\nx;a;USDC;0;1500500000\n",
             AssetHeader + ",decimals,ltv,supply_cap\nWETH,2000,0.8,0.05,ETH,18,0.7,99\nUSDC,1,0,0,USD,6,,\n", options)!;
 
-        Assert.Equal([new Holding(0, 2, 0, null, null), new Holding(1, 0, 1.5, null, null)], book.Accounts[0].Holdings);
+        Assert.Equal(
+            [new Holding(0, 2, 0, null, null), new Holding(1, 0, 1500.5, null, null)], book.Accounts[0].Holdings);
         Assert.Equal(
             new BookAsset("WETH", 2000, 0.8, 0.05, "ETH") { LoanToValue = 0.7, SupplyCap = 99 }, book.Assets[0]);
         Assert.Empty(_problems.Warnings);
@@ -134,7 +135,7 @@ public sealed class PositionFilesTests : IDisposable
     [InlineData(Positions + "b,USDC,0,500", "UNDERWATER_BOOK")]
     [InlineData(Positions + "b,WETH,3,0\nb,USDC,0,5000", "UNDERWATER_BOOK")]
     [InlineData(Header + ",note\na,WETH,10,1,x", "UNKNOWN_COLUMN")]
-    [InlineData(Header + ",threshold\na,WETH,10,0,\na,USDC,0,1,0.9", "UNUSED_VALUE")]
+    [InlineData(Header + ",threshold\na,WETH,10,0,\na,USDC,0,9000,0.9", "UNUSED_VALUE")]
     public void Input_without_effect_gives_a_warning(string positions, string code)
     {
         Assert.NotNull(Read(positions));
@@ -174,7 +175,7 @@ public sealed class PositionFilesTests : IDisposable
     [Theory]
     [InlineData("a,WETH,10,1,hihg", "WETH,USDC", "UNKNOWN_MODE")]
     [InlineData("a,WETH,10,1,high", "WETH,USDC DAI", "UNKNOWN_ASSET")]
-    [InlineData("a,WETH,101,1,high", "WETH,USDC", "OUT_OF_RANGE")]
+    [InlineData("a,WETH,101,9,high", "WETH,USDC", "OUT_OF_RANGE")]
     [InlineData("a,WETH,100,11,", "WETH,USDC", "OUT_OF_RANGE")]
     public void Modes_and_totals_that_contradict_the_accounts_give_one_error(string row, string assets, string code)
     {
