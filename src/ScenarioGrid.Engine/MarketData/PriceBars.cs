@@ -68,7 +68,6 @@ public sealed class PriceBars
 
         Warnings = Snap(sorted, grid, shift: isStampedAtEnd ? -Step : 0);
         CheckDistinctTimes(sorted);
-        CheckScale(sorted);
         Rows = sorted;
     }
 
@@ -190,6 +189,33 @@ public sealed class PriceBars
         }
     }
 
+    /// <summary>Checks that all prices of a file are in one unit.</summary>
+    internal void CheckScale()
+    {
+        const string Advice = "; correct the rows, or shorten the period with from and to";
+        foreach (var index in ScaleBreaks.Find([.. Rows.Select(row => row.Close)]))
+        {
+            // A bar that opens near the previous close shows that the fall was traded.
+            var row = Rows[index];
+            var previous = Rows[index - 1].Close;
+            var fall = previous / row.Close;
+            if (fall is < 1 or > MaxRangeRatio || ScaleBreaks.GetRatio(row.Open, previous) >= ScaleBreaks.CalmRatio)
+            {
+                throw Error(row, ScaleBreaks.Describe(ScaleBreaks.GetRatio(row.Close, previous)) + Advice);
+            }
+        }
+
+        foreach (var (index, row) in Rows.Index())
+        {
+            var previous = Rows[Math.Max(index - 1, 0)].Close;
+            var excursion = Math.Max(row.High / Math.Max(previous, row.Close), Math.Min(previous, row.Close) / row.Low);
+            if (excursion > MaxRangeRatio)
+            {
+                throw Error(row, ScaleBreaks.Describe(excursion) + Advice);
+            }
+        }
+    }
+
     /// <summary>Returns the number of steps from the previous row to a row: 1 if no bar is missing.</summary>
     private long BarsBefore(int row) => (long)Math.Round((Rows[row].Time - Rows[row - 1].Time) / Step);
 
@@ -236,32 +262,6 @@ public sealed class PriceBars
                 throw Error(
                     sorted[i], $"the bar of {FormatTime(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
                     + "remove one of the rows");
-            }
-        }
-    }
-
-    private void CheckScale(PriceBar[] sorted)
-    {
-        const string Advice = "; correct the rows, or shorten the period with from and to";
-        foreach (var index in ScaleBreaks.Find(Array.ConvertAll(sorted, row => row.Close)))
-        {
-            // A bar that opens near the previous close shows that the fall was traded.
-            var row = sorted[index];
-            var previous = sorted[index - 1].Close;
-            var fall = previous / row.Close;
-            if (fall is < 1 or > MaxRangeRatio || ScaleBreaks.GetRatio(row.Open, previous) >= ScaleBreaks.CalmRatio)
-            {
-                throw Error(row, ScaleBreaks.Describe(ScaleBreaks.GetRatio(row.Close, previous)) + Advice);
-            }
-        }
-
-        foreach (var (index, row) in sorted.Index())
-        {
-            var previous = sorted[Math.Max(index - 1, 0)].Close;
-            var excursion = Math.Max(row.High / Math.Max(previous, row.Close), Math.Min(previous, row.Close) / row.Low);
-            if (excursion > MaxRangeRatio)
-            {
-                throw Error(row, ScaleBreaks.Describe(excursion) + Advice);
             }
         }
     }

@@ -65,7 +65,9 @@ internal sealed class PriceReader
         }
 
         var isStampedAtEnd = _options.IsStampedAtEnd ?? false;
-        return new PriceBars(_file, _source.RowName, bars, hasRange: _columns.Prices.Length > 1, isStampedAtEnd);
+        var read = new PriceBars(_file, _source.RowName, bars, hasRange: _columns.Prices.Length > 1, isStampedAtEnd);
+        read.CheckScale();
+        return read;
     }
 
     /// <summary>Enumerates the rows of the selected asset that have a closing price.</summary>
