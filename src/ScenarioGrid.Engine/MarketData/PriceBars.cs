@@ -29,6 +29,9 @@ public sealed class PriceBars
     /// <summary>The minimum number of rows.</summary>
     public const int MinRows = 3;
 
+    /// <summary>The largest ratio of the prices in a bar. It is assumed, and leaves room for a flash crash.</summary>
+    private const double MaxRangeRatio = 500_000;
+
     private readonly string _rowName;
 
     /// <summary>Validates rows, sorts them by time, and moves slightly irregular times onto the usual step.</summary>
@@ -183,6 +186,33 @@ public sealed class PriceBars
         {
             throw new PriceFileException($"{other.File}: bars of {other.Step} s, but {File} has bars of {Step} s; "
                 + "use files with bars of one length");
+        }
+    }
+
+    /// <summary>Checks that all prices of a file are in one unit.</summary>
+    internal void CheckScale()
+    {
+        const string Advice = "; correct the rows, or shorten the period with from and to";
+        foreach (var index in ScaleBreaks.Find([.. Rows.Select(row => row.Close)]))
+        {
+            // A bar that opens near the previous close shows that the fall was traded.
+            var row = Rows[index];
+            var previous = Rows[index - 1].Close;
+            var fall = previous / row.Close;
+            if (fall is < 1 or > MaxRangeRatio || ScaleBreaks.GetRatio(row.Open, previous) >= ScaleBreaks.CalmRatio)
+            {
+                throw Error(row, ScaleBreaks.Describe(ScaleBreaks.GetRatio(row.Close, previous)) + Advice);
+            }
+        }
+
+        foreach (var (index, row) in Rows.Index())
+        {
+            var previous = Rows[Math.Max(index - 1, 0)].Close;
+            var excursion = Math.Max(row.High / Math.Max(previous, row.Close), Math.Min(previous, row.Close) / row.Low);
+            if (excursion > MaxRangeRatio)
+            {
+                throw Error(row, ScaleBreaks.Describe(excursion) + Advice);
+            }
         }
     }
 

@@ -56,10 +56,11 @@ public sealed class PositionFilesTests : IDisposable
             Units = AmountUnits.Base,
         };
         var book = Read(
-            "day;addr;Symbol;supplied;debt\nx;a;WETH;2000000000000000000;0\nx;a;USDC;0;1500000\n",
+            "day;addr;Symbol;supplied;debt\nx;a;WETH;2000000000000000000;0\nx;a;USDC;0;1500500000\n",
             AssetHeader + ",decimals,ltv,supply_cap\nWETH,2000,0.8,0.05,ETH,18,0.7,99\nUSDC,1,0,0,USD,6,,\n", options)!;
 
-        Assert.Equal([new Holding(0, 2, 0, null, null), new Holding(1, 0, 1.5, null, null)], book.Accounts[0].Holdings);
+        Assert.Equal(
+            [new Holding(0, 2, 0, null, null), new Holding(1, 0, 1500.5, null, null)], book.Accounts[0].Holdings);
         Assert.Equal(
             new BookAsset("WETH", 2000, 0.8, 0.05, "ETH") { LoanToValue = 0.7, SupplyCap = 99 }, book.Assets[0]);
         Assert.Empty(_problems.Warnings);
@@ -134,7 +135,7 @@ public sealed class PositionFilesTests : IDisposable
     [InlineData(Positions + "b,USDC,0,500", "UNDERWATER_BOOK")]
     [InlineData(Positions + "b,WETH,3,0\nb,USDC,0,5000", "UNDERWATER_BOOK")]
     [InlineData(Header + ",note\na,WETH,10,1,x", "UNKNOWN_COLUMN")]
-    [InlineData(Header + ",threshold\na,WETH,10,0,\na,USDC,0,1,0.9", "UNUSED_VALUE")]
+    [InlineData(Header + ",threshold\na,WETH,10,0,\na,USDC,0,9000,0.9", "UNUSED_VALUE")]
     public void Input_without_effect_gives_a_warning(string positions, string code)
     {
         Assert.NotNull(Read(positions));
@@ -174,12 +175,52 @@ public sealed class PositionFilesTests : IDisposable
     [Theory]
     [InlineData("a,WETH,10,1,hihg", "WETH,USDC", "UNKNOWN_MODE")]
     [InlineData("a,WETH,10,1,high", "WETH,USDC DAI", "UNKNOWN_ASSET")]
-    [InlineData("a,WETH,101,1,high", "WETH,USDC", "OUT_OF_RANGE")]
+    [InlineData("a,WETH,101,9,high", "WETH,USDC", "OUT_OF_RANGE")]
     [InlineData("a,WETH,100,11,", "WETH,USDC", "OUT_OF_RANGE")]
     public void Modes_and_totals_that_contradict_the_accounts_give_one_error(string row, string assets, string code)
     {
         Assert.Null(Read($"{Header},mode\n{row}", CompleteAssets, WriteModes(assets)));
         Assert.Equal(code, Assert.Single(_problems.Sorted()).Code);
+    }
+
+    [Theory]
+    [InlineData("account;asset;supplied;borrowed\na;WETH;50;\na;USDC;;60.000", "NOT_A_NUMBER")]
+    [InlineData("account\tasset\tsupplied\tborrowed\na\tWETH\t1.250\t\na\tUSDC\t\t600", "NOT_A_NUMBER")]
+    [InlineData("account;asset;supplied;borrowed;x\na;WETH;1.250;;0,5\na;USDC;;600.5;", "NOT_A_NUMBER")]
+    [InlineData("account;asset;supplied;borrowed\na;WETH;1.250;\na;USDC;;600.5", null)]
+    [InlineData(Header + "\na,WETH,1.250,\na,USDC,,600", null)]
+    [InlineData(Header + "\na,WETH,50,\na,USDC,,60.000", "BASE_UNITS")]
+    [InlineData(Positions + "whale,WETH,50000,\nwhale,USDC,,60", null)]
+    [InlineData("{\"data\": {\"items\": [{\"user\": \"0xab\", \"borrowAssets\": 6}]}}", "UNREADABLE_FILE")]
+    [InlineData("[\n  {\"account\": \"a\", \"asset\": \"WETH\"}\n]", "UNREADABLE_FILE")]
+    public void A_book_is_read_only_if_its_format_and_magnitudes_are_clear(string positions, string? code)
+    {
+        Read(positions);
+
+        Assert.Equal(code, _problems.Sorted().SingleOrDefault()?.Code);
+    }
+
+    [Fact]
+    public void Misscaled_loans_in_one_asset_are_found_among_correct_loans()
+    {
+        var misscaled = Enumerable.Range(0, 5).Select(account => $"{account},WETH,50,\n{account},USDC,,60\n");
+
+        Assert.Null(Read($"{Header}\na,WETH,1000,500\n{string.Concat(misscaled)}"));
+        Assert.Equal("BASE_UNITS", Assert.Single(_problems.Sorted()).Code);
+    }
+
+    [Fact]
+    public void A_very_healthy_book_is_accepted_if_the_user_or_an_import_vouches_for_it()
+    {
+        const string Healthy = Header + "\na,WETH,50,\na,USDC,,6";
+        Assert.NotNull(Read(Healthy, options: new() { Units = AmountUnits.Tokens }));
+
+        var hash = new Table(File.ReadAllBytes(Path.Combine(_folder, "p.csv"))).Hash;
+        File.WriteAllText(Path.Combine(_folder, "provenance.json"), $"{{\"sha256\": {{\"p.csv\": \"{hash}\"}}}}");
+
+        Assert.NotNull(Read(Healthy));
+        Assert.Empty(_problems.Warnings);
+        Assert.Null(Read(Healthy + "0"));
     }
 
     private PositionFileOptions WriteModes(string assets)
