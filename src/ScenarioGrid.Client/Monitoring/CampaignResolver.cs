@@ -1,6 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Client.Monitoring;
 
@@ -12,12 +13,13 @@ public static class CampaignResolver
     /// <returns>The submission with a self-contained text. It is unchanged if it has no reference.</returns>
     /// <exception cref="GridException">INVALID: a reference is invalid or unknown. BUSY, FORBIDDEN.</exception>
     public static async Task<CampaignSubmission> ResolveAsync(
-        CampaignSubmission submission, IRegistryService registry, ICampaignService campaigns, Caller caller)
+        CampaignSubmission submission, IRegistryService registry, ICampaignService campaigns, ComponentCatalog catalog,
+        Caller caller)
     {
         ArgumentNullException.ThrowIfNull(submission);
         var problems = new DiagnosticBag();
         var source = new RegistrySource(registry, caller);
-        var resolved = await InstanceReferences.ResolveAsync(submission.Text, source, problems)
+        var resolved = await InstanceReferences.ResolveAsync(submission.Text, source, catalog, problems)
             ?? throw new GridException(GridErrorCode.Invalid, problems.ToString());
         foreach (var table in resolved.Tables.All)
         {

@@ -16,12 +16,13 @@ public interface IMonitorService
     /// <summary>Adds a monitor and returns once it is stored. Its first evaluation starts at once.</summary>
     /// <remarks>
     /// The tables that the text refers to must have been uploaded with <see cref="ICampaignService.WriteTableAsync"/>.
-    /// The monitor keeps its own copy of them. Adding an identical definition again changes nothing.
+    /// The monitor keeps its own copy of them. Adding an identical definition again changes nothing. Another
+    /// definition with the same name updates the monitor, which keeps its history.
     /// </remarks>
     /// <exception cref="GridException">
     /// INVALID: the campaign is not valid, has no limits, varies settings without naming the current configuration or
-    /// follows no registered instance, or a webhook or an interval is not allowed. TABLE_MISSING. CONFLICT: the name
-    /// belongs to a different monitor. BUSY: the owner has reached a quota. FORBIDDEN: the caller is a viewer.
+    /// follows no registered instance, or a webhook or an interval is not allowed. TABLE_MISSING. CONFLICT: another
+    /// call changed the monitor. BUSY: the owner has reached a quota. FORBIDDEN: the caller is a viewer.
     /// </exception>
     [Alias("AddMonitor")]
     Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller);

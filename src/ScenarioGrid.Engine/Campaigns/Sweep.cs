@@ -63,5 +63,5 @@ public sealed record Preset(string Name, long Cell)
     internal bool IsProposal => IsProposalName(Name);
 
     /// <summary>Returns true if a preset with this name is the proposal.</summary>
-    internal static bool IsProposalName(string name) => name.Equals("proposal", StringComparison.OrdinalIgnoreCase);
+    public static bool IsProposalName(string name) => name.Equals("proposal", StringComparison.OrdinalIgnoreCase);
 }

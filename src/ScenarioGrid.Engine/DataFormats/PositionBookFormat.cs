@@ -21,6 +21,9 @@ internal sealed class PositionBookFormat : IDataFormat
 
     public Type DataType => typeof(PositionBook);
 
+    /// <inheritdoc cref="PositionFileOptions.AcceptsEmpty"/>
+    public bool AcceptsEmpty { get; init; }
+
     public ImportedData? Import(SpecNode node, InputFolders folders, DiagnosticBag problems)
     {
         var keys = new KeyReader(problems);
@@ -37,6 +40,7 @@ internal sealed class PositionBookFormat : IDataFormat
         var rows = ReadRows(map, problems);
         var modes = map.TryGet("modes", out _) ? ResolveFile(map, "modes", folders, keys) : null;
         var options = ReadOptions(map, keys) with { ModesPath = modes?.Path, ModesName = modes?.Name };
+        options = options with { AcceptsEmpty = AcceptsEmpty };
         if (positions is null || assets is null || problems.Count > errorsBefore)
         {
             return null;

@@ -125,7 +125,8 @@ public sealed class CampaignSource
     public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems, TableSet? stored = null)
     {
         SpecText.AddSource(_file, _text, problems);
-        if (Compose(overrides, problems) is not { } root)
+        if (Compose(overrides, problems) is not { } composed
+            || _references.Fit(composed, _catalog, problems) is not { } root)
         {
             return null;
         }

@@ -92,10 +92,17 @@ public static class InstanceDefinition
         }
 
         // A campaign decides whether a book has one price or several, and the parameters must be valid for one choice.
-        var trial = new DiagnosticBag();
-        ReadValues(map, kind, slots, trial);
-        kind = trial.HasErrors && kind.AcceptsFactorPricing ? WithFactorPricing(kind) : kind;
-        var values = ReadValues(map, kind, slots, problems);
+        bool IsValid(ComponentKind choice)
+        {
+            var trial = new DiagnosticBag();
+            ReadValues(map, choice, slots, trial);
+            return !trial.HasErrors;
+        }
+
+        var unpriced = kind;
+        kind = !IsValid(kind) && kind.AcceptsFactorPricing ? WithFactorPricing(kind) : kind;
+        var isValid = IsValid(kind) || IsValid(WithOnePair(unpriced));
+        var values = ReadValues(map, kind, slots, isValid ? new DiagnosticBag() : problems);
         if (problems.Count > errorsBefore)
         {
             return null;
@@ -111,9 +118,21 @@ public static class InstanceDefinition
     private static double[] ReadValues(SpecMap map, ComponentKind kind, List<string> slots, DiagnosticBag problems) =>
         new KindReader(new KeyReader(problems), new ValueReader(problems)).ReadValues(map, kind, ["kind", .. slots]);
 
+    private static ComponentKind WithOnePair(ComponentKind kind)
+    {
+        if (kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book || !SnapshotFit.CanFit(kind, book))
+        {
+            return kind;
+        }
+
+        var fit = new BookFit(book with { Unmerged = null });
+        fit.FitPair(market: null, hasDebtMarket: false, SnapshotFit.MintsDebt(kind));
+        return kind.WithData([.. kind.Data.Select(data => data is PositionBook ? fit.Book : data)]);
+    }
+
     private static ComponentKind WithFactorPricing(ComponentKind kind)
     {
-        if (kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book)
+        if (kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book || !book.Accounts.Any(a => a.HasDebt))
         {
             return kind;
         }

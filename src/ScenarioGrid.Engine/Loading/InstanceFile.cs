@@ -95,7 +95,9 @@ public sealed record InstanceFile(
     {
         if (value is not SpecScalar scalar || Table.ParseReference(scalar.Text) is not { } hash)
         {
-            return DataFormatCatalog.Find(input)?.Import(value, folders, problems)?.Table;
+            var format = DataFormatCatalog.Find(input);
+            format = format is PositionBookFormat ? new PositionBookFormat { AcceptsEmpty = true } : format;
+            return format?.Import(value, folders, problems)?.Table;
         }
 
         try

@@ -3,6 +3,7 @@ using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -27,6 +28,11 @@ public sealed class InstanceReferences
     /// <summary>The message for a limit that the references exceed together, or null.</summary>
     private string? _limitError;
 
+    /// <summary>The names of the instances that have a reference.</summary>
+    private string[] _instances = [];
+
+    private List<Table> _tables = [];
+
     internal InstanceReferences()
     {
     }
@@ -37,7 +43,8 @@ public sealed class InstanceReferences
 
     /// <summary>Replaces the references in a campaign's text. Returns null after reporting a problem.</summary>
     /// <returns>The new text with the tables of the snapshots. A text without references is unchanged.</returns>
-    public static async Task<CampaignText?> ResolveAsync(string text, IInstanceSource source, DiagnosticBag problems)
+    public static async Task<CampaignText?> ResolveAsync(
+        string text, IInstanceSource source, ComponentCatalog catalog, DiagnosticBag problems)
     {
         var syntaxErrors = new DiagnosticBag();
         if (Parse(text, syntaxErrors) is not { } root || syntaxErrors.HasErrors || !IsUsedBy(root))
@@ -48,17 +55,16 @@ public sealed class InstanceReferences
 
         var references = new InstanceReferences();
         await references.FetchAsync(root, source);
-        if (references.Merge(root, problems) is not { } merged)
+        if (references.Merge(root, problems) is not { } combined
+            || references.Fit(combined, catalog, problems) is not { } merged)
         {
             return null;
         }
 
-        // The leading comments name the files from which the text and its tables were made.
-        var comments = text.Split('\n').TakeWhile(line => line.StartsWith('#')).Select(line => line + "\n");
         try
         {
             var tables = new TableSet(references.GetTables(merged));
-            return new CampaignText(string.Concat(comments) + CampaignOverrides.ToYaml(merged), tables);
+            return new CampaignText(CampaignAdjustments.Rewrite(text, merged), tables);
         }
         catch (TableException e)
         {
@@ -91,6 +97,7 @@ public sealed class InstanceReferences
         _resolved.Clear();
         _errors.Clear();
         _limitError = null;
+        _instances = [.. FindEntries(root).Select(entry => entry.Key)];
         var references = Find(root);
         if (references.Length > MaxReferences)
         {
@@ -122,11 +129,33 @@ public sealed class InstanceReferences
         }
     }
 
-    /// <summary>Returns the tables of the snapshots that a merged campaign refers to.</summary>
+    /// <summary>Adjusts a merged campaign to its snapshots. Returns null after reporting a problem.</summary>
+    internal SpecMap? Fit(SpecMap merged, ComponentCatalog catalog, DiagnosticBag problems)
+    {
+        if (_instances.Length == 0)
+        {
+            return merged;
+        }
+
+        try
+        {
+            var tables = _resolved.Values.SelectMany(item => item.Tables.All);
+            var fit = new SnapshotFit(new ScenarioTree(merged, catalog), _instances, tables);
+            _tables = fit.Tables;
+            return fit.Apply(problems);
+        }
+        catch (TableException e)
+        {
+            problems.Add(merged, "TABLE", e.Message);
+            return null;
+        }
+    }
+
+    /// <summary>Returns the tables of the snapshots that an adjusted campaign refers to.</summary>
     internal IEnumerable<Table> GetTables(SpecMap merged)
     {
         var hashes = TableReferences.Find(merged);
-        return _resolved.Values.SelectMany(item => item.Tables.All).Where(table => hashes.Contains(table.Hash));
+        return _tables.Where(table => hashes.Contains(table.Hash));
     }
 
     /// <summary>Returns the campaign with its snapshots merged in, or null after reporting a problem.</summary>

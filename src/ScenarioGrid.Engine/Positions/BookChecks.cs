@@ -111,7 +111,7 @@ internal sealed class BookChecks(
             }
         }
 
-        if (debt == 0)
+        if (debt == 0 && !options.AcceptsEmpty)
         {
             problems.Add(rows.File, 1, 1, "NO_DEBT", "no account has any debt; check that the export includes loans");
         }

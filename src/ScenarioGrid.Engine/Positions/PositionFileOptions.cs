@@ -34,6 +34,9 @@ public sealed record PositionFileOptions
     /// <summary>Whether to accept a book in which much of the debt is liquidatable at the start.</summary>
     public bool AcceptUnderwater { get; init; }
 
+    /// <summary>True if the book may have no debt, as a snapshot does after the last borrower has repaid.</summary>
+    internal bool AcceptsEmpty { get; init; }
+
     /// <summary>Whether messages name the options as command-line flags instead of keys of a campaign file.</summary>
     public bool IsFromCommandLine { get; init; }
 

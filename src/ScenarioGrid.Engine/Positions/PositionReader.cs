@@ -45,7 +45,7 @@ internal sealed class PositionReader(
     {
         using var file = ColumnFile.Open(path, name, Columns, problems, options.PositionHeaders, PositionFiles.MaxRows);
         return file is not null && CheckLayout(file, options)
-            ? new PositionReader(file, assets, modes, problems).ReadRows()
+            ? new PositionReader(file, assets, modes, problems).ReadRows(options.AcceptsEmpty)
             : null;
     }
 
@@ -64,9 +64,9 @@ internal sealed class PositionReader(
         return false;
     }
 
-    private PositionRows ReadRows()
+    private PositionRows ReadRows(bool mayBeEmpty)
     {
-        while (file.Read())
+        while (file.Read(mayBeEmpty))
         {
             var account = file.ReadName(Account);
             var asset = ReadAsset();

@@ -180,16 +180,16 @@ public static class BookTable
         var modes = ReadList(reader, min: 0, MaxModes, () => ReadMode(reader, assets.Length));
         Require(modes.DistinctBy(mode => mode.Name).Count() == modes.Length);
 
-        BookAccount[] ReadAccounts(int min, int max)
+        BookAccount[] ReadAccounts(int max)
         {
-            var accounts = ReadList(reader, min, max, () => ReadAccount(reader, assets.Length, modes));
+            var accounts = ReadList(reader, min: 0, max, () => ReadAccount(reader, assets.Length, modes));
             Require(accounts.Sum(account => (long)account.Count) <= MaxMergedAccounts);
             return accounts;
         }
 
-        var book = new PositionBook(assets, ReadAccounts(min: 1, ReducedBook.MaxRows + 1)) { Modes = modes };
+        var book = new PositionBook(assets, ReadAccounts(ReducedBook.MaxRows + 1)) { Modes = modes };
         var rows = ReadInteger(reader, ReducedBook.MinRows, ReducedBook.MaxRows);
-        var unmerged = ReadAccounts(min: 0, maxAccounts);
+        var unmerged = ReadAccounts(maxAccounts);
         return unmerged.Length > 0 ? book with { Unmerged = new UnmergedAccounts(unmerged, rows) } : book;
     }
 

@@ -33,7 +33,7 @@ internal sealed class LenderFiles
     /// <exception cref="ImportException">The book has no debt, or an option is invalid.</exception>
     public LenderFiles(ImportResult result, IReadOnlyList<Erc20Token> tokens, PositionBook book, LenderOptions options)
     {
-        if (book.Accounts.Count == 0)
+        if (book.Accounts.Count == 0 && options.WritesCampaign)
         {
             throw new ImportException(ImportFailure.InvalidInput,
                 $"the market has no debt on {result.Block}, so there is nothing to simulate; choose another block");
@@ -115,6 +115,11 @@ internal sealed class LenderFiles
             }
 
             venuePrices[factor] = await AddVenueAsync(chain, pool, index);
+        }
+
+        if (!_options.WritesCampaign)
+        {
+            return;
         }
 
         var imported = new ImportedLender(ImportFiles.Instances, _result.Kind, _result.Block.ChainId)

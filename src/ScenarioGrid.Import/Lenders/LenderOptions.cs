@@ -5,6 +5,9 @@ namespace ScenarioGrid.Import.Lenders;
 /// <summary>The settings that imports of lenders share.</summary>
 public sealed record LenderOptions
 {
+    /// <summary>False to write no starter campaign. The book then needs neither debt nor a price that moves.</summary>
+    public bool WritesCampaign { get; init; } = true;
+
     /// <summary>The first block whose logs are scanned for borrowers, or null for the contract's first block.</summary>
     public long? FromBlock { get; init; }
 

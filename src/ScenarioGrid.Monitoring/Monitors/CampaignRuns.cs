@@ -103,7 +103,8 @@ internal sealed class CampaignRuns(
     private async Task<Campaign> BindAsync(MonitorRecord monitor, PlannedRun run)
     {
         var tables = await archive.ReadTablesAsync(monitor);
-        var (campaign, _) = await campaigns.BindAsync(monitor.Definition.Text, tables, run.Inputs, monitor.GetCaller());
+        var (campaign, _) = await campaigns.BindAsync(
+            monitor.Definition.Text, tables, run.Inputs, monitor.GetCaller(), run.IsSweep);
         return run.IsSweep ? campaign : MonitorCampaigns.RestrictToCurrent(campaign);
     }
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Monitoring.Registry;
 
@@ -26,6 +27,12 @@ internal sealed class MonitorArchive(IGrainFactory grains) : IMonitorArchive
 
     public async Task UnregisterAsync(MonitorRecord monitor)
     {
+        await DeleteTablesAsync(monitor);
+        await Directory.RemoveAsync(MonitorKey.From(monitor).ToString());
+    }
+
+    public async Task DeleteTablesAsync(MonitorRecord monitor)
+    {
         foreach (var (hash, length) in monitor.Tables)
         {
             for (var offset = 0; offset < length; offset += TableChunk.MaxBytes)
@@ -33,8 +40,6 @@ internal sealed class MonitorArchive(IGrainFactory grains) : IMonitorArchive
                 await GetChunk(monitor, hash, offset).WriteAsync(null);
             }
         }
-
-        await Directory.RemoveAsync(MonitorKey.From(monitor).ToString());
     }
 
     /// <summary>Stores the tables that the text of a monitor refers to.</summary>
@@ -55,9 +60,9 @@ internal sealed class MonitorArchive(IGrainFactory grains) : IMonitorArchive
     /// <summary>Reads and verifies the tables that the text of a monitor refers to.</summary>
     /// <exception cref="GridException">TABLE_MISSING, TABLE_DAMAGED.</exception>
     public Task<TableSet> ReadTablesAsync(MonitorRecord monitor) => TableTransfer.AssembleAsync(
-        [.. monitor.Tables.Keys],
+        [.. TableReferences.Find(monitor.Definition.Text)],
         async (hash, offset) => await GetChunk(monitor, hash, offset).ReadAsync() ?? throw new GridException(
-            GridErrorCode.TableMissing, $"the monitor has lost table {hash}; remove the monitor and add it again"));
+            GridErrorCode.TableMissing, $"the monitor has lost table {hash}; add the monitor again"));
 
     private IMonitorPageGrain GetPage(MonitorRecord monitor, long page) => grains.GetGrain<IMonitorPageGrain>(
         FormattableString.Invariant($"{MonitorKey.From(monitor)}:{monitor.Token}:{page}"));

@@ -21,20 +21,28 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
     /// <param name="tables">The tables that the text refers to.</param>
     /// <param name="inputs">The snapshots to use, or none to use the newest.</param>
     /// <param name="owner">The owner of the instances.</param>
+    /// <param name="needsSweep">False if only the current configuration must be valid.</param>
     /// <returns>
     /// The campaign with its whole sweep, today's loans and no proposal, and the snapshot of each reference.
     /// </returns>
     /// <exception cref="GridException">INVALID.</exception>
     public async Task<(Campaign Campaign, MonitorInput[] Inputs)> BindAsync(
-        string text, TableSet tables, MonitorInput[] inputs, Caller owner)
+        string text, TableSet tables, MonitorInput[] inputs, Caller owner, bool needsSweep = true)
     {
         var references = InstanceReferences.Find(text);
         Require(references.Count <= MaxItems, $"a monitor may refer to at most {MaxItems} registered instances");
         var versions = references.Zip(inputs).ToDictionary(pair => pair.First, pair => (int)pair.Second.Version);
         var source = new PinnedSource(new RegistrySource(registry, owner), versions);
         var problems = new DiagnosticBag();
-        var resolved = await InstanceReferences.ResolveAsync(text, source, problems);
+        var resolved = await InstanceReferences.ResolveAsync(text, source, catalog, problems);
         var campaign = resolved is null ? null : Read(resolved, tables, problems);
+        if (campaign is null && resolved is not null && !needsSweep && SnapshotOverrides.HasCurrent(text))
+        {
+            var currentOnly = CampaignAdjustments.Remove(resolved.Text, ["sweep", "presets", "change", "labels"],
+                "the sweep and the presets do not fit the snapshot, so no change can be recommended");
+            campaign = Read(resolved with { Text = currentOnly }, tables, new DiagnosticBag());
+        }
+
         Require(campaign is not null, problems.ToString());
         Require(references.Any(reference => !IsFixed(reference)),
             "the campaign follows no registered instance, so its result would never change; write at least one "
@@ -43,6 +51,12 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         var followed = references.Zip(source.Registry.Snapshots).Where(pair => !IsFixed(pair.First))
             .ToDictionary(pair => pair.First.Name, pair => pair.Second.Content.Definition);
         var overrides = SnapshotOverrides.Find(text, campaign, followed);
+        if (overrides.Count > 0 && inputs.Length > 0)
+        {
+            // The snapshots did not supply these values when the campaign was accepted.
+            return await BindAsync(SnapshotOverrides.Remove(text, overrides), tables, inputs, owner, needsSweep);
+        }
+
         Require(overrides.Count == 0,
             $"the campaign sets {string.Join(", ", overrides)}, which a followed snapshot supplies, so the monitor "
             + "would miss a change on the chain; leave it out of the instance and of 'current' (write 'current: {}')");

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Monitoring.Monitors;
 [Orleans.CodeGeneration.Version(1)]
 internal interface IMonitorDirectoryGrain : IGrainWithIntegerKey
 {
-    /// <summary>Adds a monitor with the size of its tables. Does nothing if it is listed.</summary>
+    /// <summary>Adds a monitor with the size of its tables, or updates that size.</summary>
     /// <exception cref="GridException">BUSY.</exception>
     [Alias("Add")]
     Task AddAsync(string monitor, long bytes);
@@ -37,13 +37,13 @@ internal sealed class MonitorDirectoryGrain(
     public Task AddAsync(string monitor, long bytes) => Sizes.UpdateAsync(sizes =>
     {
         sizes ??= [];
-        if (sizes.ContainsKey(monitor))
+        if (sizes.TryGetValue(monitor, out var known) && known == bytes)
         {
             return sizes;
         }
 
         var owner = MonitorKey.Parse(monitor).Owner;
-        var owned = sizes.Where(pair => MonitorKey.Parse(pair.Key).Owner == owner).ToList();
+        var owned = sizes.Where(pair => pair.Key != monitor && MonitorKey.Parse(pair.Key).Owner == owner).ToList();
         if (owned.Count >= options.MaxMonitorsPerOwner)
         {
             throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(

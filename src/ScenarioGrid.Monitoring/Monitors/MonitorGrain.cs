@@ -14,14 +14,15 @@ namespace ScenarioGrid.Monitoring.Monitors;
 internal interface IMonitorGrain : IInstanceSubscriber, IGrainWithStringKey
 {
     /// <summary>Stores a new monitor, which stays invisible until its tables are copied and it is started.</summary>
-    /// <returns>The stored record. It is that of an earlier call if the definition is the same.</returns>
-    /// <exception cref="GridException">CONFLICT, BUSY.</exception>
+    /// <returns>The stored record. An existing monitor only reserves room for the new tables.</returns>
+    /// <exception cref="GridException">BUSY.</exception>
     [Alias("Create")]
     Task<MonitorRecord> CreateAsync(MonitorRecord monitor);
 
-    /// <summary>Starts the monitor that was created with the given token.</summary>
+    /// <summary>Starts or updates the monitor with the same token, once the tables have been copied.</summary>
+    /// <exception cref="GridException">CONFLICT.</exception>
     [Alias("Start")]
-    Task StartAsync(string token);
+    Task StartAsync(MonitorRecord monitor);
 
     [Alias("Status")]
     [AlwaysInterleave]
@@ -47,7 +48,7 @@ internal interface IMonitorGrain : IInstanceSubscriber, IGrainWithStringKey
 [RandomPlacement]
 internal sealed class MonitorGrain(
     [PersistentState("monitor")] IPersistentState<StoredValueState<MonitorRecord>> state, MonitorServices services,
-    MonitorGauges gauges) : Grain, IMonitorGrain, IRemindable
+    MonitorArchive archive, MonitorGauges gauges) : Grain, IMonitorGrain, IRemindable
 {
     private const string ReminderName = "tick";
 
@@ -97,15 +98,12 @@ internal sealed class MonitorGrain(
             throw new GridException(GridErrorCode.Busy, $"monitor '{Key.Name}' is being removed; try again later");
         }
 
-        if (existing is not null && !AreSame(existing.Definition, monitor.Definition))
-        {
-            throw new GridException(GridErrorCode.Conflict,
-                $"monitor '{Key.Name}' exists with another campaign or other settings; remove it, or use another name");
-        }
-
         if (existing is { Phase: MonitorPhase.Active })
         {
-            return existing;
+            // The record lists the tables before they are written, so that an interrupted update leaves none behind.
+            var tables = existing.Tables.Union(monitor.Tables).ToDictionary();
+            await services.Archive.RegisterAsync(existing with { Tables = tables });
+            return (await _stored.UpdateAsync(current => RequireActive(current) with { Tables = tables }))!;
         }
 
         await this.RegisterOrUpdateReminder(ReminderName, services.Options.MinInterval, services.Options.MinInterval);
@@ -123,15 +121,32 @@ internal sealed class MonitorGrain(
         return created;
     }
 
-    public async Task StartAsync(string token)
+    public async Task StartAsync(MonitorRecord monitor)
     {
-        MonitorRecord Check(MonitorRecord? monitor) =>
-            monitor?.Token == token && monitor.Phase != MonitorPhase.Removing
-                ? monitor
-                : throw new GridException(GridErrorCode.Conflict, $"monitor '{Key.Name}' was removed in the meantime");
+        MonitorRecord Check(MonitorRecord? stored) =>
+            stored?.Token == monitor.Token && stored.Phase != MonitorPhase.Removing
+            && monitor.Tables.Keys.All(stored.Tables.ContainsKey)
+                ? stored
+                : throw new GridException(GridErrorCode.Conflict, $"monitor '{Key.Name}' was changed in the meantime");
 
-        await services.Inputs.SubscribeAsync(Check(await _stored.GetAsync()));
-        await _stored.UpdateAsync(current => Check(current) with { Phase = MonitorPhase.Active });
+        var previous = Check(await _stored.GetAsync());
+        if (!AreSame(previous.Definition, monitor.Definition))
+        {
+            var kept = monitor.Observed.Inputs.Select(input => input.Instance);
+            var dropped = previous.Observed.Inputs.ExceptBy(kept, input => input.Instance);
+            await services.Inputs.UnsubscribeAsync(previous with { Observed = new Observation([.. dropped]) });
+            await _stored.UpdateAsync(current => Check(current).Redefine(monitor, services.Time.GetUtcNow()));
+        }
+
+        await services.Inputs.SubscribeAsync(monitor);
+        if (previous.Tables.Except(monitor.Tables).ToDictionary() is { Count: > 0 } unused)
+        {
+            await archive.DeleteTablesAsync(monitor with { Tables = unused });
+            await archive.RegisterAsync(monitor);
+        }
+
+        await _stored.UpdateAsync(
+            current => Check(current) with { Phase = MonitorPhase.Active, Tables = monitor.Tables });
     }
 
     public async Task<MonitorStatus> GetStatusAsync() => await _process.GetStatusAsync(await GetActiveAsync());

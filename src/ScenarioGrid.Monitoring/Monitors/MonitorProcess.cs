@@ -174,8 +174,11 @@ internal sealed class MonitorProcess
         var previousTick = Now - 2 * _services.Options.MinInterval;
         await UpdateAsync(current =>
             current.Assess(previousTick).State == MonitorState.Stale ? current.RecordExpiry(Now) : current);
-        var observed = await _services.Inputs.ObserveAsync(_stored.Value!);
-        var monitor = await UpdateAsync(current => current.Observe(observed).RecordState(Now).PlanEvaluation(Now));
+        var read = _stored.Value!;
+        var observed = await _services.Inputs.ObserveAsync(read);
+        var monitor = await UpdateAsync(current => current.Definition.Text == read.Definition.Text
+            ? current.Observe(observed).RecordState(Now).PlanEvaluation(Now)
+            : current);
         TimeSpan? delay = null;
         if (monitor.Evaluation is { } run)
         {
@@ -245,7 +248,7 @@ internal sealed class MonitorProcess
     private async Task<string[]> DescribeChangesAsync(MonitorRecord monitor, PlannedRun run)
     {
         var pairs = (monitor.LastEvaluation?.Inputs ?? []).Zip(run.Inputs)
-            .Where(pair => pair.First.Version != pair.Second.Version);
+            .Where(pair => pair.First.Instance == pair.Second.Instance && pair.First.Version != pair.Second.Version);
         var sentences = new List<(int Rank, string Text)>();
         foreach (var (from, to) in pairs)
         {

@@ -48,7 +48,7 @@ internal sealed record MonitorRecord
     [Id(5)]
     public bool HasSweep { get; init; }
 
-    /// <summary>The size in bytes of each table that the text refers to, by hash.</summary>
+    /// <summary>The size in bytes of each table of the text and of an unfinished update, by hash.</summary>
     [Id(6)]
     public Dictionary<string, int> Tables { get; init; } = [];
 

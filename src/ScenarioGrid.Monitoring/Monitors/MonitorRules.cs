@@ -235,6 +235,23 @@ internal static class MonitorRules
         return next.RecordState(now);
     }
 
+    /// <summary>Takes over another definition. The history and the alerts stay, and the result is withdrawn.</summary>
+    public static MonitorRecord Redefine(this MonitorRecord monitor, MonitorRecord updated, DateTimeOffset now)
+    {
+        const string Reason = "the monitor was updated";
+        var next = monitor.CancelSweep(Reason, now).Discard(monitor.Evaluation?.Id) with
+        {
+            Definition = updated.Definition,
+            Campaign = updated.Campaign,
+            HasSweep = updated.HasSweep,
+            Observed = updated.Observed,
+            LastSweep = null,
+        };
+        next = next with { Evaluation = null, Result = null, RunError = null, FailedRuns = 0, PlannedInputs = [] };
+        var state = next.IsPaused ? MonitorState.Paused : MonitorState.Pending;
+        return next.Append(next.CreateEntry(MonitorEntryKind.StateChange, state, Reason, now));
+    }
+
     public static MonitorRecord Resume(this MonitorRecord monitor, DateTimeOffset now) =>
         monitor.IsPaused ? (monitor with { IsPaused = false, Outage = null }).RecordState(now) : monitor;
 

@@ -44,13 +44,9 @@ internal sealed class MonitorService(
             Since = now,
         };
         var grain = GetGrain(MonitorKey.From(monitor));
-        monitor = await grain.CreateAsync(monitor);
-        if (monitor.Phase == MonitorPhase.Adding)
-        {
-            await archive.WriteTablesAsync(monitor, tables);
-            await grain.StartAsync(monitor.Token);
-        }
-
+        monitor = monitor with { Token = (await grain.CreateAsync(monitor)).Token };
+        await archive.WriteTablesAsync(monitor, tables);
+        await grain.StartAsync(monitor);
         return await grain.GetStatusAsync();
     });
 

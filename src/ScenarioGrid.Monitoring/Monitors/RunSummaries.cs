@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -43,6 +44,7 @@ internal static class RunSummaries
             _ when problems.Length > 0 => problems,
             _ => "the check of the time step or of an attacker's tactics prevents a pass; see the report of the run",
         };
+        summary = string.Join("; ", CampaignAdjustments.List(campaign).Prepend(summary));
         return new RunProgress.Completed(status, summary, limits);
     }
 

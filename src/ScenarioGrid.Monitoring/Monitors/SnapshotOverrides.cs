@@ -18,10 +18,9 @@ internal static class SnapshotOverrides
     /// <param name="definitions">The definition of each followed snapshot, by its name in the registry.</param>
     public static List<string> Find(string text, Campaign campaign, Dictionary<string, string> definitions)
     {
-        var root = SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), new DiagnosticBag());
+        var root = Parse(text);
 
-        // Without a current configuration, the only configuration of the sweep is evaluated.
-        var settings = ListKeys(GetChild(root, campaign.Current is null ? "sweep" : "current")).ToList();
+        var settings = ListKeys(GetChild(root, GetEvaluatedSection(text))).ToList();
         var instances = GetChild(GetChild(root, "scenario"), "instances");
         var found = new List<string>();
         foreach (var instance in campaign.Instances)
@@ -40,6 +39,30 @@ internal static class SnapshotOverrides
 
         return [.. found.Distinct()];
     }
+
+    /// <summary>Returns the campaign without the settings that <see cref="Find"/> has returned.</summary>
+    public static string Remove(string text, List<string> settings)
+    {
+        string[] sections = ["scenario.instances", GetEvaluatedSection(text)];
+        var paths = sections.SelectMany(_ => settings, (section, setting) => $"{section}.{setting}");
+        var reason = $"the snapshot replaces the campaign's {string.Join(", ", settings)}";
+        return CampaignAdjustments.Remove(text, paths, reason);
+    }
+
+    /// <summary>Returns true if a campaign states its current configuration, or has a proposal that implies it.
+    /// </summary>
+    public static bool HasCurrent(string text)
+    {
+        var root = Parse(text);
+        var presets = (GetChild(root, "presets") as SpecMap)?.Entries ?? [];
+        return GetChild(root, "current") is SpecMap || presets.Any(preset => Preset.IsProposalName(preset.Key));
+    }
+
+    /// <remarks>Without a current configuration, the only configuration of the sweep is evaluated.</remarks>
+    private static string GetEvaluatedSection(string text) => HasCurrent(text) ? "current" : "sweep";
+
+    private static SpecNode? Parse(string text) =>
+        SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), new DiagnosticBag());
 
     private static IEnumerable<string> ListSupplied(InstanceSpec instance, string definition) =>
         instance.Kind.Parameters.Where(parameter => parameter.IsDefaultFromData || IsOptionalTerm(parameter.Name))

@@ -145,6 +145,7 @@ internal sealed class ImportRequest
 
         return new LenderOptions
         {
+            WritesCampaign = false,
             FromBlock = Integer("from-block", 0, long.MaxValue),
             MaxLogRange = Integer("log-range", 1, int.MaxValue),
             QuotePrice = Number("quote-price", MinPrice, MaxPrice),

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
@@ -97,11 +98,17 @@ internal static class CampaignRoutes
 
     /// <summary>Pins the campaign to the snapshots of the registered instances that it refers to.</summary>
     private static async Task<CampaignSubmission> ResolveAsync(
-        HttpContext http, ICampaignService service, CampaignSubmission submission) =>
-        http.RequestServices.GetService<IRegistryService>() is { } registry
-            ? await CampaignResolver.ResolveAsync(submission, registry, service, http.Caller())
-                .WaitAsync(http.RequestAborted)
-            : submission;
+        HttpContext http, ICampaignService service, CampaignSubmission submission)
+    {
+        if (http.RequestServices.GetService<IRegistryService>() is not { } registry)
+        {
+            return submission;
+        }
+
+        var catalog = http.RequestServices.GetRequiredService<ComponentCatalog>();
+        return await CampaignResolver.ResolveAsync(submission, registry, service, catalog, http.Caller())
+            .WaitAsync(http.RequestAborted);
+    }
 
     private static async Task<IResult> CancelAsync(
         string id, HttpContext http, ICampaignService service, AuditLog audit, string reason = "")

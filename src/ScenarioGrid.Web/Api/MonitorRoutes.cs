@@ -31,8 +31,8 @@ internal static class MonitorRoutes
 
         var changing = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("monitors");
         changing.MapPut("{id}", AddAsync).ProducesErrors(400, 404, 409, 413).WithName("addMonitor")
-            .WithSummary("Adds a monitor for the campaign file in the body. Each webhook is a name that the operator "
-                + "configured, not a URL.")
+            .WithSummary("Adds or updates a monitor for the campaign file in the body. Each webhook is a name that the "
+                + "operator configured, not a URL.")
             .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml("campaign");
         changing.MapPost("{id}/pause", PauseAsync).ProducesErrors(404).WithName("pauseMonitor")
             .WithSummary("Pauses a monitor and cancels its runs.");

@@ -134,7 +134,7 @@ internal static class EditorRoutes
             return CampaignFile.Read(FileName, text, cache.Source.Catalog, problems, tables);
         }
 
-        if (await InstanceReferences.ResolveAsync(yaml, instances, problems) is not { } resolved)
+        if (await InstanceReferences.ResolveAsync(yaml, instances, cache.Source.Catalog, problems) is not { } resolved)
         {
             return null;
         }

@@ -121,6 +121,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         Assert.True(template is not null, problems.ToString());
         var table = Assert.Single(template.Tables.All);
         await TableTransfer.UploadAsync(table, chunk => _cluster.Campaigns.WriteTableAsync(chunk, Ann));
+        await AddAsync(Scenario + Limits);
         await AddAsync(template.Text);
         var passing = await WaitForAsync(status => status.State == MonitorState.Pass);
 
@@ -134,7 +135,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task A_setting_that_a_later_snapshot_supplies_is_an_error()
+    public async Task A_setting_that_a_later_snapshot_supplies_gives_way_to_it()
     {
         await StartAsync();
         var content = new SnapshotContent("{kind: multisig-bridge, signers: 19}", _cluster.Clock.GetUtcNow());
@@ -143,8 +144,41 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await WaitForAsync(status => status.State == MonitorState.Pass);
         await PushAsync(threshold: 19);
         var entry = (await ReceiveAsync()).Data.Entry;
-        Assert.Equal(MonitorState.Error, entry.State);
-        Assert.Contains("sets bridge.threshold", entry.Reason);
+        Assert.Equal(MonitorState.Fail, entry.State);
+        Assert.Contains("replaces the campaign's bridge.threshold", entry.Reason);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_sweep_that_no_longer_fits_does_not_prevent_a_verdict()
+    {
+        await StartAsync();
+        await AddAsync(Campaign);
+        const string Smaller = "{kind: multisig-bridge, signers: 12, threshold: 12, availability: 92 %}";
+        await _cluster.Registry.PushSnapshotAsync("main-bridge", new(Smaller, _cluster.Clock.GetUtcNow()), Ann);
+        Assert.Equal(MonitorState.Fail, (await ReceiveAsync()).Data.Entry.State);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task An_updated_monitor_keeps_its_history_and_follows_its_new_instance()
+    {
+        await StartAsync();
+        await AddAsync(Scenario + Limits);
+        await WaitForAsync(status => status.State == MonitorState.Pass);
+        const string Other = "{kind: multisig-bridge, signers: 19, threshold: 19, availability: 92 %}";
+        await _cluster.Registry.PushSnapshotAsync("other", new(Other, _cluster.Clock.GetUtcNow()), Ann);
+
+        var text = Scenario.Replace("main-bridge", "other") + Limits;
+        Assert.NotEqual(MonitorState.Pass, (await AddAsync(text)).State);
+        Assert.Equal(MonitorState.Fail, (await ReceiveAsync()).Data.Entry.State);
+        await AddAsync(text);
+        await AssertCodeAsync(GridErrorCode.Invalid, AddAsync(Scenario));
+
+        var history = await Monitors.GetHistoryAsync("risk", before: null, count: 10, Ann);
+        Assert.Equal(["Fail", "Pending", "Pass"], history.Entries.Select(entry => entry.State.ToString()));
+        await _cluster.Registry.RemoveInstanceAsync("main-bridge", Ann);
+        await AssertCodeAsync(GridErrorCode.Conflict, _cluster.Registry.RemoveInstanceAsync("other", Ann));
     }
 
     [Fact]
@@ -217,7 +251,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await AssertCodeAsync(GridErrorCode.Forbidden, Monitors.AddAsync(definition, Ann with { Role = Role.Viewer }));
         await AddAsync(Campaign);
         await AddAsync(Campaign);
-        await AssertCodeAsync(GridErrorCode.Conflict, AddAsync(Scenario + Limits));
+        await AddAsync(Scenario + Limits);
         await AssertCodeAsync(GridErrorCode.Busy, Monitors.AddAsync(definition, Ann));
         await AssertCodeAsync(GridErrorCode.UnknownMonitor, Monitors.GetStatusAsync("second", Ann));
         await AssertCodeAsync(GridErrorCode.UnknownMonitor, Monitors.GetStatusAsync("risk@ann", bob));

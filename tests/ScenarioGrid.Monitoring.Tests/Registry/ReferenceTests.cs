@@ -44,7 +44,8 @@ public sealed class ReferenceTests(RegistryFixture fixture) : IAsyncLifetime
         var lines = Enumerable.Range(0, 31).Select(i => $"\n    p{i}: {{from: pool, asOf: {2030 + i}-01-01}}");
         var source = new RegistrySource(Registry, _user);
 
-        Assert.Null(await InstanceReferences.ResolveAsync(Text + string.Concat(lines), source, _problems));
+        Assert.Null(await InstanceReferences.ResolveAsync(
+            Text + string.Concat(lines), source, MonitoringCluster.Catalog, _problems));
         Assert.Contains("33 different references", _problems.ToString());
         Assert.Empty(source.Snapshots);
     }
@@ -107,7 +108,8 @@ public sealed class ReferenceTests(RegistryFixture fixture) : IAsyncLifetime
         string[] overrides = ["paths=16", "venue.version=1", "venue.fee=1 %"];
         var template = (await OpenAsync(Text, overrides)).CreateTemplate(overrides, _problems)!;
         var campaigns = fixture.Cluster.Campaigns;
-        var submission = await CampaignResolver.ResolveAsync(new(template.Text, 16), Registry, campaigns, _user);
+        var submission = await CampaignResolver.ResolveAsync(
+            new(template.Text, 16), Registry, campaigns, MonitoringCluster.Catalog, _user);
         var submitted = await campaigns.SubmitAsync(submission, _user);
 
         Assert.Equal([new("pool", 1), new("aave")], InstanceReferences.Find(template.Text));

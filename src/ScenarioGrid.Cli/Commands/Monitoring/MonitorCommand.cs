@@ -57,7 +57,7 @@ internal static class MonitorCommand
             Description = "Name of a webhook that the operator has configured (repeatable)",
             HelpName = "name",
         };
-        var command = new Command("add", "Add a monitor for a campaign that has limits and uses 'from:'.\n\n"
+        var command = new Command("add", "Add or update a monitor. Its campaign has limits and uses 'from:'.\n\n"
             + "Example: scenariogrid monitor add aave.yaml --max-age 12h --webhook risk-team"
             + MonitoringArguments.Help + ClusterOption.Help);
         input.AddTo(command);

@@ -1,0 +1,130 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The removal of the settings and figures that concern assets or modes which have left a book.</summary>
+/// <param name="tree">The campaign.</param>
+/// <param name="lender">The name of the lender.</param>
+/// <param name="snapshot">The book as the snapshot states it.</param>
+internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionBook snapshot)
+{
+    /// <summary>The names that were removed.</summary>
+    public List<string> Removed { get; } = [];
+
+    /// <summary>True if a removal could hide a failure. An unknown name may be a misspelling.</summary>
+    public bool IsMaterial { get; private set; }
+
+    /// <summary>Returns each place that names a setting of the lender, such as "assets.WETH.ltv".</summary>
+    public List<(string Name, SpecNode Value)> Find()
+    {
+        var prefix = $"{ScenarioTree.InstancePrefix}{lender}.";
+        var own = Descend(tree.Find(lender)).Where(node => node is SpecScalar)
+            .Select(node => (node.Path[prefix.Length..], node));
+        var varied = Descend(tree.Root).OfType<SpecMap>().SelectMany(map => map.Entries)
+            .Where(entry => entry.Key.StartsWith(lender + '.', StringComparison.Ordinal));
+        return [.. own, .. varied.Select(entry => (entry.Key[(lender.Length + 1)..], entry.Value))];
+    }
+
+    /// <summary>Removes the settings and figures to which nothing corresponds.</summary>
+    /// <param name="kind">The lender's kind, with the book that is simulated.</param>
+    public void Remove(ComponentKind kind)
+    {
+        var book = kind.Data.OfType<PositionBook>().First();
+        var absent = Find().FindAll(setting => IsAbsent(setting.Name, kind, book));
+        foreach (var (name, value) in absent)
+        {
+            var section = value.Path.Split('.')[0];
+            var isInert = section is "sweep" or "change" or "labels"
+                || (name.EndsWith(".thresholdCut", StringComparison.Ordinal) && value is SpecScalar { Text: "0 %" });
+            IsMaterial |= !isInert && (section == "presets" || !IsListed(name));
+            Removed.Add(name);
+        }
+
+        HashSet<SpecNode> nodes = [.. absent.Select(setting => setting.Value), .. FindAbsentFigures(book)];
+        if (nodes.Count > 0)
+        {
+            RemoveNodes(nodes);
+        }
+    }
+
+    private static IEnumerable<SpecNode> Descend(SpecNode? node) =>
+        ScenarioTree.GetChildren(node).SelectMany(child => Descend(child).Prepend(child));
+
+    private static string GetOwner(string name) => name[(name.IndexOf('.') + 1)..name.LastIndexOf('.')];
+
+    private bool IsListed(string name) => name.Split('.') switch
+    {
+        ["assets", _, _, ..] => snapshot.IndexOfAsset(GetOwner(name)) >= 0,
+        ["modes", var mode, "collateral" or "borrowable", .. var asset] =>
+            snapshot.Modes.Any(known => known.Name == mode) && snapshot.IndexOfAsset(string.Join('.', asset)) >= 0,
+        ["modes", _, _, ..] => snapshot.Modes.Any(known => known.Name == GetOwner(name)),
+        _ => true,
+    };
+
+    private bool IsAbsent(string name, ComponentKind kind, PositionBook book)
+    {
+        if (name.Split('.') is not (["assets" or "modes", _, _, ..] or ["pairChoice"]))
+        {
+            return false;
+        }
+
+        if (kind.IndexOf(name) is >= 0 and var index)
+        {
+            return kind.Parameters[index].ExclusionReason is not null || !IsListed(name);
+        }
+
+        // A term that no other asset has is misspelt, and the binder reports it.
+        var term = '.' + name.Split('.')[^1];
+        var isModeOmitted = name.StartsWith("modes.", StringComparison.Ordinal) && book.Modes.Count == 0;
+        return !IsListed(name) || isModeOmitted
+            || kind.Parameters.Any(other => other.Name.EndsWith(term, StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns the limits and objectives on exact figures of assets or modes that are not listed.</summary>
+    private IEnumerable<SpecNode> FindAbsentFigures(PositionBook book)
+    {
+        var known = ExactFigure.ListNames(book).ToHashSet();
+        var families = ExactFigure.ListNames(FactorPricing.Placeholder).Where(name => name.Contains('.'))
+            .Select(name => $"{lender}.{name.Split('.')[0]}.").ToList();
+        bool IsMissing(string word) => families.Exists(family => word.StartsWith(family, StringComparison.Ordinal))
+            && StatisticCatalog.Find(word.Split('.', 3)[2]) is null
+            && !known.Contains(word[(lender.Length + 1)..].Replace(".mean", "", StringComparison.Ordinal));
+
+        var sections = tree.Root.Entries.Where(entry => entry.Key is "limits" or "objectives");
+        foreach (var item in sections.SelectMany(section => ScenarioTree.GetChildren(section.Value)))
+        {
+            var words = Descend(item).Append(item).OfType<SpecScalar>().SelectMany(text => text.Text.Split(' '));
+            if (words.FirstOrDefault(IsMissing) is { } figure)
+            {
+                Removed.Add(figure[(lender.Length + 1)..]);
+                IsMaterial = true;
+                yield return item;
+            }
+        }
+    }
+
+    /// <summary>Removes some nodes, and the maps that contain nothing else.</summary>
+    private void RemoveNodes(HashSet<SpecNode> nodes)
+    {
+        bool IsGone(SpecNode node) => nodes.Contains(node)
+            || (node is SpecMap { Entries.Count: > 0, Path: not "current" } map
+                && map.Entries.All(entry => IsGone(entry.Value)));
+        var root = tree.Root;
+        tree.Remove(Descend(root).Where(IsGone).Select(node => node.Path));
+        if (root.TryGet("limits", out var section) && section is SpecList limits && !limits.Items.All(IsGone))
+        {
+            var kept = limits.CopyUnder(null, "");
+            limits.Items.Where(limit => !IsGone(limit)).ToList().ForEach(kept.Append);
+            tree.Set("limits", kept);
+        }
+
+        if (root.TryGetNested("presets.proposal", out _) && !root.TryGet("current", out _))
+        {
+            tree.Set("current", root.CopyUnder(null, ""));
+        }
+    }
+}

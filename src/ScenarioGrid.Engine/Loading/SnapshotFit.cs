@@ -1,0 +1,170 @@
+using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketSnapshots;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The adjustment of a campaign to its snapshots, whose prices and assets change after it is written.
+/// </summary>
+/// <remarks>The result is an ordinary campaign. It is a draft, and so cannot pass, if an adjustment is material.
+/// </remarks>
+internal sealed class SnapshotFit
+{
+    private readonly ScenarioTree _tree;
+    private readonly SpotPrices _prices;
+    private readonly IReadOnlyList<string> _registered;
+    private readonly List<(string Instance, string Text)> _notes = [];
+
+    /// <param name="tree">The campaign, with its snapshots merged in.</param>
+    /// <param name="registered">The names of the instances that come from snapshots.</param>
+    /// <param name="tables">The tables of the snapshots.</param>
+    public SnapshotFit(ScenarioTree tree, IReadOnlyList<string> registered, IEnumerable<Table> tables)
+    {
+        _tree = tree;
+        _registered = registered;
+        _prices = new SpotPrices(tree, registered);
+        Tables = [.. tables];
+    }
+
+    /// <summary>The tables of the snapshots, followed by those of adjusted books.</summary>
+    public List<Table> Tables { get; }
+
+    /// <summary>Returns whether a kind is a lender whose book can be adjusted.</summary>
+    public static bool CanFit(ComponentKind kind, PositionBook book) =>
+        book.Assets.Count > 1 && (kind.AcceptsFactorPricing || MintsDebt(kind));
+
+    /// <summary>Returns whether a lender mints the borrowed coin. Such lenders state their terms as ratios.</summary>
+    public static bool MintsDebt(ComponentKind kind) => kind.IndexOf("bookRatio") >= 0;
+
+    /// <summary>Returns the adjusted campaign, and reports each adjustment as a warning.</summary>
+    /// <exception cref="TableException">An adjusted book is too large.</exception>
+    public SpecMap Apply(DiagnosticBag problems)
+    {
+        // Where snapshots share a market, the one that tolerates the least difference sets its price.
+        foreach (var (name, _, book) in FindData<PerpetualBook>())
+        {
+            _prices.Move(book.MarkPrice, $"{name}.oracle", name);
+        }
+
+        foreach (var (name, key, book) in FindData<PositionBook>().OrderBy(input => GetOracles(input.Instance).Count))
+        {
+            if (CanFit(_tree.GetKind(name)!, book))
+            {
+                FitLender(name, key, book);
+            }
+        }
+
+        foreach (var (name, _, ticks) in FindData<PoolTicks>().Where(input => input.Data.BasePrice is not null))
+        {
+            _prices.Move(ticks.BasePrice!.Value, $"{name}.market");
+        }
+
+        _notes.ForEach(note => problems.Warn(_tree.Find(note.Instance)!, "FROM", $"{note.Instance}: {note.Text}"));
+        var root = IncludedFiles.AppendNotes(_tree.Root, _prices.Notes);
+        return CampaignAdjustments.Record(root, _notes.Select(note => $"in {note.Instance}, {note.Text}"));
+    }
+
+    private Table? FindTable(string key) => Tables.Find(table => table.Reference == _tree.GetText(key));
+
+    private IEnumerable<Input<T>> FindData<T>() =>
+        from name in _registered
+        from input in _tree.GetKind(name)?.DataInputs ?? []
+        where input.Property.PropertyType == typeof(T)
+        let key = $"{name}.{input.Name}"
+        where FindTable(key) is not null
+        select new Input<T>(name, key, Decode<T>(input, key));
+
+    private T Decode<T>(DataInputInfo input, string key) => (T)DataFormatCatalog.Find(input)!.Decode(FindTable(key)!);
+
+    private List<string> GetOracles(string lender) =>
+        [.. ((_tree.Find($"{lender}.{FactorPricing.OraclesKey}") as SpecMap)?.Entries ?? []).Select(e => e.Key)];
+
+    private void FitLender(string name, string key, PositionBook book)
+    {
+        var fit = new BookFit(book);
+        var absent = new AbsentSettings(_tree, name, book);
+        var settings = absent.Find().ConvertAll(setting => setting.Name);
+        if (GetOracles(name) is { Count: > 0 } oracles)
+        {
+            fit.FitFactors(oracles, _tree.GetText($"{name}.{FactorPricing.AttackAssetKey}"), settings);
+            oracles.ForEach(factor => MoveFactor(name, factor, book));
+        }
+        else
+        {
+            FitPair(name, fit);
+        }
+
+        if (fit.Notes.Count > 0)
+        {
+            ReplaceBook(key, fit.Book);
+        }
+
+        if (BindKind(name, key, settings) is { } kind)
+        {
+            absent.Remove(kind);
+        }
+
+        if (fit.IsMaterial || absent.IsMaterial)
+        {
+            _tree.Set("draft", "true");
+            _notes.Add((name, "the snapshot differs so much from the campaign that the result is a draft"));
+        }
+
+        _notes.AddRange(fit.Notes.Select(note => (name, note)));
+        _notes.AddRange(absent.Removed.Distinct().Select(item => (name, $"{item} applies to nothing and is left out")));
+    }
+
+    private void FitPair(string name, BookFit fit)
+    {
+        var oracle = $"{name}.oracle";
+        var borrowed = $"{name}.borrowed";
+        var mintsDebt = MintsDebt(_tree.GetKind(name)!);
+        var (collateral, debt) = fit.FitPair(_prices.FindMarket(oracle), _tree.Find(borrowed) is not null, mintsDebt);
+        fit.Redenominate(collateral, _prices.Move(fit.Book.Assets[collateral].Price, oracle, $"{name}.router"));
+        if (!mintsDebt)
+        {
+            fit.Redenominate(debt, _prices.Move(fit.Book.Assets[debt].Price, borrowed));
+        }
+    }
+
+    /// <summary>Moves the market of a factor that is named after a token. Any other factor is only an index.</summary>
+    private void MoveFactor(string lender, string factor, PositionBook book)
+    {
+        BookAsset? Find(string symbol) =>
+            book.Assets.FirstOrDefault(asset => asset.Name.Equals(symbol, StringComparison.OrdinalIgnoreCase));
+        if ((Find(factor) ?? Find('W' + factor)) is { } token)
+        {
+            var oracle = $"{lender}.{FactorPricing.OraclesKey}.{factor}";
+            _prices.Move(token.Price, oracle, $"{lender}.{FactorPricing.RoutersKey}.{factor}");
+        }
+    }
+
+    private void ReplaceBook(string key, PositionBook book)
+    {
+        var original = BookTable.Decode(FindTable(key)!);
+        var reduced = original.Book.Unmerged is UnmergedAccounts accounts
+            ? ReducedBook.Create(book, accounts.Rows)
+            : original with { Book = book };
+        var table = BookTable.Encode(reduced);
+        Tables.Add(table);
+        _tree.Set(ScenarioTree.InstancePrefix + key, table.Reference);
+    }
+
+    /// <summary>Returns a lender's kind with its book, or null if the binder will report an error.</summary>
+    private ComponentKind? BindKind(string name, string key, List<string> settings)
+    {
+        var ignored = new DiagnosticBag();
+        var instance = (SpecMap)_tree.Find(name)!;
+        var data = new DataBinder(ignored, new TableSet([FindTable(key)!]));
+        var kind = data.Bind(instance, _tree.GetKind(name)!, settings);
+        return kind is null ? null : new FactorBinder(new KeyReader(ignored)).Bind(instance, kind);
+    }
+
+    /// <summary>A decoded table of a snapshot, with a key such as "lending.positions".</summary>
+    private sealed record Input<T>(string Instance, string Key, T Data);
+}
