@@ -27,6 +27,9 @@ internal sealed class BookFit(PositionBook source)
     /// <summary>The lowest threshold that every lender with one pair accepts.</summary>
     private const double MinPairThreshold = 0.1;
 
+    /// <summary>The price from which an asset cannot be a minted dollar coin (assumed).</summary>
+    private const double MaxCoinPrice = 2;
+
     private const double NominalCollateralRatio = 1000;
 
     /// <summary>The changed book, with one row per borrower.</summary>
@@ -87,13 +90,15 @@ internal sealed class BookFit(PositionBook source)
     {
         var all = Enumerable.Range(0, Book.Assets.Count).ToList();
         var dollarDebts = all.FindAll(index => IsDollar(index) && Sum(index, holding => holding.Borrowed) > 0);
-        var debt = ChooseDebt(hasDebtMarket || dollarDebts.Count == 0 ? all : dollarDebts);
+        var coins = all.FindAll(index => Book.Assets[index].Price < MaxCoinPrice);
+        var lent = mintsDebt && coins.Count > 0 ? coins : all;
+        var debt = ChooseDebt(hasDebtMarket || dollarDebts.Count == 0 ? lent : dollarDebts);
         bool IsNamed(BookAsset asset) =>
             new[] { asset.Name, asset.Factor }.Contains(market, StringComparer.OrdinalIgnoreCase);
         var collateral = all.Where(index => index != debt).OrderByDescending(index => IsNamed(Book.Assets[index]))
             .ThenByDescending(index => Sum(index, holding => holding.Supplied)).ThenBy(IsDollar).First();
 
-        if (mintsDebt && Book.Assets[debt].Price is not 1 and < DebtMultiple)
+        if (mintsDebt && Book.Assets[debt].Price is not 1 and < MaxCoinPrice)
         {
             Notes.Add($"{Book.Assets[debt].Name} counts as 1 USD, as it does for the lender that mints it");
             Change(debt, asset => asset with { Price = 1, Factor = BookAsset.DollarFactor });

@@ -32,6 +32,12 @@ internal sealed class SpotPrices
         var own = tree.Instances.Except(registered)
             .Where(name => (tree.Find($"{name}.positions") ?? tree.Find($"{name}.ticks")) is not null);
         _fixed.UnionWith(Reach(own).Where(IsMarket));
+
+        // A stated exchange rate ties two markets together, and a substitute must start where the original does.
+        var rates = tree.Instances
+            .Where(name => (tree.Find($"{name}.exchangeRate") ?? tree.Find($"{name}.snapshotRate")) is not null);
+        _fixed.UnionWith(Reach(rates.SelectMany(name => new[] { name, $"{name}.underlying" })));
+        _fixed.UnionWith(tree.Instances.Where(name => tree.Root.TryGetNested($"uncertainties.{name}", out _)));
     }
 
     /// <summary>One sentence for each market that has moved.</summary>

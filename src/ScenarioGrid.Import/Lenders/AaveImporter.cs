@@ -111,7 +111,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         var reserve = debts.MaxBy(debt => debt.Value).Reserve;
         var source = $"the value of {reserve.Token.Symbol}, which has the most debt, is used for all reserves";
         var deposits = reserve.Debt + reserve.Token.ToTokens(reserve.Cash);
-        var utilisation = Math.Max(reserve.Debt / deposits, MinUtilisation);
+        var utilisation = Math.Max(deposits > 0 ? reserve.Debt / deposits : 0, MinUtilisation);
         parameters.Estimate("initialUtilisation", ValueText.Precise(utilisation), source)
             .Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
 

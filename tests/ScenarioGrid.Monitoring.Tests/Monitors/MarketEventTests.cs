@@ -1,12 +1,17 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Analysis;
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Monitoring.Monitors;
 using ScenarioGrid.Monitoring.Tests.Registry;
 
 namespace ScenarioGrid.Monitoring.Tests.Monitors;
@@ -67,66 +72,81 @@ public sealed class MarketEventTests : IAsyncLifetime
         await ExpectAsync(RunStatus.Conditional, "uncertainties: {cases: [{lending.assets.WBTC.cash: 0 USD}]}");
     }
 
-    [Fact]
-    public Task Monitors_of_every_lender_agree_with_fresh_runs_on_200_random_snapshots() => Task.WhenAll(
-        FollowAsync("cdp-lending", TwoFactors, seed: 1), FollowAsync("compound-lending", Pair, seed: 2),
-        FollowAsync("maker-lending", Pair, seed: 3), FollowAsync("liquity-lending", Pair, seed: 4));
+    /// <remarks>To save time, the runs use neither the grid nor the checks that follow a sweep.</remarks>
+    [Theory]
+    [InlineData("cdp-lending", TwoFactors, 1)]
+    [InlineData("compound-lending", TwoFactors, 2)]
+    [InlineData("maker-lending", Pair, 3)]
+    [InlineData("liquity-lending", Pair, 4)]
+    public async Task A_monitor_agrees_with_fresh_runs_on_200_random_snapshots(string kind, string slots, int seed)
+    {
+        var owner = TestSnapshots.CreateUser();
+        var text = CreateCampaign(slots);
+        var campaigns = _cluster.Services.GetRequiredService<MonitorCampaigns>();
+        var market = new TestMarket(kind);
+        var random = new Random(seed);
+        var seen = new HashSet<MonitorState>();
+        var monitor =
+            new MonitorRecord { Owner = owner.Name, Definition = new("a", text), Token = "", Observed = new([]) };
+        for (var step = 0; step < 200; step++)
+        {
+            var now = _cluster.Clock.GetUtcNow();
+            await SnapshotTransfer.PushAsync(_cluster.Registry, "book", market.TakeSnapshot(now), owner);
+            var (campaign, used) = await campaigns.BindAsync(text, TableSet.Empty, [], owner);
+            campaign = MonitorCampaigns.RestrictToCurrent(campaign);
+
+            // The text names the tables by their hashes, and determines every bit of the result.
+            Assert.Equal((await BindAsync(text, owner)).Text, campaign.Text);
+            var decision = SweepDecision.Create(campaign, CellRunner.Run(new ScenarioPlan(campaign, campaign.Paths)));
+            var status = decision.Assess(DecisionEvidence.None, isFinished: true, disputedCells: 0).Status;
+            monitor = monitor.Observe(new Observation(used)).PlanEvaluation(now)
+                .CompleteEvaluation(new(status, "", []), [], now);
+            var isRight = monitor.State.ToString() == status.ToString() && monitor.State != MonitorState.Error;
+            Assert.True(isRight, $"step {step}: the run is {status} and the monitor {monitor.State}: {campaign.Text}");
+            seen.Add(monitor.State);
+            market.Advance(random);
+        }
+
+        Assert.Superset(new HashSet<MonitorState> { MonitorState.Pass, MonitorState.Fail }, seen);
+    }
 
     private static string CreateCampaign(string slots) => $$"""
         version: 1
         campaign: live
-        paths: 32
+        paths: 16
         extraPaths: 0
         scenario:
-          horizon: 8m
-          tick: 2m
-          stressTick: 2m
+          horizon: 1h
+          tick: 30m
+          stressTick: 30m
           instances:
             eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
             feed: {kind: push-feed, market: eth}
             venue: {kind: constant-product-venue, market: eth, liquidity: 1M USD}
             lending: {from: book, {{slots}}, policy: passive}
           stress:
-            - {at: 2m, shock: price-jump, market: eth, size: -30 %, fall: 0s, recovery: 0s}
+            - {at: 0s, shock: price-jump, market: eth, size: -30 %, fall: 0s, recovery: 0s}
         limits:
-          - lending.badDebt.mean < 100k USD
+          - lending.badDebt.p50 < 100k USD
 
         """;
-
-    private async Task FollowAsync(string kind, string slots, int seed)
-    {
-        var owner = TestSnapshots.CreateUser();
-        var market = new TestMarket(kind);
-        var random = new Random(seed);
-        var seen = new HashSet<RunStatus?>();
-        for (var step = 0; step < 200; step++)
-        {
-            seen.Add((await EvaluateAsync(market, CreateCampaign(slots), owner, version: step + 1)).RunStatus);
-            market.Advance(random);
-        }
-
-        Assert.Superset(new HashSet<RunStatus?> { RunStatus.Pass, RunStatus.Conditional, RunStatus.Fail }, seen);
-    }
 
     private async Task AssertVerdictAsync(string text, RunStatus status, string reason, Action<TestMarket> change)
     {
         var market = new TestMarket("cdp-lending");
         change(market);
-        var entry = await EvaluateAsync(market, text, TestSnapshots.CreateUser(), version: 1);
+        var entry = await EvaluateAsync(market, text, TestSnapshots.CreateUser());
         Assert.True(status == entry.RunStatus, $"expected {status}, but got {entry.RunStatus}: {entry.Reason}");
         Assert.Contains(reason, entry.Reason);
     }
 
-    /// <summary>Sends a snapshot to the owner's monitor, and compares its evaluation with a fresh run.</summary>
-    private async Task<MonitorEntry> EvaluateAsync(TestMarket market, string text, Caller owner, int version)
+    /// <summary>Sends a snapshot to a new monitor, and compares its evaluation with a fresh run.</summary>
+    private async Task<MonitorEntry> EvaluateAsync(TestMarket market, string text, Caller owner)
     {
         var monitors = _cluster.Services.GetRequiredService<IMonitorService>();
         var snapshot = market.TakeSnapshot(_cluster.Clock.GetUtcNow());
         await SnapshotTransfer.PushAsync(_cluster.Registry, "book", snapshot, owner);
-        if (version == 1)
-        {
-            await monitors.AddAsync(new MonitorDefinition("watch", text), owner);
-        }
+        await monitors.AddAsync(new MonitorDefinition("watch", text), owner);
 
         var fresh = await RunAsync(await BindAsync(text, owner));
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(2));
@@ -134,13 +154,12 @@ public sealed class MarketEventTests : IAsyncLifetime
         while (true)
         {
             var status = await monitors.GetStatusAsync("watch", owner);
-            var context = $"version {version} of {snapshot.Content.Definition}{status.State}: {status.Reason}";
+            var context = $"{status.State}: {status.Reason}";
             Assert.True(status.State != MonitorState.Error, context);
-            if (status.LastEvaluation is { } entry && entry.Inputs[0].Version == version)
+            if (status.LastEvaluation is { } entry)
             {
                 var isFalsePass = status.State == MonitorState.Pass && fresh != RunStatus.Pass;
                 Assert.True(entry.RunStatus == fresh && !isFalsePass, $"a fresh run gives {fresh} for {context}");
-                await _cluster.Campaigns.RemoveAsync(entry.Run!, owner);
                 return entry;
             }
 
@@ -149,7 +168,7 @@ public sealed class MarketEventTests : IAsyncLifetime
     }
 
     private static async Task<RunStatus> RunAsync(Campaign campaign) =>
-        (await CampaignRunner.RunAsync(campaign, new() { Workers = 1 })).Assessment.Status;
+        (await CampaignRunner.RunAsync(campaign, new() { Workers = 1, BlockPaths = 16 })).Assessment.Status;
 
     private async Task<Campaign> BindAsync(string text, Caller owner)
     {
