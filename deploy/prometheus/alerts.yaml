@@ -38,10 +38,11 @@ groups:
           summary: The p99 latency of Redis operations is {{ $value | humanize }} ms.
           runbook: docs/operations.md#store-slow
       - alert: ScenarioGridStalled
+        # The counters do not exist until the first work is done, so "== 0" would miss a stall from the start.
         expr: >-
           max(scenariogrid_campaigns_running) > 0
-          and sum(rate(scenariogrid_cells_total[10m])) == 0
-          and sum(rate(scenariogrid_path_ticks_total[10m])) == 0
+          unless sum(rate(scenariogrid_cells_total[10m])) > 0
+          unless sum(rate(scenariogrid_path_ticks_total[10m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -77,6 +77,8 @@ internal static class MonitorPrinter
                 $"{input.Instance} version {Format(input.Version)} of {TimeText.Format(input.DataTime)} ({age})");
         }
 
+        string[] warnings = [.. evaluation.NewWarnings, .. evaluation.KnownWarnings];
+        Array.ForEach(warnings, warning => terminal.WriteItem("Warning:  ", warning));
         Array.ForEach(evaluation.Changes, change => terminal.WriteItem("Changed:  ", change));
     }
 

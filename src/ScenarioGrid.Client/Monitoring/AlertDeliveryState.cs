@@ -12,7 +12,8 @@ public enum AlertDeliveryState
     Delivered,
 
     /// <summary>
-    /// Too many alerts were waiting for the webhook. A later alert reports the number of those left out.
+    /// The webhook refused the alert repeatedly and accepted a later one, or too many alerts were waiting. A later
+    /// alert reports the number of those left out.
     /// </summary>
     Superseded,
 }

@@ -52,7 +52,10 @@ public interface IMonitorService
     [Alias("PauseMonitor")]
     Task<MonitorStatus> PauseAsync(string monitor, Caller caller);
 
-    /// <summary>Resumes a paused monitor, which is pending until it has a new result. Does nothing otherwise.</summary>
+    /// <summary>
+    /// Resumes a paused monitor, which is pending until it has a new result. For a running monitor, it confirms the
+    /// jumps and new warnings in the snapshots of the latest evaluation.
+    /// </summary>
     /// <exception cref="GridException">UNKNOWN_MONITOR, FORBIDDEN.</exception>
     [Alias("ResumeMonitor")]
     Task<MonitorStatus> ResumeAsync(string monitor, Caller caller);

@@ -28,7 +28,7 @@ public sealed record MonitorEntry(
 
     /// <summary>
     /// The verdict of the run, or null if no run has completed. It can be a pass although <see cref="State"/> is not,
-    /// because the data is stale.
+    /// because the data is stale. While a better verdict is withheld, it is the one that the monitor reports.
     /// </summary>
     [Id(7)]
     public RunStatus? RunStatus { get; init; }
@@ -48,4 +48,12 @@ public sealed record MonitorEntry(
     /// <summary>The alerts that the entry caused, one for each webhook.</summary>
     [Id(11)]
     public AlertDelivery[] Alerts { get; init; } = [];
+
+    /// <summary>The warnings about the snapshots and the run that recent evaluations did not have.</summary>
+    [Id(12)]
+    public string[] NewWarnings { get; init; } = [];
+
+    /// <summary>The other warnings about the snapshots and the run.</summary>
+    [Id(13)]
+    public string[] KnownWarnings { get; init; } = [];
 }

@@ -36,6 +36,8 @@ public enum MonitorState
     /// <summary>The monitor is paused and evaluates nothing.</summary>
     Paused,
 
-    /// <summary>The limits are met at the stated values, but not when the assumed inputs vary.</summary>
+    /// <summary>
+    /// The limits are met at the stated values, but not when the assumed inputs vary, or the data awaits confirmation.
+    /// </summary>
     Conditional,
 }

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="Definition">The text for <see cref="InstanceDefinition"/>.</param>
 /// <param name="Tables">The tables that the definition refers to.</param>
 /// <param name="Description">The description in the file, and the names of any slots that were left out.</param>
-/// <param name="Warnings">The warnings that the file lists, and one for a book that is under water.</param>
+/// <param name="Warnings">The warnings that the file lists, and those from reading its input files.</param>
 public sealed record InstanceFile(
     string Definition, TableSet Tables, string Description, IReadOnlyList<string> Warnings)
 {
@@ -62,6 +62,9 @@ public sealed record InstanceFile(
 
         definition = CampaignOverrides.Copy(definition, changes);
         var set = new TableSet(tables);
+
+        // A run repeats the warnings of binding, but it never sees the files.
+        var fileWarnings = problems.Warnings.Select(item => Diagnostic.Escape(item.Message)).Distinct().ToList();
         if (problems.HasErrors || InstanceDefinition.Bind(definition, set, catalog, problems) is null)
         {
             return null;
@@ -72,8 +75,7 @@ public sealed record InstanceFile(
             .Select(item => keys.As<SpecScalar>(item, "warnings", "a list of texts")?.Text ?? "");
         var description = (keys.OptionalText(root, "description") + omitted).Trim();
         var text = CampaignOverrides.ToYaml(definition).ReplaceLineEndings("\n");
-        var underwater = problems.Warnings.Where(item => item.Code == "UNDERWATER_BOOK").Select(item => item.Message);
-        return new InstanceFile(text, set, description, [.. warnings, .. underwater]);
+        return new InstanceFile(text, set, description, [.. warnings, .. fileWarnings]);
     }
 
     /// <summary>Accepts a book that is underwater unless the file forbids that. Rejecting it would leave monitors

@@ -25,6 +25,11 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
     private const int MaxSentinelGrace = 86_400;
 
+    /// <summary>
+    /// The sum of deficits, in dollars, below which it is dust (assumed). Dust would make any loss seem certain.
+    /// </summary>
+    private const double DustDeficit = 100;
+
     /// <summary>The lowest initial utilisation that the model accepts.</summary>
     private const double MinUtilisation = 0.05;
 
@@ -62,6 +67,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         result.Facts.Read("revision", $"{revision}", "POOL_REVISION()").Read("oracle", $"{oracle}", "getPriceOracle()");
         DescribeColumns(files);
         AddRules(files.Parameters, result, revision, hasDeficits: reserves[0].Deficit is not null);
+        AddDeficits(result, files.Parameters, reserves, toDollars);
         AddInterest(result, files.Parameters, book);
         await AddSentinelAsync(chain, files.Parameters, provider[1].GetAddress());
         DescribeReserves(result, reserves, book.Held);
@@ -101,6 +107,33 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         parameters.Assume("rules", rules, $"the nearest rules to those of revision {revision}");
         result.Warn($"The pool has revision {revision}. The rules {rules} are the nearest, but only the revisions "
             + $"{Revision30} and {Revision36} were tested against the contracts.");
+    }
+
+    /// <summary>Adds the losses that the pool has realised and not covered.</summary>
+    private static void AddDeficits(
+        ImportResult result, ValueList parameters, AaveReserve[] reserves, Func<double, double> toDollars)
+    {
+        var dollars = 0.0;
+        foreach (var reserve in reserves.Where(reserve => reserve.Deficit > 0))
+        {
+            var tokens = reserve.Token.ToTokens(reserve.Deficit!.Value);
+            if (reserve.HasPrice)
+            {
+                dollars += toDollars(tokens * (double)reserve.GetPrice());
+            }
+            else
+            {
+                var amount = $"{ValueText.Number(tokens)} {reserve.Token.Symbol}";
+                result.Warn($"Bad debt omits a deficit of {amount}, because the token has no price.");
+            }
+        }
+
+        if (reserves[0].Deficit is not null)
+        {
+            var counted = dollars < DustDeficit ? 0 : Math.Ceiling(dollars);
+            parameters.Read("initialBadDebt", $"{ValueText.Exact(counted)} USD",
+                $"getReserveDeficit() times getAssetPrice(), or 0 below {ValueText.Dollars(DustDeficit)}");
+        }
     }
 
     /// <summary>Adds the rates of the reserve with the most debt, because the model has one rate for all.</summary>
@@ -171,13 +204,6 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         foreach (var reserve in all.Where(reserve => !reserve.HasPrice))
         {
             result.Warn($"The book omits {reserve.Token.Symbol}, which has no price and which no borrower holds.");
-        }
-
-        var deficits = all.Where(reserve => reserve.Deficit > 0).Select(
-            reserve => $"{ValueText.Number(reserve.Token.ToTokens(reserve.Deficit!.Value))} {reserve.Token.Symbol}");
-        if (deficits.Any())
-        {
-            result.Warn($"The pool has deficits that the campaign's bad debt omits: {string.Join(", ", deficits)}.");
         }
     }
 

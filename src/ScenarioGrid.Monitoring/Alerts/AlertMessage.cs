@@ -11,6 +11,9 @@ namespace ScenarioGrid.Monitoring.Alerts;
 /// <param name="Data">The event for programs.</param>
 internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Timestamp, AlertMessage.Details Data)
 {
+    /// <summary>The text before the first warnings at the end of a reason.</summary>
+    public const string WarningsSeparator = ". Warnings: ";
+
     /// <summary>Creates the alert of a history entry.</summary>
     /// <param name="owner">The owner of the monitor.</param>
     /// <param name="monitor">The name of the monitor.</param>
@@ -29,7 +32,10 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
         ];
         if (!isSweep)
         {
-            lines.Add($"Reason: {entry.Reason}");
+            var listsWarnings = entry.NewWarnings.Length + entry.KnownWarnings.Length > 0;
+            lines.AddRange(entry.NewWarnings.Select(warning => $"New warning: {warning}"));
+            lines.Add($"Reason: {(listsWarnings ? entry.Reason.Split(WarningsSeparator)[0] : entry.Reason)}");
+            lines.AddRange(entry.KnownWarnings.Select(warning => $"Warning: {warning}"));
         }
 
         if (entry.Changes.Length > 0)
@@ -47,6 +53,7 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
         {
             lines.Add(FormattableString.Invariant(
                 $"Earlier alerts that could not be delivered: {superseded}. The monitor's history has them."));
+            lines.Add($"State: {Describe(entry.State).ToUpperInvariant()}");
         }
 
         var runUrl = publicUrl is null || entry.Run is null

@@ -153,6 +153,10 @@ internal sealed class MonitorGrain(
             await _stored.UpdateAsync(
                 current => RequireActive(current).Observe(observed).Resume(services.Time.GetUtcNow()));
         }
+        else
+        {
+            await _stored.UpdateAsync(current => RequireActive(current).Confirm());
+        }
     }
 
     public async Task RemoveAsync()

@@ -10,7 +10,7 @@ internal sealed class MonitorHistory(StoredValue<MonitorRecord> stored, MonitorS
     /// <summary>The number of entries in a stored page.</summary>
     public const int PageSize = 32;
 
-    /// <summary>The most limits, inputs, changes and alerts in one response, which keeps it below 8 MiB.</summary>
+    /// <summary>The most limits, inputs, changes, warnings and alerts in a response, to stay below 8 MiB.</summary>
     private const int MaxResponseItems = 6000;
 
     /// <summary>The time of the newest entry in the oldest page, so that retention need not read it each time.
@@ -46,6 +46,7 @@ internal sealed class MonitorHistory(StoredValue<MonitorRecord> stored, MonitorS
 
                 entries.Add(monitor.WithDeliveries(entry));
                 items += entry.Limits.Length + entry.Inputs.Length + entry.Changes.Length + entry.Alerts.Length;
+                items += entry.NewWarnings.Length + entry.KnownWarnings.Length;
             }
         }
 

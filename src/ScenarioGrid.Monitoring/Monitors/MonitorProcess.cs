@@ -27,8 +27,8 @@ internal sealed class MonitorProcess
     private readonly MonitorServices _services;
     private Failure? _failure;
 
-    /// <summary>The reason for an outage that was reported to the webhooks but could not be stored.</summary>
-    private string? _unstoredOutage;
+    /// <summary>True if this or an earlier activation may have reported an outage that it could not store.</summary>
+    private bool _mayHaveGap = true;
 
     public MonitorProcess(StoredValue<MonitorRecord> stored, MonitorServices services)
     {
@@ -47,6 +47,9 @@ internal sealed class MonitorProcess
     public string? Doubt => _failure is { IsBusy: false } ? _failure.Reason : null;
 
     private DateTimeOffset Now => _services.Time.GetUtcNow();
+
+    /// <summary>The time without a heartbeat that counts as an outage. It spans several reminders.</summary>
+    private TimeSpan MaxGap => new[] { _services.Options.MaxOutage, 4 * _services.Options.MinInterval }.Max();
 
     /// <summary>Makes one step of everything but sweeps and deliveries.</summary>
     /// <returns>The time until the next step, or null if the next reminder is early enough.</returns>
@@ -164,10 +167,10 @@ internal sealed class MonitorProcess
 
     private async Task<TimeSpan?> EvaluateAsync()
     {
-        if (_unstoredOutage is { } outage)
+        if (_mayHaveGap)
         {
-            await UpdateAsync(current => current.SetOutage(outage, Now));
-            _unstoredOutage = null;
+            await UpdateAsync(current => current.RecordGap(MaxGap, Now));
+            _mayHaveGap = false;
         }
 
         // Data that expired while no silo was running is recorded as stale, even if it has been renewed since.
@@ -186,7 +189,7 @@ internal sealed class MonitorProcess
             await UpdateAsync(current => current.Dispute(result.Run, Now));
         }
 
-        monitor = await UpdateAsync(current => current.SetOutage(null, Now));
+        monitor = await UpdateAsync(current => current.SetOutage(null, Now).RenewHeartbeat(MaxGap, Now));
         var untilDue = monitor.DueAt - Now;
         return delay ?? (untilDue > TimeSpan.Zero && untilDue < _services.Options.MinInterval ? untilDue : null);
     }
@@ -199,7 +202,12 @@ internal sealed class MonitorProcess
                 return Backoff.GetPollDelay(Now - running.SubmittedAt);
             case RunProgress.Completed completed:
                 var changes = await DescribeChangesAsync(monitor, run);
-                await UpdateAsync(run, current => current.CompleteEvaluation(completed, changes, Now));
+                var readings = await Task.WhenAll(run.Inputs.Select(item => _services.Inputs.ReadAsync(monitor, item)));
+                await UpdateAsync(run, current =>
+                {
+                    var (reviewed, outcome) = current.Review(completed, readings);
+                    return reviewed.CompleteEvaluation(outcome, changes, Now);
+                });
                 break;
             case RunProgress.Failed failed:
                 await UpdateAsync(run, current => current.FailEvaluation(failed, _services.Options, Now));
@@ -294,8 +302,11 @@ internal sealed class MonitorProcess
             }
             catch (GridException)
             {
-                _unstoredOutage ??= reason;
-                await Alerts.DeliverUnstoredAsync(monitor.SetOutage(_unstoredOutage, Now));
+                _mayHaveGap = true;
+                if (Now - _failure.Since >= MaxGap)
+                {
+                    await Alerts.DeliverUnstoredAsync(monitor.RecordGap(MaxGap, Now));
+                }
             }
         }
 
@@ -353,7 +364,6 @@ internal sealed class MonitorProcess
         await _services.Archive.UnregisterAsync(monitor);
         await History.DeleteAllAsync(monitor);
         await _stored.UpdateAsync(current => current?.Token == monitor.Token ? null : current);
-        _unstoredOutage = null;
     }
 
     private static bool IsInProgress(MonitorRecord? monitor, PlannedRun run) =>

@@ -144,6 +144,30 @@ internal sealed record MonitorRecord
     [Id(29)]
     public MonitorEntry? LastSweep { get; init; }
 
+    /// <summary>The plausible or confirmed snapshots with which new ones are compared, oldest first.</summary>
+    [Id(30)]
+    public InputBaseline[] Baselines { get; init; } = [];
+
+    /// <summary>The snapshots of the latest evaluation that await the owner's confirmation.</summary>
+    [Id(31)]
+    public InputBaseline[] Unconfirmed { get; init; } = [];
+
+    /// <summary>The time at which each recent warning was last seen, by its key.</summary>
+    [Id(32)]
+    public Dictionary<string, DateTimeOffset> SeenWarnings { get; init; } = [];
+
+    /// <summary>The breaches that the receivers of alerts know of.</summary>
+    [Id(33)]
+    public KnownBreach[] Breaches { get; init; } = [];
+
+    /// <summary>The time of a recent successful step. It is null before the first, and without webhooks.</summary>
+    [Id(34)]
+    public DateTimeOffset? Heartbeat { get; init; }
+
+    /// <summary>The number of outages that have been recorded.</summary>
+    [Id(35)]
+    public long Outages { get; init; }
+
     /// <summary>Returns the identity under which the monitor works. It has no rights to the data of other owners.
     /// </summary>
     public Caller GetCaller() => new(Owner, Role.Submitter);

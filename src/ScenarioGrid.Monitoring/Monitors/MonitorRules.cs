@@ -15,6 +15,7 @@ namespace ScenarioGrid.Monitoring.Monitors;
 internal static class MonitorRules
 {
     private const string AwaitsEvaluation = "the newest data has not been evaluated yet";
+    private const int HeartbeatsPerGap = 4;
 
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
 
@@ -74,13 +75,28 @@ internal static class MonitorRules
     public static MonitorRecord RecordExpiry(this MonitorRecord monitor, DateTimeOffset now)
     {
         var oldest = FindOldest(monitor.Result?.Inputs ?? monitor.Observed.Inputs);
-        var expiry = (oldest.DataTime + monitor.Definition.MaxDataAge).AddTicks(1);
-
-        // The times in the history never decrease.
-        MonitorEntry?[] latest = [monitor.Recent.LastOrDefault(), monitor.LastEvaluation, monitor.LastSweep];
-        var time = latest.Select(entry => entry?.Time ?? monitor.Since).Append(monitor.Since).Append(expiry).Max();
-        return monitor.RecordState(time < now ? time : now);
+        var expiry = (oldest.DataTime + monitor.Definition.MaxDataAge).AddTicks(1);        return monitor.RecordState(monitor.Backdate(expiry, now));
     }
+
+    /// <summary>Records an outage that could not be stored while it lasted, if the heartbeat is old enough.</summary>
+    /// <remarks>The result depends only on the stored record. A silo can therefore send its alert without storing it,
+    /// and any other silo later adds the entry with the same alert.</remarks>
+    public static MonitorRecord RecordGap(this MonitorRecord monitor, TimeSpan maxGap, DateTimeOffset now)
+    {
+        if (monitor.Heartbeat is not { } heartbeat || now - heartbeat < maxGap)
+        {
+            return monitor;
+        }
+
+        var reason = $"the monitor could not work for {Format(maxGap)} or more, because its storage or silo was down";
+        return monitor.SetOutage(reason, monitor.Backdate(heartbeat + maxGap, now));
+    }
+
+    /// <summary>Renews the heartbeat often enough that a change of silo is not taken for a gap.</summary>
+    public static MonitorRecord RenewHeartbeat(this MonitorRecord monitor, TimeSpan maxGap, DateTimeOffset now) =>
+        monitor.IsPaused || monitor.Definition.Webhooks is [] || now - monitor.Heartbeat < maxGap / HeartbeatsPerGap
+            ? monitor
+            : monitor with { Heartbeat = now };
 
     /// <summary>Plans an evaluation of the newest snapshots if one is due and none is in progress.</summary>
     public static MonitorRecord PlanEvaluation(this MonitorRecord monitor, DateTimeOffset now)
@@ -108,9 +124,12 @@ internal static class MonitorRules
     {
         var run = monitor.Evaluation!;
         var previousStatus = monitor.LastEvaluation?.RunStatus ?? RunStatus.Pass;
+        var isNewVerdict = outcome.Status != previousStatus;
+        var isWorse = !isNewVerdict && monitor.HasWorsened(outcome.Limits);
+        var explanation = Shorten(NewsRules.Explain(outcome, isWorse));
         var next = monitor with
         {
-            Result = new MonitorResult(run.Id, outcome.Status, Shorten(outcome.Summary), run.Inputs),
+            Result = new MonitorResult(run.Id, outcome.Status, explanation, run.Inputs),
             Evaluation = null,
             RunError = null,
             Outage = null,
@@ -125,12 +144,12 @@ internal static class MonitorRules
             Inputs = run.Inputs,
             Limits = outcome.Limits,
             Changes = changes,
-        };
+        };        entry = monitor.AddWarnings(entry, outcome.Warnings);
 
-        // A new verdict is reported even if stale data keeps the state the same.
-        var isNewVerdict = outcome.Status != previousStatus;
-        next = next.Append(entry, alwaysAlerts: isNewVerdict) with { LastEvaluation = entry };
-        if (!isNewVerdict && state == monitor.State)
+        // These are reported even if the state stays the same, as it does on stale data.
+        var isNews = isNewVerdict || isWorse || (entry.NewWarnings.Length > 0 && monitor.LastEvaluation is not null);
+        next = next.Remember(outcome, isNews, now).Append(entry, alwaysAlerts: isNews) with { LastEvaluation = entry };
+        if (!isNews && state == monitor.State)
         {
             return next with { RoutineRuns = [.. next.RoutineRuns, run.Id] };
         }
@@ -140,7 +159,8 @@ internal static class MonitorRules
             return next.CancelSweep("a later evaluation has passed", now);
         }
 
-        if (!next.HasSweep || GetSeverity(outcome.Status) <= GetSeverity(previousStatus))
+        var needsSweep = isWorse || GetSeverity(outcome.Status) > GetSeverity(previousStatus);
+        if (!next.HasSweep || !needsSweep || outcome.IsWithheld)
         {
             return next;
         }
@@ -190,8 +210,11 @@ internal static class MonitorRules
     }
 
     /// <summary>Records the beginning of an outage, or its end if the reason is null.</summary>
-    public static MonitorRecord SetOutage(this MonitorRecord monitor, string? reason, DateTimeOffset now) =>
-        (monitor.Outage is null) == (reason is null) ? monitor : (monitor with { Outage = reason }).RecordState(now);
+    public static MonitorRecord SetOutage(this MonitorRecord monitor, string? reason, DateTimeOffset now)
+    {
+        var next = monitor with { Outage = reason, Outages = monitor.Outages + (reason is null ? 0 : 1) };
+        return (monitor.Outage is null) == (reason is null) ? monitor : next.RecordState(now);
+    }
 
     /// <summary>Gives a run in progress a new id, so that it is submitted again.</summary>
     public static MonitorRecord Repeat(this MonitorRecord monitor, PlannedRun run)
@@ -226,6 +249,8 @@ internal static class MonitorRules
         var next = monitor.CancelSweep("the monitor was paused", now).Discard(monitor.Evaluation?.Id) with
         {
             IsPaused = true,
+            Heartbeat = null,
+            Unconfirmed = [],
             Evaluation = null,
             Result = null,
             RunError = null,
@@ -269,6 +294,14 @@ internal static class MonitorRules
         }
 
         return result is null ? (MonitorState.Pending, AwaitsEvaluation) : (ToState(result.Status), result.Reason);
+    }
+
+    /// <summary>Returns the time for an entry about a past event. The times in the history never decrease.</summary>
+    private static DateTimeOffset Backdate(this MonitorRecord monitor, DateTimeOffset past, DateTimeOffset now)
+    {
+        MonitorEntry?[] latest = [monitor.Recent.LastOrDefault(), monitor.LastEvaluation, monitor.LastSweep];
+        var time = latest.Select(entry => entry?.Time ?? monitor.Since).Append(monitor.Since).Append(past).Max();
+        return time < now ? time : now;
     }
 
     private static string? DescribeStaleData(MonitorRecord monitor, DateTimeOffset now)
@@ -334,7 +367,8 @@ internal static class MonitorRules
         _ => MonitorState.Error,
     };
 
-    private static int GetSeverity(RunStatus status) => status switch
+    /// <summary>Returns a rank that is higher for a worse verdict.</summary>
+    public static int GetSeverity(RunStatus status) => status switch
     {
         RunStatus.Pass => 0,
         RunStatus.Conditional => 1,

@@ -19,6 +19,9 @@ internal interface IMonitorInputs
     /// <summary>Returns sentences that describe the differences between two snapshots of one instance.</summary>
     Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to);
 
+    /// <summary>Reads the key figures and the warnings of a snapshot.</summary>
+    Task<InputReading> ReadAsync(MonitorRecord monitor, MonitorInput input);
+
     /// <summary>Requests notifications of new snapshots, and prevents the removal of the instances.</summary>
     Task SubscribeAsync(MonitorRecord monitor);
 

@@ -17,10 +17,12 @@ internal static class OutboxRules
             return monitor;
         }
 
-        // The key includes the state, because an alert about an outage is sent before its entry can be stored. If the
-        // silo then fails, another event takes the number of that entry.
+        // An alert about an outage can be sent before its entry is stored, so its key does not use the entry's number.
+        var key = entry.Reason == monitor.Outage
+            ? FormattableString.Invariant($"outage{monitor.Outages}")
+            : FormattableString.Invariant($"{entry.Number}_{entry.State}");
         AlertDelivery CreateAlert(string webhook, int index) => new(webhook,
-            FormattableString.Invariant($"msg_{monitor.Token}_{entry.Number}_{entry.State}_{index}").ToLowerInvariant(),
+            FormattableString.Invariant($"msg_{monitor.Token}_{key}_{index}").ToLowerInvariant(),
             AlertDeliveryState.Pending);
         var queued = entry with { Alerts = [.. webhooks.Select(CreateAlert)] };
         return webhooks.Aggregate(monitor with { Outbox = [.. monitor.Outbox, queued] }, SupersedeExcess);
@@ -38,7 +40,12 @@ internal static class OutboxRules
     public static int CountPending(this MonitorRecord monitor) =>
         monitor.Outbox.Sum(entry => entry.Alerts.Count(alert => alert.State == AlertDeliveryState.Pending));
 
-    /// <summary>Records an attempt to deliver an alert.</summary>
+    /// <summary>Returns the number of earlier alerts that a webhook has missed if it accepts this one.</summary>
+    public static int CountMissed(this MonitorRecord monitor, AlertDelivery alert) =>
+        monitor.Superseded.GetValueOrDefault(alert.Webhook) + monitor.GetEarlier(alert).Count();
+
+    /// <summary>Records an attempt to deliver an alert. A success supersedes the alerts that it has overtaken.
+    /// </summary>
     /// <param name="monitor">The monitor.</param>
     /// <param name="sent">The alert.</param>
     /// <param name="error">The reason why the attempt failed, or null if it succeeded.</param>
@@ -55,7 +62,8 @@ internal static class OutboxRules
         var attempted = sent with { Attempts = sent.Attempts + 1, Error = error };
         return error is not null
             ? monitor.Replace(attempted)
-            : monitor.Replace(attempted with { State = AlertDeliveryState.Delivered, DeliveredAt = now })
+            : monitor.GetEarlier(sent).Aggregate(monitor, Supersede)
+                .Replace(attempted with { State = AlertDeliveryState.Delivered, DeliveredAt = now })
                 .AddSuperseded(sent.Webhook, -reportedSuperseded);
     }
 
@@ -79,14 +87,14 @@ internal static class OutboxRules
     private static MonitorRecord SupersedeExcess(MonitorRecord monitor, string webhook)
     {
         var pending = monitor.GetPending(webhook).ToList();
-        if (pending.Count <= MaxPendingAlerts)
-        {
-            return monitor;
-        }
-
-        var oldest = pending[0].Alert;
-        return monitor.Replace(oldest with { State = AlertDeliveryState.Superseded }).AddSuperseded(webhook, 1);
+        return pending.Count <= MaxPendingAlerts ? monitor : Supersede(monitor, pending[0].Alert);
     }
+
+    private static MonitorRecord Supersede(MonitorRecord monitor, AlertDelivery alert) =>
+        monitor.Replace(alert with { State = AlertDeliveryState.Superseded }).AddSuperseded(alert.Webhook, 1);
+
+    private static IEnumerable<AlertDelivery> GetEarlier(this MonitorRecord monitor, AlertDelivery alert) =>
+        monitor.GetPending(alert.Webhook).Select(pending => pending.Alert).TakeWhile(other => other.Id != alert.Id);
 
     private static MonitorRecord AddSuperseded(this MonitorRecord monitor, string webhook, int count) => monitor with
     {

@@ -52,6 +52,16 @@ internal sealed class RegistryInputs(RegistryService registry, IGrainFactory gra
         (await registry.DiffSnapshotsAsync(to.Instance, (int)from.Version, (int)to.Version, monitor.GetCaller()))
         .Sentences;
 
+    public async Task<InputReading> ReadAsync(MonitorRecord monitor, MonitorInput input)
+    {
+        var owner = monitor.GetCaller();
+        var content = (await registry.GetSnapshotAsync(input.Instance, new((int)input.Version), owner)).Content;
+        var answers = await registry.GetAnswersAsync(input.Instance, (int)input.Version, owner);
+        var isReconciled = content.Block is not null
+            && (await registry.GetInstanceAsync(input.Instance, owner)).Refresh is not null;
+        return new InputReading(input, answers.Figures, content.Warnings ?? [], isReconciled);
+    }
+
     public Task SubscribeAsync(MonitorRecord monitor)
     {
         var subscriber = grains.GetGrain<IMonitorGrain>(MonitorKey.From(monitor).ToString()).GetGrainId();

@@ -21,5 +21,12 @@ internal abstract record RunProgress
     /// <param name="Status">The status that the audit recorded.</param>
     /// <param name="Summary">The explanation of the status, or the recommendation of a sweep.</param>
     /// <param name="Limits">The results of the limits. A sweep has none.</param>
-    public sealed record Completed(RunStatus Status, string Summary, LimitReading[] Limits) : RunProgress;
+    public sealed record Completed(RunStatus Status, string Summary, LimitReading[] Limits) : RunProgress
+    {
+        /// <summary>The warnings about the run and its inputs, most important first.</summary>
+        public string[] Warnings { get; init; } = [];
+
+        /// <summary>True if the status is worse than that of the run, because its inputs are not confirmed.</summary>
+        public bool IsWithheld { get; init; }
+    }
 }

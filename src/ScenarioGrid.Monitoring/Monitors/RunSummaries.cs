@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Monitoring.Monitors;
@@ -43,7 +44,12 @@ internal static class RunSummaries
             _ when problems.Length > 0 => problems,
             _ => "the check of the time step or of an attacker's tactics prevents a pass; see the report of the run",
         };
-        return new RunProgress.Completed(status, summary, limits);
+        var unnamed = new Provenance("", "", "", "", "");
+        var outcome = new RunOutcome(campaign, state.Grid, state.Results, state.Frontier, assessment, unnamed)
+        {
+            Evidence = state.Evidence,
+        };
+        return new RunProgress.Completed(status, summary, limits) { Warnings = [.. RunWarnings.List(outcome)] };
     }
 
     /// <summary>Describes the recommendation of a sweep.</summary>

@@ -10,6 +10,7 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 internal static class ProtocolAnswers
 {
     private const int MaxPriceFactors = 16;
+    private const string InitialBadDebt = "initialBadDebt";
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)
@@ -28,7 +29,11 @@ internal static class ProtocolAnswers
         var moves = exposure.PriceMoves.Take(1 + MaxPriceFactors).SelectMany(ListMoves);
         var prices = book.Assets.Where(asset => asset.Factor != BookAsset.DollarFactor).Take(MaxPriceFactors)
             .Select(asset => Figures.Dollars($"price.{asset.Name}", $"the price of {asset.Name}", asset.Price));
-        InstanceFigure[] figures = [.. ListRisks(exposure, isFull), .. Figures.FromTables(instance), .. prices];
+        InstanceFigure[] losses = Figures.FindValue(instance, InitialBadDebt) is { } loss and > 0
+            ? [Figures.Dollars(InitialBadDebt, "bad debt that is already realised", loss)]
+            : [];
+        InstanceFigure[] figures =
+            [.. losses, .. ListRisks(exposure, isFull), .. Figures.FromTables(instance), .. prices];
         return new InstanceAnswers(0, figures, [.. ListNotes(instance, isFull)])
         {
             Exposure = new ProtocolExposure(isFull, [.. health], [.. moves]),

@@ -30,9 +30,10 @@ internal static class SnapshotComparison
             .Where(change => change.From != change.To);
         var isTable = rounded.Where(change => !described.Contains(change.Name)).ToLookup(
             change => Table.ParseReference(change.To ?? change.From!) is not null);
-        var newWarnings = (second.Content.Warnings ?? []).Except(first.Content.Warnings ?? []);
-        List<string> sentences = [.. visible[true].Select(Describe), .. isTable[false].Select(Describe)];
-        sentences.AddRange(newWarnings.Select(warning => $"there is a new warning: {warning.TrimEnd('.')}"));
+        var newWarnings = (second.Content.Warnings ?? [])
+            .ExceptBy((first.Content.Warnings ?? []).Select(WarningKey.From), WarningKey.From);
+        var sentences = newWarnings.Select(warning => $"there is a new warning: {warning.TrimEnd('.')}").ToList();
+        sentences.AddRange([.. visible[true].Select(Describe), .. isTable[false].Select(Describe)]);
         sentences.AddRange(visible[false].Select(Describe));
         if (described.Count == 0)
         {

@@ -17,6 +17,10 @@ internal sealed class ConnectionsFile
     /// <summary>The length of a SHA-256 hash. RFC 2104, section 3, discourages shorter HMAC keys.</summary>
     private const int MinKeyLength = 32;
 
+    /// <summary>The shortest key that the Standard Webhooks specification allows.</summary>
+    private const int MinEncodedKeyBytes = 24;
+
+    private const string KeyPrefix = "whsec_";
     private const string UrlKey = "url";
     private const string SigningKey = "signingKey";
 
@@ -79,13 +83,26 @@ internal sealed class ConnectionsFile
             throw CreateError(entry, $"a webhook must have the keys '{UrlKey}' and '{SigningKey}', and no others");
         }
 
-        if (GetText(key).Length < MinKeyLength)
+        return new WebhookTarget(ParseWebhookUrl(url), ParseSigningKey(key));
+    }
+
+    private static byte[] ParseSigningKey(SpecEntry entry)
+    {
+        const string Advice = $"create one with: echo {KeyPrefix}$(openssl rand -base64 32)";
+        var text = GetText(entry);
+        if (!text.StartsWith(KeyPrefix, StringComparison.Ordinal))
         {
-            throw CreateError(
-                key, $"{SigningKey} needs at least {MinKeyLength} characters; create one with: openssl rand -hex 32");
+            return text.Length >= MinKeyLength
+                ? Encoding.UTF8.GetBytes(text)
+                : throw CreateError(entry, $"{SigningKey} needs at least {MinKeyLength} characters; {Advice}");
         }
 
-        return new WebhookTarget(ParseWebhookUrl(url), Encoding.UTF8.GetBytes(GetText(key)));
+        var encoded = text[KeyPrefix.Length..];
+        var padded = encoded.PadRight((encoded.Length + 3) / 4 * 4, '=');
+        var key = new byte[padded.Length];
+        return Convert.TryFromBase64String(padded, key, out var length) && length >= MinEncodedKeyBytes
+            ? key[..length]
+            : throw CreateError(entry, $"at least {MinEncodedKeyBytes} Base64 bytes must follow {KeyPrefix}; {Advice}");
     }
 
     private static Uri ParseWebhookUrl(SpecEntry entry) =>

@@ -37,7 +37,7 @@ internal static class MonitorRoutes
         changing.MapPost("{id}/pause", PauseAsync).ProducesErrors(404).WithName("pauseMonitor")
             .WithSummary("Pauses a monitor and cancels its runs.");
         changing.MapPost("{id}/resume", ResumeAsync).ProducesErrors(404).WithName("resumeMonitor")
-            .WithSummary("Resumes a paused monitor, which is pending until it has a new result.")
+            .WithSummary("Resumes a paused monitor, or confirms the doubtful data of a running one.")
             .RequireRateLimiting(RequestLimits.Submit);
         changing.MapDelete("{id}", RemoveAsync).Produces(204).ProducesErrors(404).WithName("removeMonitor")
             .WithSummary("Deletes a monitor with its history and its undelivered alerts.");

@@ -35,6 +35,14 @@ public class MonitoringTests
     }
 
     [Fact]
+    public void Every_alert_fires_in_a_test_for_promtool()
+    {
+        var tests = Repository.Read("tests/deploy/alert-rules.yaml");
+        Violations.AssertNone(Alerts.Select(a => a["alert"].Text)
+            .Where(name => !tests.Contains($"\"{name}\", alertstate=\"firing\"", StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public void Every_alert_has_a_runbook_with_three_steps()
     {
         var sections = OperationsGuide.ReadSections("Alerts");

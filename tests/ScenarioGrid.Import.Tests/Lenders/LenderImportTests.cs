@@ -221,18 +221,21 @@ public sealed class LenderImportTests
         Assert.Equal([3, 6000], ImportedBook.Read(result).GetPrices());
     }
 
-    [Fact]
-    public async Task A_deficit_and_a_grace_period_are_stated_in_the_stored_campaign()
+    [Theory]
+    [InlineData(1_713_000_000_000, 1_713_000)]
+    [InlineData(17_000_000, 0)]
+    public async Task A_deficit_is_bad_debt_unless_it_is_dust_and_a_grace_period_is_stated(long deficit, double dollars)
     {
         var aave = new FakeAave();
-        aave.Node.Define(FakeAave.Pool, "getReserveDeficit(address)", 1_713_000_000_000)
+        aave.Node.Define(FakeAave.Pool, "getReserveDeficit(address)", deficit)
             .Define(FakeAave.Pool, "getLiquidationGracePeriod(address)", aave.Node.Timestamp + 60);
 
         var campaign = ImportedBook.LoadCampaign(await aave.ImportAsync());
 
-        Assert.Equal(["INPUT_DATA", "INPUT_DATA"], campaign.Warnings.Select(warning => warning.Code));
-        Assert.Contains("1.713M USDC", campaign.Description, StringComparison.Ordinal);
-        Assert.Contains("1.713M USDC", campaign.Text, StringComparison.Ordinal);
+        var lender = campaign.Instances.Single(instance => instance.Name == "lending");
+        Assert.Equal(dollars, lender.Values[lender.Kind.IndexOf("initialBadDebt")], tolerance: 1.5);
+        Assert.Equal("INPUT_DATA", Assert.Single(campaign.Warnings).Code);
+        Assert.Contains("grace period", campaign.Description, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -33,6 +33,23 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 
         """;
 
+    private const string Lending = """
+        version: 1
+        campaign: lending
+        paths: 64
+        scenario:
+          horizon: 1h
+          tick: 5m
+          instances:
+            eth: {kind: gbm-market, spot: 2000 USD}
+            ethereum: {kind: proof-of-stake-chain, market: eth}
+            pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD}
+            feed: {kind: push-feed, chain: ethereum, market: eth}
+            lending: {from: lender, chain: ethereum, oracles: {ETH: feed}, routers: {ETH: pool}}
+        limits: [lending.badDebt.mean < 1M USD]
+
+        """;
+
     private const string Limits = "limits: [bridge.downtime.mean < 1d]\n";
     private const string Sweep = "sweep: {bridge.threshold: [7, 11, 18]}\n";
     private const string Campaign = Scenario + Limits + Sweep + "current: {}\n";
@@ -148,24 +165,45 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_deficit_fails_the_monitor_and_a_truncated_book_is_no_recovery_until_it_is_confirmed()
+    {
+        Task PushLenderAsync(int debtMillions, string deficit)
+        {
+            var lender = TestSnapshots.Lender(debtMillions);
+            var definition = $"{lender.Content.Definition}\ninitialBadDebt: {deficit}\n";
+            var snapshot = lender with { Content = new(definition, _cluster.Clock.GetUtcNow()) };
+            return SnapshotTransfer.PushAsync(_cluster.Registry, "lender", snapshot, Ann);
+        }
+
+        await StartAsync();
+        await PushLenderAsync(20, "900 USD");
+        await AddAsync(Lending);
+        await WaitForAsync(status => status.State == MonitorState.Pass);
+        await PushLenderAsync(20, "5M USD");
+        var failure = (await ReceiveAsync()).Data.Entry;
+        Assert.Equal((MonitorState.Fail, 5e6), (failure.State, failure.Limits[0].Value));
+
+        await PushLenderAsync(1, "0 USD");
+        var withheld = (await ReceiveAsync()).Data.Entry;
+        Assert.Equal((MonitorState.Fail, Verdict.Pass), (withheld.State, withheld.Limits[0].Verdict));
+        await Monitors.ResumeAsync("risk", Ann);
+        Assert.Equal(MonitorState.Pass, (await ReceiveAsync()).Data.Entry.State);
+    }
+
+    [Fact]
+    public async Task A_draft_does_not_pass_and_its_warning_leads_the_alert()
+    {
+        await StartAsync();
+        await AddAsync(Scenario + Limits + "draft: true\n");
+        var alert = await ReceiveAsync();
+        Assert.Equal(MonitorState.Conditional, alert.Data.Entry.State);
+        Assert.Contains("draft", alert.Text.Split('\n')[1]);
+    }
+
+    [Fact]
     public async Task The_terms_of_a_followed_book_may_be_cut_but_not_replaced()
     {
-        const string Lending = """
-            version: 1
-            campaign: lending
-            paths: 64
-            scenario:
-              horizon: 1h
-              tick: 5m
-              instances:
-                eth: {kind: gbm-market, spot: 2000 USD}
-                ethereum: {kind: proof-of-stake-chain, market: eth}
-                pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD}
-                feed: {kind: push-feed, chain: ethereum, market: eth}
-                lending: {from: lender, chain: ethereum, oracles: {ETH: feed}, routers: {ETH: pool}}
-            limits: [lending.badDebt.mean < 1M USD]
-
-            """;
         await StartAsync();
         await SnapshotTransfer.PushAsync(_cluster.Registry, "lender", TestSnapshots.Lender(10), Ann);
         string[] settings = ["liquidationThreshold: 70 %", "liquidationBonus: 6 %", "ltv: 60 %", "supplyCap: 1M USD"];

@@ -2,6 +2,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Monitors;
+using ScenarioGrid.Monitoring.Settings;
 
 namespace ScenarioGrid.Monitoring.Tests.Monitors;
 
@@ -65,7 +66,23 @@ public class MonitorFaultTests
     }
 
     [Fact]
-    public async Task A_long_outage_of_the_store_is_reported_while_it_lasts_and_recorded_afterwards()
+    public async Task A_quick_change_of_silo_is_no_outage()
+    {
+        var monitor = await CreateWithEntriesAsync(1);
+        for (var restart = 0; restart < 5; restart++)
+        {
+            await monitor.RunAfterAsync(TimeSpan.FromMinutes(1));
+            monitor.Restart();
+            await monitor.RunAfterAsync(TimeSpan.FromMinutes(3));
+        }
+
+        Assert.Empty(monitor.Received);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_long_outage_of_the_store_is_reported_while_it_lasts_and_recorded_afterwards(bool siloStops)
     {
         var monitor = await CreateWithEntriesAsync(1);
         monitor.IsStorageDown = true;
@@ -77,9 +94,15 @@ public class MonitorFaultTests
 
         monitor.IsStorageDown = false;
         monitor.GridError = null;
+        if (siloStops)
+        {
+            monitor.Restart();
+        }
+
         await monitor.RunAsync();
         Assert.Equal([MonitorState.Error, MonitorState.Pass], monitor.AlertedStates);
-        Assert.Equal(2, monitor.Received.Count);
+        Assert.Equal(siloStops ? 3 : 2, monitor.Received.Count);
+        Assert.Equal(monitor.Received[0].Id, (await monitor.ReadHistoryAsync())[1].Alerts[0].Id);
         Assert.Equal([MonitorState.Pass, MonitorState.Error, MonitorState.Pass],
             (await monitor.ReadHistoryAsync()).Select(entry => entry.State));
     }
@@ -97,9 +120,9 @@ public class MonitorFaultTests
         Assert.Equal([MonitorState.Error, MonitorState.Fail], monitor.AlertedStates);
     }
 
-    private static async Task<SimulatedMonitor> CreateWithEntriesAsync(int count)
+    private static async Task<SimulatedMonitor> CreateWithEntriesAsync(int count, MonitoringOptions? options = null)
     {
-        var monitor = new SimulatedMonitor();
+        var monitor = new SimulatedMonitor(options);
         await monitor.RunAsync();
         for (var entry = 1; entry < count; entry++)
         {
@@ -112,7 +135,9 @@ public class MonitorFaultTests
     /// <summary>Plays a failure, a sweep, stale data and a recovery across the end of a history page.</summary>
     private static async Task<(string Result, int Calls)> PlayAsync(int faultyCall, Fault fault)
     {
-        var monitor = await CreateWithEntriesAsync(MonitorHistory.PageSize - 2);
+        // The clock jumps by hours without steps, which a new silo would rightly record as an outage.
+        var options = new MonitoringOptions { MaxOutage = TimeSpan.FromHours(4) };
+        var monitor = await CreateWithEntriesAsync(MonitorHistory.PageSize - 2, options);
         var firstCall = monitor.Calls;
         monitor.Injected = (faultyCall < 0 ? -1 : firstCall + faultyCall, fault);
         await monitor.PushAndRunAsync(RunStatus.Fail);

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Monitoring.Tests.Monitors;
 public class MonitorProcessTests
 {
     [Fact]
-    public async Task Only_a_change_of_state_causes_an_alert_and_only_a_worse_result_a_sweep()
+    public async Task A_change_of_state_causes_an_alert_and_only_a_worse_result_a_sweep()
     {
         var monitor = await CreatePassingAsync();
         RunStatus[] verdicts =
@@ -260,7 +260,7 @@ public class MonitorProcessTests
     }
 
     [Fact]
-    public async Task An_idle_monitor_writes_nothing_and_waits_for_its_reminder()
+    public async Task An_idle_monitor_writes_nothing_between_heartbeats_and_waits_for_its_reminder()
     {
         var monitor = await CreatePassingAsync();
         var etag = monitor.Etag;

@@ -76,6 +76,15 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public bool IsWebhookDown { get; set; }
 
+    /// <summary>Returns true for the alerts that the webhook refuses.</summary>
+    public Func<AlertMessage, bool> Refuses { get; set; } = _ => false;
+
+    public Dictionary<string, double> Figures { get; } = [];
+
+    public string[] Warnings { get; set; } = [];
+
+    public bool IsReconciled { get; set; }
+
     public bool IsDisputed { get; set; }
 
     /// <summary>The error with which the grid responds, or null if it works.</summary>
@@ -175,6 +184,12 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
     public Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to) =>
         CallAsync<string[]>(() => [$"debt rose from {from.Version}M to {to.Version}M USD"]);
 
+    public Task<InputReading> ReadAsync(MonitorRecord monitor, MonitorInput input) => CallAsync(() =>
+    {
+        var figures = Figures.Select(item => new InstanceFigure(item.Key, item.Key, item.Value, $"{item.Value}"));
+        return new InputReading(input, [.. figures], Warnings, IsReconciled);
+    });
+
     public Task SubscribeAsync(MonitorRecord monitor) => CallAsync(() => true);
 
     public Task UnsubscribeAsync(MonitorRecord monitor) => CallAsync(() => true);
@@ -215,16 +230,17 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public Task<string?> SendAsync(string webhook, string id, byte[] body) => CallAsync(() =>
     {
-        if (IsWebhookDown)
+        var message = JsonSerializer.Deserialize<AlertMessage>(body, ApiDocuments.Options)!;
+        if (IsWebhookDown || Refuses(message))
         {
             return "the webhook responded with HTTP 503";
         }
 
-        Received.Add((id, JsonSerializer.Deserialize<AlertMessage>(body, ApiDocuments.Options)!));
+        Received.Add((id, message));
         return null;
     });
 
-    private void Restart()
+    public void Restart()
     {
         _isKilled = false;
         Load();

@@ -46,6 +46,16 @@ public sealed class MonitoringSettingsTests : IDisposable
         Assert.Equal(Encoding.UTF8.GetBytes(Key), options.Webhooks["risk-team"].SigningKey.ToArray());
     }
 
+    [Theory]
+    [InlineData("=")]
+    [InlineData("")]
+    public void A_key_in_the_standard_form_is_decoded(string padding)
+    {
+        var text = Valid.Replace(Key, "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8" + padding);
+        var key = MonitoringSettingsReader.Read(CreateSourceWithFile(text)).Webhooks["risk-team"].SigningKey;
+        Assert.Equal(Enumerable.Range(0, 32).Select(value => (byte)value), key.ToArray());
+    }
+
     [Fact]
     public void The_table_of_settings_shows_the_names_of_connections_and_no_secret()
     {
@@ -75,6 +85,8 @@ public sealed class MonitoringSettingsTests : IDisposable
     [InlineData("endpoints:\n  canary: http://a\n  canary: http://b", 3)]
     [InlineData("webhooks:\n  team: https://hooks/canary", 2)]
     [InlineData("webhooks:\n  team:\n    url: https://hooks/canary\n    signingKey: canary", 4)]
+    [InlineData("webhooks:\n  team:\n    url: https://hooks\n    signingKey: whsec_canary00", 4)]
+    [InlineData($"webhooks:\n  team:\n    url: https://hooks\n    signingKey: whsec_{Key}", 4)]
     [InlineData($"webhooks:\n  team:\n    url: https://me:canary@hooks\n    signingKey: {Key}", 3)]
     [InlineData($"webhooks:\n  team: {{url: 'https://hooks', signingKey: {Key}, canary: 1}}", 2)]
     public void An_error_in_the_connections_file_gives_the_line_and_does_not_quote_it(string text, int line)

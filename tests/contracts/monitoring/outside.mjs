@@ -1,13 +1,14 @@
 // The servers that the silos contact: a proxy of the chain's node, and a receiver of alerts.
 // Each silo gets its own URLs, so a request shows which silo hosts the grain that sent it.
-import { createHmac, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import http from 'node:http';
+import { Webhook } from 'standardwebhooks';
 
 export class OutsideServers {
   /** The secret part of the URLs, and the key of the signatures. Neither may appear in a log. */
   urlKey = randomBytes(16).toString('hex');
-  signingKey = randomBytes(32).toString('hex');
+  signingKey = `whsec_${randomBytes(32).toString('base64')}`;
 
   /** The accepted alerts in the order of arrival, each as { id, payload }. Repetitions are included. */
   alerts = [];
@@ -63,13 +64,12 @@ export class OutsideServers {
   }
 
   #acceptAlert(headers, body) {
-    const id = headers['webhook-id'];
-    const signed = `${id}.${headers['webhook-timestamp']}.${body}`;
-    const signature = createHmac('sha256', this.signingKey).update(signed).digest('base64');
-    const isSigned = headers['webhook-signature'] === `v1,${signature}`;
-    if (isSigned) {
-      this.alerts.push({ id, payload: JSON.parse(body) });
+    try {
+      this.alerts.push({ id: headers['webhook-id'], payload: new Webhook(this.signingKey).verify(body, headers) });
+      return true;
+    } catch (error) {
+      console.error(`The Standard Webhooks library rejected an alert: ${error.message}`);
+      return false;
     }
-    return isSigned;
   }
 }

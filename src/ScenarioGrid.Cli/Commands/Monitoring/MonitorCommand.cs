@@ -25,7 +25,7 @@ internal static class MonitorCommand
             CreateShow(),
             CreateChange("pause", "Pause a monitor and cancel its runs.",
                 (connection, name) => connection.Monitors.PauseAsync(name, connection.Caller)),
-            CreateChange("resume", "Resume a paused monitor.",
+            CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.",
                 (connection, name) => connection.Monitors.ResumeAsync(name, connection.Caller)),
             new MonitoringArguments().CreateRemoveCommand(
                 "Delete a monitor with its history. Its completed runs remain.", Subject, "its history",

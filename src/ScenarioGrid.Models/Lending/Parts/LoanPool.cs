@@ -30,6 +30,12 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         /// <summary>Initial balance of the insurance fund (assumed).</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(1e6);
 
+        /// <summary>
+        /// Bad debt that was realised before the start and is not covered yet, such as Aave's deficits. It counts in
+        /// badDebt, and falls on the funds and the depositors like any later loss.
+        /// </summary>
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialBadDebt { get; init; } = new(0);
+
         /// <summary>Initial utilisation: debt divided by the sum of debt and cash (assumed).</summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> InitialUtilisation { get; init; } = new(0.7);
 
@@ -141,6 +147,16 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Waterfall.Fund[i] = p.InitialInsuranceFund;
         Insurance[i] = p.InitialInsuranceFund;
         Utilisation[i] = p.InitialUtilisation;
+        if (p.InitialBadDebt > 0)
+        {
+            // The lost loans were funded by deposits, in addition to the cash and the open loans.
+            Vec loss = p.InitialBadDebt;
+            Deposits[i] += loss;
+            BadDebtRealised[i] = loss;
+            Waterfall.BadDebt[i] = loss;
+            AllocateLoss(loss, debtUnitPrice: 1, priceRatio: 1, i);
+            PublishCover(debtUnitPrice: 1, priceRatio: 1, i);
+        }
     }
 
     /// <summary>

@@ -111,6 +111,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         RowBorrowers.Start(tick, i);
         AssetCaps.Start(i);
         LoanPool.Start(i);
+        PriceFactors.AttributeInitialLoss(LoanPool.BadDebtRealised[i], i);
         AssetCash.Start(i);
         KeeperBidding.Start(i);
         LiquidatableAtStart[i] = Book.LiquidatableDebt;

@@ -382,6 +382,9 @@ internal sealed class PriceFactors : Part
         }
     }
 
+    /// <summary>Assigns the bad debt from before the start to the dollar, like all debt without collateral.</summary>
+    public void AttributeInitialLoss(Vec badDebt, int i) => Balances[_dollar].BadDebt[i] = badDebt;
+
     /// <summary>Divides interest on bad debt among the factors, in proportion to their bad debt so far.</summary>
     public void AttributeInterest(Vec interest, int i)
     {

@@ -117,7 +117,7 @@ public sealed class MonitorView(
         public string Details => Delivery switch
         {
             { DeliveredAt: { } time } => MonitorText.FormatTime(time),
-            { State: AlertDeliveryState.Superseded } => "Too many alerts were waiting. A later one replaces it.",
+            { State: AlertDeliveryState.Superseded } => "The webhook did not accept it. A later alert replaces it.",
             { Error: { } error } => $"Delivery will be attempted again. Latest error: {error}",
             _ => "",
         };

@@ -51,6 +51,18 @@ public abstract class LendingRulesTests(LenderForm form)
         Assert.Equal(isWrittenOff, rig["badDebtRealised"] > 0);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(80_000)]
+    public void An_initial_loss_is_bad_debt_and_falls_on_the_fund_before_the_depositors(double fund)
+    {
+        var rig = new RulesRig(form, CreateBook(Weth), [("initialBadDebt", 50_000), ("initialInsuranceFund", fund)]);
+        StepAtHealth(rig, InitialHealth);
+        Assert.Equal(50_000, rig["badDebt"], 1e-6);
+        Assert.Equal(Math.Min(fund, 50_000), rig["insuranceDraw"], 1e-6);
+        Assert.Equal(fund == 0, rig["haircut"] > 0);
+    }
+
     [Fact]
     public void Collateral_that_is_pledged_later_adds_to_the_cash()
     {

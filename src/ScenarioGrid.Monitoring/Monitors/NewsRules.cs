@@ -1,0 +1,113 @@
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Monitoring.Alerts;
+using ScenarioGrid.Monitoring.Snapshots;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>The rules for what deserves an alert although the verdict is the same.</summary>
+/// <remarks>
+/// A result is compared with what the receivers were last told, so a slow drift is reported too. A warning or a breach
+/// is remembered for a day after it has gone, so one that comes and goes is reported once. All thresholds are assumed.
+/// </remarks>
+internal static class NewsRules
+{
+    /// <summary>The factor by which the excess over a limit must grow.</summary>
+    private const double MinGrowthFactor = 1.5;
+
+    /// <summary>The share of the limit by which the excess must also grow.</summary>
+    private const double MinGrowthShare = 0.25;
+
+    private const int MaxSeenWarnings = 4096;
+    private const int MaxListedWarnings = 12;
+    private const int MaxWarningsInReason = 3;
+    private const int MaxWarningLength = 300;
+
+    private static readonly TimeSpan Memory = TimeSpan.FromDays(1);
+
+    /// <summary>Returns true if a further limit is breached, or a breach is much larger than was reported.</summary>
+    public static bool HasWorsened(this MonitorRecord monitor, LimitReading[] limits) => limits.Where(IsBreached)
+        .Any(limit => monitor.FindBreach(limit) is not { } known || HasGrown(limit, known.Excess));
+
+    /// <summary>Returns the summary of an outcome, followed by its most important warnings.</summary>
+    public static string Explain(RunProgress.Completed outcome, bool isWorse)
+    {
+        var summary = isWorse ? $"the result is worse than last reported: {outcome.Summary}" : outcome.Summary;
+        var warnings = List(outcome.Warnings, MaxWarningsInReason).Select(warning => warning.TrimEnd('.'));
+        return outcome.Warnings.Length == 0
+            ? summary
+            : summary + AlertMessage.WarningsSeparator + string.Join("; ", warnings);
+    }
+
+    /// <summary>Adds warnings to an entry, divided into new and known ones.</summary>
+    public static MonitorEntry AddWarnings(this MonitorRecord monitor, MonitorEntry entry, string[] warnings)
+    {
+        var isKnown = warnings.ToLookup(warning => monitor.SeenWarnings.ContainsKey(WarningKey.From(warning)));
+        return entry with
+        {
+            NewWarnings = List([.. isKnown[false]], MaxListedWarnings),
+            KnownWarnings = List([.. isKnown[true]], MaxListedWarnings),
+        };
+    }
+
+    /// <summary>Records the warnings and breaches of an evaluation, which may or may not have been reported.</summary>
+    public static MonitorRecord Remember(
+        this MonitorRecord monitor, RunProgress.Completed outcome, bool isReported, DateTimeOffset now)
+    {
+        KnownBreach Update(LimitReading limit)
+        {
+            var present = new KnownBreach(limit.Text, GetExcess(limit), now);
+            if (isReported || monitor.FindBreach(limit) is not { } known)
+            {
+                return present;
+            }
+
+            if (present.Excess >= known.Excess)
+            {
+                return known with { Time = now };
+            }
+
+            return now - known.Time < Memory ? known : present;
+        }
+
+        var recent = monitor.Breaches.Where(breach => !isReported && now - breach.Time < Memory);
+        var breaches = outcome.Limits.Where(IsBreached).Select(Update).UnionBy(recent, breach => breach.Limit);
+        var seen = outcome.Warnings.Select(warning => KeyValuePair.Create(WarningKey.From(warning), now))
+            .UnionBy(monitor.SeenWarnings.Where(old => now - old.Value < Memory), warning => warning.Key);
+        return monitor with { Breaches = [.. breaches], SeenWarnings = seen.Take(MaxSeenWarnings).ToDictionary() };
+    }
+
+    private static KnownBreach? FindBreach(this MonitorRecord monitor, LimitReading limit) =>
+        Array.Find(monitor.Breaches, breach => breach.Limit == limit.Text);
+
+    private static bool IsBreached(LimitReading limit) => limit.Verdict == Verdict.Fail;
+
+    private static double GetExcess(LimitReading limit) => Math.Abs((limit.Value ?? limit.Limit) - limit.Limit);
+
+    private static bool HasGrown(LimitReading limit, double knownExcess)
+    {
+        // An availability of at least 99 % is a limit of 1 % on its complement.
+        var isNearOne = limit.Unit == "fraction" && Math.Abs(1 - limit.Limit) < limit.Limit;
+        var scale = Math.Abs(isNearOne ? 1 - limit.Limit : limit.Limit);
+        return GetExcess(limit) > Math.Max(MinGrowthFactor * knownExcess, knownExcess + MinGrowthShare * scale);
+    }
+
+    private static string[] List(string[] warnings, int maxCount)
+    {
+        var shown = warnings.Take(maxCount).Select(warning => MonitorRules.Shorten(warning, MaxWarningLength));
+        var omitted = warnings.Length - maxCount;
+        return omitted > 0 ? [.. shown, FormattableString.Invariant($"further warnings: {omitted}")] : [.. shown];
+    }
+}
+
+/// <summary>A breach of a limit that has been reported.</summary>
+/// <param name="Limit">The text of the limit.</param>
+/// <param name="Excess">The distance of the value from the limit, in base units.</param>
+/// <param name="Time">The last time at which the breach was at least this large.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.KnownBreach")]
+[Immutable]
+internal sealed record KnownBreach(
+    [property: Id(0)] string Limit,
+    [property: Id(1)] double Excess,
+    [property: Id(2)] DateTimeOffset Time);

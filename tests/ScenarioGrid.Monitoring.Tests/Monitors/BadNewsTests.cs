@@ -1,0 +1,151 @@
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Monitoring.Monitors;
+
+namespace ScenarioGrid.Monitoring.Tests.Monitors;
+
+/// <summary>Tests that bad news reaches the receivers once, and that doubtful good news does not.</summary>
+public class BadNewsTests
+{
+    private readonly SimulatedMonitor _monitor = new(hasSweep: false);
+
+    [Theory]
+    [InlineData(new[] { 1300, 431_000 }, new[] { 1300, 431_000 })]
+    [InlineData(new[] { 1000, 1200, 1400, 1600, 1800, 2100, 2400 }, new[] { 1000, 1600, 2400 })]
+    [InlineData(new[] { 1000, 3000, 1000, 3000, 1000, 3100 }, new[] { 1000, 3000 })]
+    [InlineData(new[] { 101, 103, 109, 120 }, new[] { 101 })]
+    [InlineData(new[] { 9900, 10_100, 9900, 10_100 }, new[] { 9900, 10_100 })]
+    [InlineData(new[] { 9000, 50, 200, 900 }, new[] { 9000, 50, 200, 900 })]
+    public async Task A_failure_is_reported_again_if_it_grows_or_breaches_another_limit(int[] losses, int[] reported)
+    {
+        foreach (var loss in losses)
+        {
+            await PushLossAsync(loss);
+        }
+
+        Assert.Equal(reported, _monitor.Alerts.Select(alert => (int)alert.Data.Entry.Limits[0].Value!));
+    }
+
+    [Fact]
+    public async Task A_loss_that_returns_after_a_day_is_reported_again()
+    {
+        await PushLossAsync(9000);
+        for (var hour = 0; hour < 25; hour++)
+        {
+            _monitor.Now += TimeSpan.FromHours(1);
+            await PushLossAsync(200);
+        }
+
+        await PushLossAsync(9000);
+        Assert.Equal([MonitorState.Fail, MonitorState.Fail], _monitor.AlertedStates);
+    }
+
+    [Fact]
+    public async Task A_warning_of_the_run_leads_one_alert_although_it_comes_and_goes_with_other_figures()
+    {
+        await PushLossAsync(0);
+        await PushLossAsync(0, "the error is 7 %");
+        await PushLossAsync(0);
+        await PushLossAsync(0, "the error is 12.5 %");
+        Assert.Contains("7 %", Assert.Single(_monitor.Alerts).Text.Split('\n')[1]);
+        Assert.Contains("12.5 %", _monitor.Stored.Value!.Assess(_monitor.Now).Reason);
+    }
+
+    [Fact]
+    public async Task A_new_warning_of_the_snapshot_withholds_the_pass_until_it_ends_or_is_confirmed()
+    {
+        foreach (var module in new[] { "0x11", "0x12", "0x12" })
+        {
+            _monitor.Warnings = [$"The module {module} can move all funds."];
+            await PushLossAsync(0);
+        }
+
+        Assert.Contains("0x12", Assert.Single(_monitor.Alerts).Text.Split('\n')[1]);
+        await ConfirmAsync();
+        _monitor.Warnings = ["WETH is paused."];
+        await PushLossAsync(0);
+        _monitor.Warnings = [];
+        await PushLossAsync(0);
+        Assert.Equal([MonitorState.Conditional, MonitorState.Pass, MonitorState.Conditional, MonitorState.Pass],
+            _monitor.AlertedStates);
+    }
+
+    [Theory]
+    [InlineData("debt", 5, false, MonitorState.Fail)]
+    [InlineData("debt", 5, true, MonitorState.Pass)]
+    [InlineData("debt", 70, false, MonitorState.Pass)]
+    [InlineData("borrowers", 70, false, MonitorState.Fail)]
+    [InlineData("supplied", 100_000, false, MonitorState.Fail)]
+    [InlineData("depth200Bps", 100_000, false, MonitorState.Fail)]
+    [InlineData("price.WETH", 100_000, true, MonitorState.Fail)]
+    public async Task A_recovery_after_a_jump_needs_a_confirmation_and_a_repetition_is_none(
+        string figure, double value, bool isReconciled, MonitorState expected)
+    {
+        _monitor.IsReconciled = isReconciled;
+        _monitor.Figures[figure] = 100;
+        await PushLossAsync(1000);
+        for (var hour = 0; hour < 30; hour++)
+        {
+            _monitor.Now += TimeSpan.FromHours(1);
+            _monitor.Figures[figure] = value + hour % 2;
+            await PushLossAsync(0);
+        }
+
+        Assert.Equal([MonitorState.Fail, expected], _monitor.AlertedStates);
+        await ConfirmAsync();
+        Assert.Equal(MonitorState.Pass, await _monitor.GetStateAsync());
+    }
+
+    [Fact]
+    public async Task A_jump_in_several_steps_withholds_a_pass_but_no_failure_and_ends_with_whole_data()
+    {
+        foreach (var (debt, loss) in new[] { (100, 0), (75, 0), (55, 0), (40, 0), (40, 1000), (40, 0), (98, 0) })
+        {
+            _monitor.Figures["debt"] = debt;
+            await PushLossAsync(loss);
+            Assert.Equal(debt > 50, await _monitor.GetStateAsync() == MonitorState.Pass);
+        }
+
+        Assert.Equal([MonitorState.Conditional, MonitorState.Fail, MonitorState.Pass], _monitor.AlertedStates);
+    }
+
+    [Fact]
+    public async Task Refused_alerts_neither_delay_a_later_one_nor_arrive_after_it()
+    {
+        _monitor.Refuses = alert => alert.Data.Entry.State != MonitorState.Fail;
+        await _monitor.PushAndRunAsync(RunStatus.Undecided);
+        await _monitor.PushAndRunAsync(RunStatus.Pass);
+        for (var attempt = 0; attempt < 10; attempt++)
+        {
+            await _monitor.RunAfterAsync(TimeSpan.FromMinutes(5));
+        }
+
+        Assert.Equal(2, _monitor.Stored.Value!.CountPending());
+        await _monitor.PushAndRunAsync(RunStatus.Fail);
+        Assert.Equal(2, Assert.Single(_monitor.Alerts).Data.SupersededAlerts);
+        Assert.Equal([AlertDeliveryState.Superseded, AlertDeliveryState.Superseded, AlertDeliveryState.Delivered],
+            (await _monitor.ReadHistoryAsync()).Select(entry => entry.Alerts[0].State));
+    }
+
+    private async Task ConfirmAsync()
+    {
+        await _monitor.Stored.UpdateAsync(record => record!.Confirm());
+        await _monitor.RunAsync();
+    }
+
+    /// <summary>Evaluates a snapshot whose loss has the limits 100 and 10,000.</summary>
+    private Task PushLossAsync(int loss, params string[] warnings)
+    {
+        LimitReading Read(int limit) =>
+            new($"loss < {limit}", "loss", "<", limit, "USD", loss < limit ? Verdict.Pass : Verdict.Fail)
+            {
+                Value = loss,
+            };
+        var status = loss < 100 ? RunStatus.Pass : RunStatus.Fail;
+        _monitor.Outcome = _ => new RunProgress.Completed(status, "", [Read(100), Read(10_000)])
+        {
+            Warnings = warnings,
+        };
+        return _monitor.PushAndRunAsync(status);
+    }
+}
