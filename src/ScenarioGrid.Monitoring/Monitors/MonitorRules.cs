@@ -75,7 +75,8 @@ internal static class MonitorRules
     public static MonitorRecord RecordExpiry(this MonitorRecord monitor, DateTimeOffset now)
     {
         var oldest = FindOldest(monitor.Result?.Inputs ?? monitor.Observed.Inputs);
-        var expiry = (oldest.DataTime + monitor.Definition.MaxDataAge).AddTicks(1);        return monitor.RecordState(monitor.Backdate(expiry, now));
+        var expiry = (oldest.DataTime + monitor.Definition.MaxDataAge).AddTicks(1);
+        return monitor.RecordState(monitor.Backdate(expiry, now));
     }
 
     /// <summary>Records an outage that could not be stored while it lasted, if the heartbeat is old enough.</summary>
@@ -144,7 +145,8 @@ internal static class MonitorRules
             Inputs = run.Inputs,
             Limits = outcome.Limits,
             Changes = changes,
-        };        entry = monitor.AddWarnings(entry, outcome.Warnings);
+        };
+        entry = monitor.AddWarnings(entry, outcome.Warnings);
 
         // These are reported even if the state stays the same, as it does on stale data.
         var isNews = isNewVerdict || isWorse || (entry.NewWarnings.Length > 0 && monitor.LastEvaluation is not null);
