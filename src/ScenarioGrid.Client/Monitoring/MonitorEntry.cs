@@ -28,7 +28,7 @@ public sealed record MonitorEntry(
 
     /// <summary>
     /// The verdict of the run, or null if no run has completed. It can be a pass although <see cref="State"/> is not,
-    /// because the data is stale. While a better verdict is withheld, it is the one that the monitor reports.
+    /// because the data is stale or awaits confirmation.
     /// </summary>
     [Id(7)]
     public RunStatus? RunStatus { get; init; }

@@ -63,14 +63,14 @@ internal static class ConfirmationRules
 
     private static RunProgress.Completed Withhold(MonitorRecord monitor, RunProgress.Completed outcome, bool hasJump)
     {
-        var previous = hasJump ? monitor.LastEvaluation?.RunStatus : null;
-        RunStatus[] candidates = [outcome.Status, RunStatus.Conditional, previous ?? RunStatus.Pass];
+        var previous = hasJump ? monitor.GetLastVerdict() : RunStatus.Pass;
+        RunStatus[] candidates = [outcome.Status, RunStatus.Conditional, previous];
         var status = candidates.MaxBy(MonitorRules.GetSeverity);
         var summary = $"a better verdict is withheld, because the data has {(hasJump ? "jumped" : "a new warning")}; "
             + $"correct the data, or confirm it with 'scenariogrid monitor resume {monitor.Definition.Name}'";
         return status == outcome.Status
             ? outcome
-            : outcome with { Status = status, Summary = summary, IsWithheld = true };
+            : outcome with { Status = status, Summary = summary, Withheld = outcome.Status };
     }
 
     private static InputBaseline ToBaseline(InputReading reading) => new(

@@ -168,6 +168,13 @@ internal sealed record MonitorRecord
     [Id(35)]
     public long Outages { get; init; }
 
+    /// <summary>The verdict that stands while the better one of the latest run is withheld, or null.</summary>
+    [Id(36)]
+    public RunStatus? HeldVerdict { get; init; }
+
+    /// <summary>Returns the verdict that the latest evaluation reported, or a pass before the first.</summary>
+    public RunStatus GetLastVerdict() => HeldVerdict ?? LastEvaluation?.RunStatus ?? RunStatus.Pass;
+
     /// <summary>Returns the identity under which the monitor works. It has no rights to the data of other owners.
     /// </summary>
     public Caller GetCaller() => new(Owner, Role.Submitter);

@@ -84,7 +84,7 @@ internal static class MonitorRules
     /// and any other silo later adds the entry with the same alert.</remarks>
     public static MonitorRecord RecordGap(this MonitorRecord monitor, TimeSpan maxGap, DateTimeOffset now)
     {
-        if (monitor.Heartbeat is not { } heartbeat || now - heartbeat < maxGap)
+        if (monitor is not { Heartbeat: { } heartbeat, Definition.Webhooks.Length: > 0 } || now - heartbeat < maxGap)
         {
             return monitor;
         }
@@ -124,7 +124,7 @@ internal static class MonitorRules
         this MonitorRecord monitor, RunProgress.Completed outcome, string[] changes, DateTimeOffset now)
     {
         var run = monitor.Evaluation!;
-        var previousStatus = monitor.LastEvaluation?.RunStatus ?? RunStatus.Pass;
+        var previousStatus = monitor.GetLastVerdict();
         var isNewVerdict = outcome.Status != previousStatus;
         var isWorse = !isNewVerdict && monitor.HasWorsened(outcome.Limits);
         var explanation = Shorten(NewsRules.Explain(outcome, isWorse));
@@ -141,7 +141,7 @@ internal static class MonitorRules
         var entry = next.CreateEntry(MonitorEntryKind.Evaluation, state, reason, now) with
         {
             Run = run.Id,
-            RunStatus = outcome.Status,
+            RunStatus = outcome.Withheld ?? outcome.Status,
             Inputs = run.Inputs,
             Limits = outcome.Limits,
             Changes = changes,
@@ -150,7 +150,11 @@ internal static class MonitorRules
 
         // These are reported even if the state stays the same, as it does on stale data.
         var isNews = isNewVerdict || isWorse || (entry.NewWarnings.Length > 0 && monitor.LastEvaluation is not null);
-        next = next.Remember(outcome, isNews, now).Append(entry, alwaysAlerts: isNews) with { LastEvaluation = entry };
+        next = next.Remember(outcome, isNews, now).Append(entry, alwaysAlerts: isNews) with
+        {
+            LastEvaluation = entry,
+            HeldVerdict = outcome.Withheld is null ? null : outcome.Status,
+        };
         if (!isNews && state == monitor.State)
         {
             return next with { RoutineRuns = [.. next.RoutineRuns, run.Id] };
@@ -162,7 +166,7 @@ internal static class MonitorRules
         }
 
         var needsSweep = isWorse || GetSeverity(outcome.Status) > GetSeverity(previousStatus);
-        if (!next.HasSweep || !needsSweep || outcome.IsWithheld)
+        if (!next.HasSweep || !needsSweep || outcome.Withheld is not null)
         {
             return next;
         }

@@ -26,7 +26,7 @@ internal abstract record RunProgress
         /// <summary>The warnings about the run and its inputs, most important first.</summary>
         public string[] Warnings { get; init; } = [];
 
-        /// <summary>True if the status is worse than that of the run, because its inputs are not confirmed.</summary>
-        public bool IsWithheld { get; init; }
+        /// <summary>The better status of the run that unconfirmed inputs withhold, or null.</summary>
+        public RunStatus? Withheld { get; init; }
     }
 }
