@@ -222,8 +222,8 @@ public sealed class LenderImportTests
     }
 
     [Theory]
-    [InlineData(1_713_000_000_000, 1_713_000)]
-    [InlineData(17_000_000, 0)]
+    [InlineData(1_713_000_000, 1713 * (2000 + 1))]
+    [InlineData(17_000, 0)]
     public async Task A_deficit_is_bad_debt_unless_it_is_dust_and_a_grace_period_is_stated(long deficit, double dollars)
     {
         var aave = new FakeAave();

@@ -149,13 +149,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Utilisation[i] = p.InitialUtilisation;
         if (p.InitialBadDebt > 0)
         {
-            // The lost loans were funded by deposits, in addition to the cash and the open loans.
-            Vec loss = p.InitialBadDebt;
-            Deposits[i] += loss;
-            BadDebtRealised[i] = loss;
-            Waterfall.BadDebt[i] = loss;
-            AllocateLoss(loss, debtUnitPrice: 1, priceRatio: 1, i);
-            PublishCover(debtUnitPrice: 1, priceRatio: 1, i);
+            StartWithLoss(p.InitialBadDebt, i);
         }
     }
 
@@ -269,6 +263,26 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         {
             Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
         }
+    }
+
+    /// <summary>Allocates the bad debt from before the start.</summary>
+    private void StartWithLoss(Vec loss, int i)
+    {
+        // Initialisation has several passes, and each must begin with untouched funds.
+        Stake[i] = p.SafetyStake * p.SafetyShare;
+        MintLeft[i] = p.MintCapacity;
+        Minted[i] = 0;
+        Waterfall.InsuranceDraw[i] = 0;
+        Uncovered[i] = 0;
+        Haircut[i] = 0;
+
+        // The lost loans were funded by deposits, in addition to the cash and the open loans.
+        Deposits[i] += loss;
+        BadDebtRealised[i] = loss;
+        Waterfall.BadDebt[i] = loss;
+        AllocateLoss(loss, debtUnitPrice: 1, priceRatio: 1, i);
+        UsdIn[i] = 0;
+        PublishCover(debtUnitPrice: 1, priceRatio: 1, i);
     }
 
     /// <summary>Deducts a loss from all deposits if losses are socialised. A negative loss restores them.</summary>
