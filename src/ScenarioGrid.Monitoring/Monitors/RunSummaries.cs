@@ -9,6 +9,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Monitoring.Monitors;
@@ -45,7 +46,12 @@ internal static class RunSummaries
             _ => "the check of the time step or of an attacker's tactics prevents a pass; see the report of the run",
         };
         summary = string.Join("; ", CampaignAdjustments.List(campaign).Prepend(summary));
-        return new RunProgress.Completed(status, summary, limits);
+        var unnamed = new Provenance("", "", "", "", "");
+        var outcome = new RunOutcome(campaign, state.Grid, state.Results, state.Frontier, assessment, unnamed)
+        {
+            Evidence = state.Evidence,
+        };
+        return new RunProgress.Completed(status, summary, limits) { Warnings = [.. RunWarnings.List(outcome)] };
     }
 
     /// <summary>Describes the recommendation of a sweep.</summary>

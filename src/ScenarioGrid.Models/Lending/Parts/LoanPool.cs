@@ -30,6 +30,12 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         /// <summary>Initial balance of the insurance fund (assumed).</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(1e6);
 
+        /// <summary>
+        /// Bad debt that was realised before the start and is not covered yet, such as Aave's deficits. It counts in
+        /// badDebt, and falls on the funds and the depositors like any later loss.
+        /// </summary>
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialBadDebt { get; init; } = new(0);
+
         /// <summary>Initial utilisation: debt divided by the sum of debt and cash (assumed).</summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> InitialUtilisation { get; init; } = new(0.7);
 
@@ -141,6 +147,10 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Waterfall.Fund[i] = p.InitialInsuranceFund;
         Insurance[i] = p.InitialInsuranceFund;
         Utilisation[i] = p.InitialUtilisation;
+        if (p.InitialBadDebt > 0)
+        {
+            StartWithLoss(p.InitialBadDebt, i);
+        }
     }
 
     /// <summary>
@@ -253,6 +263,26 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         {
             Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
         }
+    }
+
+    /// <summary>Allocates the bad debt from before the start.</summary>
+    private void StartWithLoss(Vec loss, int i)
+    {
+        // Initialisation has several passes, and each must begin with untouched funds.
+        Stake[i] = p.SafetyStake * p.SafetyShare;
+        MintLeft[i] = p.MintCapacity;
+        Minted[i] = 0;
+        Waterfall.InsuranceDraw[i] = 0;
+        Uncovered[i] = 0;
+        Haircut[i] = 0;
+
+        // The lost loans were funded by deposits, in addition to the cash and the open loans.
+        Deposits[i] += loss;
+        BadDebtRealised[i] = loss;
+        Waterfall.BadDebt[i] = loss;
+        AllocateLoss(loss, debtUnitPrice: 1, priceRatio: 1, i);
+        UsdIn[i] = 0;
+        PublishCover(debtUnitPrice: 1, priceRatio: 1, i);
     }
 
     /// <summary>Deducts a loss from all deposits if losses are socialised. A negative loss restores them.</summary>
