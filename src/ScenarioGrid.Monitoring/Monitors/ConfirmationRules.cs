@@ -1,4 +1,3 @@
-using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Snapshots;
 
