@@ -20,6 +20,7 @@ public partial class ReferenceCaseTests
 {
     private const string Models = "src/ScenarioGrid.Models";
     private const string Numerics = "src/ScenarioGrid.Kernel/Numerics";
+    private const string RateCurve = "src/ScenarioGrid.Kernel/Positions/RateCurve.cs";
     private const string Tests = "tests/ScenarioGrid.Models.Tests";
     private const string KernelTests = "tests/ScenarioGrid.Tests/Kernel";
     private const string Oracles = Tests + "/References/";
@@ -104,7 +105,7 @@ public partial class ReferenceCaseTests
         var engine = SourceFile.Read(Engine);
         var shared = Product.Where(file => file.Path.Split('/').Intersect(["Parts", "Formulas", "Numerics"]).Any());
         var bases = Product.Where(file => file.Name == kind.Type.BaseType!.Name);
-        return Reach([own, engine, .. bases], [.. shared]);
+        return Reach([own, engine, .. bases], [.. shared, SourceFile.Read(RateCurve)]);
     }
 
     /// <summary>Returns the roots and the candidates whose types they name, directly or through others.</summary>

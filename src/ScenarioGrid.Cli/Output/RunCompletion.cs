@@ -14,14 +14,16 @@ internal static class RunCompletion
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, int workers, CancellationToken stop)
     {
         await DecideAsync(folder, workers, stop);
-        return folder.IsLarge ? null : await RunCancellableAsync(WriteReports, stop);
-
-        RunOutcome WriteReports()
+        if (folder.IsLarge)
         {
-            var outcome = StoredRun.AnalyseCompleted(folder, folder.Manifest.DisputedCells);
-            RunWriter.Write(folder, outcome);
-            return outcome;
+            return null;
         }
+
+        // Only the analysis may be abandoned, because nothing may be written after the folder is unlocked.
+        var disputed = folder.Manifest.DisputedCells;
+        var outcome = await RunCancellableAsync(() => StoredRun.AnalyseCompleted(folder, disputed), stop);
+        RunWriter.Write(folder, outcome);
+        return outcome;
     }
 
     /// <summary>Gathers and stores the evidence for the decision of a run, unless it is stored already.</summary>

@@ -24,7 +24,8 @@ public sealed partial class CampaignSchema
     private const string NumberPattern = @"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
     private const string NameOrSlot = Name + @"(\.[A-Za-z0-9_-]+)*";
     private const string Sum = @$"([^*+]+\* *)?{NameOrSlot}( *\+ *([^*+]+\* *)?{NameOrSlot})*";
-    private const string Measure = NameOrSlot + @"\.[a-z]+[0-9.]*";
+    /// <summary>A measure with its statistic, or an exact figure, which may end in any token symbol.</summary>
+    private const string Measure = Name + @"\.[^ <>]+";
 
     private static readonly JsonSerializerOptions Indented = new()
     {
