@@ -41,7 +41,8 @@ internal static class MonitorPrinter
     /// <summary>Prints the state, the latest results and the history of a monitor.</summary>
     public static void Print(MonitorStatus status, MonitorEntry[] history, Terminal terminal)
     {
-        PrintStatus(status, terminal);
+        // The evaluation lists the warnings.
+        PrintStatus(status with { Reason = status.Reason.Split(MonitorEntry.WarningsSeparator)[0] }, terminal);
         if (status.LastEvaluation is { } evaluation)
         {
             var isCurrent = status.State is not (MonitorState.Stale or MonitorState.Error or MonitorState.Paused

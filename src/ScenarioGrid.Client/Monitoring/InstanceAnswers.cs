@@ -30,4 +30,13 @@ public sealed record InstanceFigure(
     [property: Id(0)] string Name,
     [property: Id(1)] string Label,
     [property: Id(2)] double Value,
-    [property: Id(3)] string Text);
+    [property: Id(3)] string Text)
+{
+    /// <summary>For the price of an asset, the price factor that the asset follows. Otherwise null.</summary>
+    [Id(4)]
+    public string? Factor { get; init; }
+
+    /// <summary>For the price of an asset, the dollars supplied and borrowed in it. Otherwise null.</summary>
+    [Id(5)]
+    public double? HeldValue { get; init; }
+}

@@ -22,6 +22,9 @@ public sealed record MonitorEntry(
     [property: Id(4)] MonitorState PreviousState,
     [property: Id(5)] string Reason)
 {
+    /// <summary>The text before the first warnings at the end of a reason.</summary>
+    public const string WarningsSeparator = ". Warnings: ";
+
     /// <summary>The id of the campaign that was run, or null. The run may have been removed since.</summary>
     [Id(6)]
     public string? Run { get; init; }
@@ -56,4 +59,8 @@ public sealed record MonitorEntry(
     /// <summary>The other warnings about the snapshots and the run.</summary>
     [Id(13)]
     public string[] KnownWarnings { get; init; } = [];
+
+    /// <summary>The events that lead the reason and the alert, such as a realised loss or a depeg.</summary>
+    [Id(14)]
+    public string[] Headlines { get; init; } = [];
 }

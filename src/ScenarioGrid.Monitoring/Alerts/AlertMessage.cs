@@ -11,9 +11,6 @@ namespace ScenarioGrid.Monitoring.Alerts;
 /// <param name="Data">The event for programs.</param>
 internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Timestamp, AlertMessage.Details Data)
 {
-    /// <summary>The text before the first warnings at the end of a reason.</summary>
-    public const string WarningsSeparator = ". Warnings: ";
-
     /// <summary>Creates the alert of a history entry.</summary>
     /// <param name="owner">The owner of the monitor.</param>
     /// <param name="monitor">The name of the monitor.</param>
@@ -32,10 +29,7 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
         ];
         if (!isSweep)
         {
-            var listsWarnings = entry.NewWarnings.Length + entry.KnownWarnings.Length > 0;
-            lines.AddRange(entry.NewWarnings.Select(warning => $"New warning: {warning}"));
-            lines.Add($"Reason: {(listsWarnings ? entry.Reason.Split(WarningsSeparator)[0] : entry.Reason)}");
-            lines.AddRange(entry.KnownWarnings.Select(warning => $"Warning: {warning}"));
+            lines.AddRange(Explain(entry));
         }
 
         if (entry.Changes.Length > 0)
@@ -72,14 +66,28 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
     /// <summary>Returns the JSON form, which follows the conventions of the HTTP API.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, ApiDocuments.Options);
 
+    public static string Describe(MonitorState state) =>
+        state == MonitorState.NotTested ? "not tested" : state.ToString().ToLowerInvariant();
+
+    /// <summary>Returns the headlines, the reason and the warnings, with the cause of the alert first.</summary>
+    private static List<string> Explain(MonitorEntry entry)
+    {
+        List<string> lines = [.. entry.NewWarnings.Select(warning => $"New warning: {warning}")];
+        lines.AddRange(entry.KnownWarnings.Select(warning => $"Warning: {warning}"));
+        var reason = lines.Count > 0 ? entry.Reason.Split(MonitorEntry.WarningsSeparator)[0] : entry.Reason;
+        reason = entry.Headlines.Aggregate(
+            reason, (text, headline) => text.Replace($"{headline}; ", "", StringComparison.Ordinal));
+        var isReasonFirst = entry is { Headlines.Length: > 0 }
+            or { State: MonitorState.Fail, PreviousState: not MonitorState.Fail };
+        lines.Insert(isReasonFirst ? 0 : entry.NewWarnings.Length, $"Reason: {reason}");
+        return [.. entry.Headlines, .. lines];
+    }
+
     /// <summary>Escapes the control characters of Slack, so that no input can mention a channel or hide a link.
     /// </summary>
     private static string Escape(string text) => text.Replace("&", "&amp;", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal)
         .Replace(">", "&gt;", StringComparison.Ordinal);
-
-    private static string Describe(MonitorState state) =>
-        state == MonitorState.NotTested ? "not tested" : state.ToString().ToLowerInvariant();
 
     private static string Describe(MonitorInput input)
     {

@@ -35,7 +35,9 @@ internal sealed class AlertDispatcher(StoredValue<MonitorRecord> stored, Monitor
             return null;
         }
 
-        var delays = await Task.WhenAll(monitor.Definition.Webhooks.Select(DeliverAsync));
+        // A webhook that an update has dropped may still have alerts.
+        var queued = monitor.Outbox.SelectMany(entry => entry.Alerts).Select(alert => alert.Webhook);
+        var delays = await Task.WhenAll(monitor.Definition.Webhooks.Union(queued).Select(DeliverAsync));
         return delays.Min();
     }
 

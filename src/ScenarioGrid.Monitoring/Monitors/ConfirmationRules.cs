@@ -1,9 +1,11 @@
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 
-/// <summary>The rules that withhold good news while a snapshot has an implausible jump or a new warning.</summary>
+/// <summary>The rules that withhold good news while a snapshot has a jump, a depeg or a new warning.</summary>
 /// <remarks>
 /// A doubtful snapshot never becomes a baseline by itself, so repeating a faulty export confirms nothing. Each instance
 /// has two baselines: its latest plausible snapshot, and one that is renewed daily and reveals a jump in several steps.
@@ -26,19 +28,25 @@ internal static class ConfirmationRules
     {
         List<string> jumps = [];
         List<string> newWarnings = [];
+        List<string> depegs = [];
         List<InputBaseline> baselines = [];
         List<InputBaseline> unconfirmed = [];
-        foreach (var reading in readings.Where(item => !item.Input.IsFixed).DistinctBy(item => item.Input.Instance))
+        InputReading[] followed =
+            [.. readings.Where(item => !item.Input.IsFixed).DistinctBy(item => item.Input.Instance)];
+        foreach (var reading in followed)
         {
             var present = ToBaseline(reading);
             var known = monitor.Baselines.Where(old => old.Instance == present.Instance).DefaultIfEmpty(present)
                 .ToArray();
-            var ownJumps = FindJumps(known, reading).ToList();
-            var ownWarnings = reading.Warnings.ExceptBy(known[^1].WarningKeys, WarningKey.From).ToList();
+            var ownJumps = FindJumps(known, present, reading).ToList();
+            var ownWarnings = reading.Warnings.Where(WarningKey.CanHideRisk)
+                .ExceptBy(known[^1].WarningKeys, WarningKey.From).ToList();
+            var ownDepegs = FindDepegs(known[^1], reading).ToList();
+            depegs.AddRange(ownDepegs.Select(depeg => Name(reading, depeg)));
             jumps.AddRange(ownJumps.Select(jump => Name(reading, jump)));
             newWarnings.AddRange(ownWarnings.Select(warning => Name(reading, warning)));
-            baselines.AddRange(ownJumps.Count > 0 ? known : Advance(known, present));
-            if (ownJumps.Count + ownWarnings.Count > 0)
+            baselines.AddRange(ownJumps.Count > 0 ? known : Advance(known, present, reading));
+            if (ownJumps.Count + ownWarnings.Count + ownDepegs.Count > 0)
             {
                 unconfirmed.Add(present);
             }
@@ -47,54 +55,108 @@ internal static class ConfirmationRules
         var all = readings.SelectMany(reading => reading.Warnings.Select(warning => Name(reading, warning)));
         outcome = outcome with { Warnings = [.. jumps.Union(newWarnings).Union(all).Union(outcome.Warnings)] };
         var next = monitor with { Baselines = [.. baselines], Unconfirmed = [.. unconfirmed] };
-        return (next, unconfirmed.Count == 0 ? outcome : Withhold(monitor, outcome, hasJump: jumps.Count > 0));
+        if (unconfirmed.Count > 0)
+        {
+            var cause = depegs.Count > 0 ? "a price has left its peg" : "the data has a new warning";
+            outcome = Withhold(monitor, outcome, jumps.Count > 0 ? null : cause);
+        }
+
+        next = next with { Doubts = NewsRules.Abridge([.. jumps, .. depegs, .. newWarnings]) };
+        return next.ReportFigures(outcome, followed);
     }
 
     /// <summary>Accepts the snapshots of the latest evaluation, but no later ones, and makes another one due.</summary>
-    public static MonitorRecord Confirm(this MonitorRecord monitor)
+    public static MonitorRecord Confirm(this MonitorRecord monitor, DateTimeOffset now)
     {
         var confirmed = monitor.Unconfirmed;
         var others = monitor.Baselines.Where(old => confirmed.All(baseline => baseline.Instance != old.Instance));
+        var next = monitor with { Baselines = [.. others, .. confirmed], Unconfirmed = [], Doubts = [] };
         return confirmed.Length == 0
             ? monitor
-            : monitor with { Baselines = [.. others, .. confirmed], Unconfirmed = [], PlannedInputs = [] };
+            : next.Intervene($"a user confirmed the data ({string.Join("; ", monitor.Doubts)})", now);
     }
 
-    private static RunProgress.Completed Withhold(MonitorRecord monitor, RunProgress.Completed outcome, bool hasJump)
+    /// <summary>Limits the verdict after an event that may well be real, or after a jump if that is null.</summary>
+    private static RunProgress.Completed Withhold(MonitorRecord monitor, RunProgress.Completed outcome, string? cause)
     {
-        var previous = hasJump ? monitor.GetLastVerdict() : RunStatus.Pass;
+        var previous = cause is null ? monitor.GetLastVerdict() : RunStatus.Pass;
         RunStatus[] candidates = [outcome.Status, RunStatus.Conditional, previous];
         var status = candidates.MaxBy(MonitorRules.GetSeverity);
-        var summary = $"a better verdict is withheld, because the data has {(hasJump ? "jumped" : "a new warning")}; "
-            + $"correct the data, or confirm it with 'scenariogrid monitor resume {monitor.Definition.Name}'";
+        var advice = cause is null
+            ? "the data has jumped; replace it if it is wrong, or confirm it"
+            : $"{cause}; wait until that ends, or check that the campaign allows for it and confirm it";
+        var summary = $"a better verdict is withheld, because {advice} "
+            + $"with 'scenariogrid monitor resume {monitor.Definition.Name}'";
         return status == outcome.Status
             ? outcome
             : outcome with { Status = status, Summary = summary, Withheld = outcome.Status };
     }
 
-    private static InputBaseline ToBaseline(InputReading reading) => new(
-        reading.Input.Instance, reading.Input.DataTime,
-        Array.FindAll(reading.Figures, figure => FindTest(figure.Name) is not null),
-        [.. reading.Warnings.Select(WarningKey.From)]);
+    private static InputBaseline ToBaseline(InputReading reading)
+    {
+        var dust = reading.GetValue(ProtocolAnswers.DustBorrowers);
+        InstanceFigure OmitDust(InstanceFigure figure) => figure.Name == "borrowers" && dust > 0
+            ? Figures.Create(figure.Name, figure.Label, figure.Value - dust, Count.Info)
+            : figure;
+        var figures = reading.Figures.Where(figure => FindTest(figure.Name) is not null).Select(OmitDust);
+        var keys = reading.Warnings.Select(WarningKey.From);
+        return new InputBaseline(reading.Input.Instance, reading.Input.DataTime, [.. figures], [.. keys])
+        {
+            Pegs = reading.ListPegged().ToDictionary(price => price.Name, price => FigureRules.GetNextLevel(0, price)),
+        };
+    }
 
     /// <summary>Adopts the figures of a plausible snapshot. An accepted warning stays so while it lasts.</summary>
-    private static InputBaseline[] Advance(InputBaseline[] known, InputBaseline present)
+    private static InputBaseline[] Advance(InputBaseline[] known, InputBaseline present, InputReading reading)
     {
-        var latest = present with { WarningKeys = [.. present.WarningKeys.Intersect(known[^1].WarningKeys)] };
+        double GetNextPeg(InstanceFigure price)
+        {
+            var peg = GetPeg(known[^1], price);
+            return FigureRules.IsDepeg(peg, price.Value) ? peg : FigureRules.GetNextLevel(peg, price);
+        }
+
+        var latest = present with
+        {
+            WarningKeys = [.. present.WarningKeys.Intersect(known[^1].WarningKeys)],
+            Pegs = reading.ListPegged().ToDictionary(price => price.Name, GetNextPeg),
+        };
         return present.Time - known[0].Time < BaselinePeriod ? [known[0], latest] : [latest];
     }
 
-    private static IEnumerable<string> FindJumps(InputBaseline[] known, InputReading reading)
+    private static double GetPeg(InputBaseline known, InstanceFigure price) =>
+        known.Pegs.GetValueOrDefault(price.Name, FigureRules.GetPar(price));
+
+    private static IEnumerable<string> FindDepegs(InputBaseline known, InputReading reading) => reading.ListPegged()
+        .Where(price => FigureRules.IsDepeg(GetPeg(known, price), price.Value))
+        .Select(price => FigureRules.DescribeMove(GetPeg(known, price), price));
+
+    private static IEnumerable<string> FindJumps(InputBaseline[] known, InputBaseline present, InputReading reading)
     {
-        var earlier = known.SelectMany(baseline => baseline.Figures).ToLookup(figure => figure.Name);
-        foreach (var figure in reading.Figures.Where(figure => !reading.IsReconciled || IsPrice(figure.Name)))
+        string? Compare(InstanceFigure old) =>
+            DescribeJump(old, Array.Find(present.Figures, figure => figure.Name == old.Name), reading);
+        var earlier = known.SelectMany(baseline => baseline.Figures)
+            .Where(figure => !reading.IsReconciled || IsPrice(figure.Name));
+        return earlier.GroupBy(figure => figure.Name)
+            .SelectMany(values => values.Select(Compare).OfType<string>().TakeLast(1));
+    }
+
+    /// <summary>Describes a jump, or returns null. A missing amount is 0, and a missing price has no holder.</summary>
+    private static string? DescribeJump(InstanceFigure before, InstanceFigure? after, InputReading reading)
+    {
+        if (IsPrice(before.Name)
+            && (after is null || !(reading.IsMaterial(before.HeldValue) || reading.IsMaterial(after.HeldValue))))
         {
-            if (FindTest(figure.Name) is { } isJump
-                && earlier[figure.Name].LastOrDefault(old => isJump(old.Value, figure.Value)) is { } before)
-            {
-                yield return $"{figure.Label} went from {before.Text} to {figure.Text}, which is implausible";
-            }
+            return null;
         }
+
+        if (!string.Equals(before.Factor, after?.Factor, StringComparison.OrdinalIgnoreCase))
+        {
+            return $"{before.Label} follows {after?.Factor} instead of {before.Factor}";
+        }
+
+        return FindTest(before.Name)!(before.Value, after?.Value ?? 0)
+            ? $"{before.Label} went from {before.Text} to {after?.Text ?? "none"}, which is implausible"
+            : null;
     }
 
     /// <summary>Returns the test for a jump that can hide risk, or null if the figure has none.</summary>
@@ -103,6 +165,7 @@ internal static class ConfirmationRules
         "borrowers" or "positions" => HasLostAccounts,
         "debt" or "longValue" or "shortValue" or "heldValue" => HasShrunk,
         "supplied" or "equity" => HasGrown,
+        ProtocolAnswers.InitialBadDebt => (before, after) => FigureRules.IsLargerLoss(after, before),
         "depth200Bps" => HasSoared,
         _ when IsPrice(figure) => (before, after) => HasSoared(before, after) || HasSoared(after, before),
         _ => null,

@@ -17,4 +17,9 @@ internal sealed record InputBaseline(
     [property: Id(0)] string Instance,
     [property: Id(1)] DateTimeOffset Time,
     [property: Id(2)] InstanceFigure[] Figures,
-    [property: Id(3)] string[] WarningKeys);
+    [property: Id(3)] string[] WarningKeys)
+{
+    /// <summary>The accepted prices of the assets that follow the dollar, by the name of the figure.</summary>
+    [Id(4)]
+    public Dictionary<string, double> Pegs { get; init; } = [];
+}

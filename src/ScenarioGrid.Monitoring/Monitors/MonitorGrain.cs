@@ -170,7 +170,7 @@ internal sealed class MonitorGrain(
         }
         else
         {
-            await _stored.UpdateAsync(current => RequireActive(current).Confirm());
+            await _stored.UpdateAsync(current => RequireActive(current).Confirm(services.Time.GetUtcNow()));
         }
     }
 

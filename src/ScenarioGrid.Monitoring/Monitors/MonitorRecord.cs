@@ -172,6 +172,18 @@ internal sealed record MonitorRecord
     [Id(36)]
     public RunStatus? HeldVerdict { get; init; }
 
+    /// <summary>The realised losses and the dollar prices that the receivers know of, by instance and figure.</summary>
+    [Id(37)]
+    public Dictionary<string, double> ReportedLevels { get; init; } = [];
+
+    /// <summary>The reasons why the snapshots in <see cref="Unconfirmed"/> await confirmation.</summary>
+    [Id(38)]
+    public string[] Doubts { get; init; } = [];
+
+    /// <summary>The updates and confirmations since the latest evaluation, which the next one reports.</summary>
+    [Id(39)]
+    public string[] Interventions { get; init; } = [];
+
     /// <summary>Returns the verdict that the latest evaluation reported, or a pass before the first.</summary>
     public RunStatus GetLastVerdict() => HeldVerdict ?? LastEvaluation?.RunStatus ?? RunStatus.Pass;
 

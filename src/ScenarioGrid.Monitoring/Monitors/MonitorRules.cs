@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Settings;
 
 namespace ScenarioGrid.Monitoring.Monitors;
@@ -126,8 +127,10 @@ internal static class MonitorRules
         var run = monitor.Evaluation!;
         var previousStatus = monitor.GetLastVerdict();
         var isNewVerdict = outcome.Status != previousStatus;
-        var isWorse = !isNewVerdict && monitor.HasWorsened(outcome.Limits);
-        var explanation = Shorten(NewsRules.Explain(outcome, isWorse));
+        string[] worsening = isNewVerdict ? [] : [.. monitor.DescribeWorsening(outcome.Limits)];
+        var events = NewsRules.Abridge([.. outcome.Headlines, .. worsening]);
+        string[] headlines = [.. events, .. monitor.Interventions];
+        var explanation = Shorten(NewsRules.Explain(outcome, headlines));
         var next = monitor with
         {
             Result = new MonitorResult(run.Id, outcome.Status, explanation, run.Inputs),
@@ -135,6 +138,7 @@ internal static class MonitorRules
             RunError = null,
             Outage = null,
             FailedRuns = 0,
+            Interventions = [],
             LastSweep = outcome.Status == RunStatus.Pass ? null : monitor.LastSweep,
         };
         var (state, reason) = AssessResult(next, now);
@@ -145,11 +149,13 @@ internal static class MonitorRules
             Inputs = run.Inputs,
             Limits = outcome.Limits,
             Changes = changes,
+            Headlines = headlines,
         };
         entry = monitor.AddWarnings(entry, outcome.Warnings);
 
         // These are reported even if the state stays the same, as it does on stale data.
-        var isNews = isNewVerdict || isWorse || (entry.NewWarnings.Length > 0 && monitor.LastEvaluation is not null);
+        var isNews = isNewVerdict || events.Length > 0
+            || (entry.NewWarnings.Length > 0 && monitor.LastEvaluation is not null);
         next = next.Remember(outcome, isNews, now).Append(entry, alwaysAlerts: isNews) with
         {
             LastEvaluation = entry,
@@ -165,7 +171,7 @@ internal static class MonitorRules
             return next.CancelSweep("a later evaluation has passed", now);
         }
 
-        var needsSweep = isWorse || GetSeverity(outcome.Status) > GetSeverity(previousStatus);
+        var needsSweep = worsening.Length > 0 || GetSeverity(outcome.Status) > GetSeverity(previousStatus);
         if (!next.HasSweep || !needsSweep || outcome.Withheld is not null)
         {
             return next;
@@ -280,9 +286,26 @@ internal static class MonitorRules
             Heartbeat = null,
             Breaches = [],
         };
-        next = next with { Evaluation = null, Result = null, RunError = null, FailedRuns = 0, PlannedInputs = [] };
+        next = next with { Evaluation = null, RunError = null, FailedRuns = 0 };
+        string[] dropped = [.. monitor.Definition.Webhooks.Except(updated.Definition.Webhooks)];
+        var farewell = dropped.Length > 0 ? $" and no longer alerts {string.Join(", ", dropped)}" : "";
+        next = next.Intervene(Reason + farewell, now);
+        return next.Enqueue(next.Recent[^1], dropped);
+    }
+
+    /// <summary>Records an action of a user that withdraws the result and makes an evaluation due.</summary>
+    public static MonitorRecord Intervene(this MonitorRecord monitor, string action, DateTimeOffset now)
+    {
+        const int MaxActionLength = 300;
+        var reason = $"{Shorten(action, MaxActionLength)}; the state was {AlertMessage.Describe(monitor.State)}";
+        var next = monitor with
+        {
+            Result = null,
+            PlannedInputs = [],
+            Interventions = [.. monitor.Interventions.TakeLast(1), reason],
+        };
         var state = next.IsPaused ? MonitorState.Paused : MonitorState.Pending;
-        return next.Append(next.CreateEntry(MonitorEntryKind.StateChange, state, Reason, now));
+        return next.Append(next.CreateEntry(MonitorEntryKind.StateChange, state, reason, now));
     }
 
     public static MonitorRecord Resume(this MonitorRecord monitor, DateTimeOffset now) =>
@@ -318,7 +341,9 @@ internal static class MonitorRules
             return (MonitorState.Stale, problem + verdict);
         }
 
-        return result is null ? (MonitorState.Pending, AwaitsEvaluation) : (ToState(result.Status), result.Reason);
+        return result is null
+            ? (MonitorState.Pending, string.Join("; ", monitor.Interventions.Append(AwaitsEvaluation)))
+            : (ToState(result.Status), result.Reason);
     }
 
     /// <summary>Returns the time for an entry about a past event. The times in the history never decrease.</summary>
@@ -367,7 +392,7 @@ internal static class MonitorRules
             Entries = entry.Number,
             Recent = [.. monitor.Recent, entry],
         };
-        return isNews || alwaysAlerts ? next.Enqueue(entry) : next;
+        return isNews || alwaysAlerts ? next.Enqueue(entry, next.Definition.Webhooks) : next;
     }
 
     private static string GetNextRunId(MonitorRecord monitor)

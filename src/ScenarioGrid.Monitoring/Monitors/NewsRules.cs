@@ -1,6 +1,5 @@
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Monitors;
@@ -25,19 +24,34 @@ internal static class NewsRules
 
     private static readonly TimeSpan Memory = TimeSpan.FromDays(1);
 
-    /// <summary>Returns true if a further limit is breached, or a breach is much larger than was reported.</summary>
-    public static bool HasWorsened(this MonitorRecord monitor, LimitReading[] limits) => limits.Where(IsBreached)
-        .Any(limit => monitor.FindBreach(limit) is not { } known || HasGrown(limit, known.Excess));
-
-    /// <summary>Returns the summary of an outcome, followed by its most important warnings.</summary>
-    public static string Explain(RunProgress.Completed outcome, bool isWorse)
+    /// <summary>Describes each further limit that is breached, and each breach that has grown much.</summary>
+    public static IEnumerable<string> DescribeWorsening(this MonitorRecord monitor, LimitReading[] limits)
     {
-        var summary = isWorse ? $"the result is worse than last reported: {outcome.Summary}" : outcome.Summary;
-        var warnings = List(outcome.Warnings, MaxWarningsInReason).Select(warning => warning.TrimEnd('.'));
+        foreach (var limit in limits.Where(IsBreached))
+        {
+            if (monitor.FindBreach(limit) is not { } known)
+            {
+                yield return $"newly breached: {limit.Text}";
+            }
+            else if (HasGrown(limit, known.Excess))
+            {
+                yield return $"worse: {limit.Measure} went from {known.ValueText} to {limit.ValueText}";
+            }
+        }
+    }
+
+    /// <summary>Returns the headlines, the summary of an outcome, and its most important warnings.</summary>
+    public static string Explain(RunProgress.Completed outcome, string[] headlines)
+    {
+        var summary = string.Join("; ", headlines.Append(outcome.Summary));
         return outcome.Warnings.Length == 0
             ? summary
-            : summary + AlertMessage.WarningsSeparator + string.Join("; ", warnings);
+            : summary + MonitorEntry.WarningsSeparator + string.Join("; ", Abridge(outcome.Warnings));
     }
+
+    /// <summary>Returns as many texts as fit into a reason, and the number of the others.</summary>
+    public static string[] Abridge(IEnumerable<string> texts) =>
+        List([.. texts.Select(text => text.TrimEnd('.'))], MaxWarningsInReason);
 
     /// <summary>Adds warnings to an entry, divided into new and known ones.</summary>
     public static MonitorEntry AddWarnings(this MonitorRecord monitor, MonitorEntry entry, string[] warnings)
@@ -56,7 +70,7 @@ internal static class NewsRules
     {
         KnownBreach Update(LimitReading limit)
         {
-            var present = new KnownBreach(limit.Text, GetExcess(limit), now);
+            var present = new KnownBreach(limit.Text, GetExcess(limit), now, limit.ValueText);
             if (isReported || monitor.FindBreach(limit) is not { } known)
             {
                 return present;
@@ -104,10 +118,12 @@ internal static class NewsRules
 /// <param name="Limit">The text of the limit.</param>
 /// <param name="Excess">The distance of the value from the limit, in base units.</param>
 /// <param name="Time">The last time at which the breach was at least this large.</param>
+/// <param name="ValueText">The value for readers.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.KnownBreach")]
 [Immutable]
 internal sealed record KnownBreach(
     [property: Id(0)] string Limit,
     [property: Id(1)] double Excess,
-    [property: Id(2)] DateTimeOffset Time);
+    [property: Id(2)] DateTimeOffset Time,
+    [property: Id(3)] string ValueText);

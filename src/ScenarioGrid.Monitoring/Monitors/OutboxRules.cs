@@ -8,10 +8,12 @@ internal static class OutboxRules
     /// <summary>The most alerts that wait for one webhook. Above it, the oldest is superseded.</summary>
     public const int MaxPendingAlerts = 50;
 
-    /// <summary>Adds an alert about an entry for each webhook of the monitor.</summary>
-    public static MonitorRecord Enqueue(this MonitorRecord monitor, MonitorEntry entry)
+    /// <summary>The most attempts to deliver an alert to a webhook that an update has dropped.</summary>
+    private const int MaxAttemptsAfterDrop = 3;
+
+    /// <summary>Adds an alert about an entry for each of some webhooks.</summary>
+    public static MonitorRecord Enqueue(this MonitorRecord monitor, MonitorEntry entry, string[] webhooks)
     {
-        var webhooks = monitor.Definition.Webhooks;
         if (webhooks.Length == 0)
         {
             return monitor;
@@ -60,6 +62,12 @@ internal static class OutboxRules
         }
 
         var attempted = sent with { Attempts = sent.Attempts + 1, Error = error };
+        var isDropped = !monitor.Definition.Webhooks.Contains(sent.Webhook);
+        if (error is not null && isDropped && attempted.Attempts >= MaxAttemptsAfterDrop)
+        {
+            return Supersede(monitor, attempted);
+        }
+
         return error is not null
             ? monitor.Replace(attempted)
             : monitor.GetEarlier(sent).Aggregate(monitor, Supersede)

@@ -1,6 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Monitoring.Registry;
+using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 
@@ -48,9 +49,15 @@ internal sealed class RegistryInputs(RegistryService registry, IGrainFactory gra
             readings.Select(reading => reading.Missing).FirstOrDefault(missing => missing is not null));
     }
 
-    public async Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to) =>
-        (await registry.DiffSnapshotsAsync(to.Instance, (int)from.Version, (int)to.Version, monitor.GetCaller()))
-        .Sentences;
+    public async Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to)
+    {
+        var diff = await registry.DiffSnapshotsAsync(
+            to.Instance, (int)from.Version, (int)to.Version, monitor.GetCaller());
+
+        // An entry lists its warnings separately.
+        return Array.FindAll(
+            diff.Sentences, text => !text.StartsWith(SnapshotComparison.NewWarning, StringComparison.Ordinal));
+    }
 
     public async Task<InputReading> ReadAsync(MonitorRecord monitor, MonitorInput input)
     {

@@ -26,6 +26,9 @@ internal abstract record RunProgress
         /// <summary>The warnings about the run and its inputs, most important first.</summary>
         public string[] Warnings { get; init; } = [];
 
+        /// <summary>The new losses and depegs in the inputs, most important first.</summary>
+        public string[] Headlines { get; init; } = [];
+
         /// <summary>The better status of the run that unconfirmed inputs withhold, or null.</summary>
         public RunStatus? Withheld { get; init; }
     }

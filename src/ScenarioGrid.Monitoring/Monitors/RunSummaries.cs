@@ -51,7 +51,11 @@ internal static class RunSummaries
         {
             Evidence = state.Evidence,
         };
-        return new RunProgress.Completed(status, summary, limits) { Warnings = [.. RunWarnings.List(outcome)] };
+
+        // More paths do not cure a breach.
+        var futile = campaign.Warnings.Where(warning => status == RunStatus.Fail && warning.Code == "PATHS");
+        var warnings = RunWarnings.List(outcome).Except(futile.Select(warning => warning.Message));
+        return new RunProgress.Completed(status, summary, limits) { Warnings = [.. warnings] };
     }
 
     /// <summary>Describes the recommendation of a sweep.</summary>

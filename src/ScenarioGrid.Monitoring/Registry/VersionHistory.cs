@@ -45,14 +45,13 @@ internal static class VersionHistory
             return latest.Summary.Hash == hash ? latest : null;
         }
 
-        var repeated = Array.FindLast(state.Versions, version => version.Summary.Hash == hash
-            && (version == latest || content.DataTime <= version.Summary.ConfirmedTime));
-        return repeated ?? throw Conflict($"the snapshot of {Describe(content.Block, content.DataTime)} is older than "
-            + $"the latest one of {name}, of {Describe(latest.Summary.ConfirmedBlock, latest.Summary.ConfirmedTime)}; "
-            + "use newer data");
+        var newest = Describe(latest.Summary.ConfirmedBlock, latest.Summary.ConfirmedTime);
+        return latest.Summary.Hash == hash ? latest : throw Conflict(
+            $"the snapshot of {Describe(content.Block, content.DataTime)} is older than the latest one of {name}, of "
+            + $"{newest}, which stays in use; import a later block, or push a YAML file with a later --time");
     }
 
-    /// <summary>Renews the age of the latest version, if the repeated content is that version's and is newer.</summary>
+    /// <summary>Renews the age of the latest version, if the repeated content is newer.</summary>
     public static InstanceState Confirm(InstanceState state, StoredVersion repeated, SnapshotContent content)
     {
         var summary = repeated.Summary;
@@ -61,7 +60,7 @@ internal static class VersionHistory
             ConfirmedTime = content.DataTime,
             ConfirmedBlock = content.Block ?? summary.ConfirmedBlock,
         };
-        return repeated != state.Versions[^1] || IsOlder(content, summary) || confirmed == summary
+        return IsOlder(content, summary) || confirmed == summary
             ? state
             : state with { Versions = [.. state.Versions[..^1], repeated with { Summary = confirmed }] };
     }

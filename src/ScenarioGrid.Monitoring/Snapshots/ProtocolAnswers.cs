@@ -9,8 +9,13 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 /// <summary>The exposure of a protocol.</summary>
 internal static class ProtocolAnswers
 {
+    public const string InitialBadDebt = "initialBadDebt";
+    public const string DustBorrowers = "dustBorrowers";
+
+    /// <summary>The dollars below which a loan or a loss is negligible (assumed).</summary>
+    public const double Dust = 100;
+
     private const int MaxPriceFactors = 16;
-    private const string InitialBadDebt = "initialBadDebt";
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)
@@ -27,13 +32,14 @@ internal static class ProtocolAnswers
         var health = exposure.Health.Select(
             band => new DebtByHealth(band.From, double.IsFinite(band.To) ? band.To : null, band.Accounts, band.Debt));
         var moves = exposure.PriceMoves.Take(1 + MaxPriceFactors).SelectMany(ListMoves);
-        var prices = book.Assets.Where(asset => asset.Factor != BookAsset.DollarFactor).Take(MaxPriceFactors)
-            .Select(asset => Figures.Dollars($"price.{asset.Name}", $"the price of {asset.Name}", asset.Price));
         InstanceFigure[] losses = Figures.FindValue(instance, InitialBadDebt) is { } loss and > 0
             ? [Figures.Dollars(InitialBadDebt, "bad debt that is already realised", loss)]
             : [];
         InstanceFigure[] figures =
-            [.. losses, .. ListRisks(exposure, isFull), .. Figures.FromTables(instance), .. prices];
+        [
+            .. losses, .. ListRisks(exposure, isFull), .. Figures.FromTables(instance), .. CountDust(book),
+            .. ListPrices(book),
+        ];
         return new InstanceAnswers(0, figures, [.. ListNotes(instance, isFull)])
         {
             Exposure = new ProtocolExposure(isFull, [.. health], [.. moves]),
@@ -41,6 +47,26 @@ internal static class ProtocolAnswers
     }
 
     private static bool IsBorrower(BookAccount account) => account.Holdings.Any(holding => holding.Borrowed > 0);
+
+    private static IEnumerable<InstanceFigure> CountDust(PositionBook book)
+    {
+        var prices = book.GetPrices();
+        var count = book.Accounts.Where(row => IsBorrower(row) && book.Evaluate(row, prices).Debt < Dust * row.Count)
+            .Sum(row => (double)row.Count);
+        var label = $"accounts with a debt below {QuantityFormat.Text(Dust, Usd.Info)}";
+        return count > 0 ? [Figures.Create(DustBorrowers, label, count, Count.Info)] : [];
+    }
+
+    /// <summary>Lists the prices of the assets that accounts hold, with the largest holding first.</summary>
+    private static IEnumerable<InstanceFigure> ListPrices(PositionBook book) => AssetExposure.Compute(book)
+        .Select(ToPrice).Where(price => price.HeldValue > 0).OrderByDescending(price => price.HeldValue);
+
+    private static InstanceFigure ToPrice(AssetExposure total) =>
+        Figures.Dollars($"price.{total.Asset.Name}", $"the price of {total.Asset.Name}", total.Asset.Price) with
+        {
+            Factor = total.Asset.Factor,
+            HeldValue = total.Supplied + total.Borrowed,
+        };
 
     private static IEnumerable<DebtAfterMove> ListMoves(RiskCurve curve) => curve.Changes.Zip(curve.Risks,
         (move, risk) => new DebtAfterMove(curve.Name, move, risk.LiquidatableDebt, risk.DebtAboveCollateral));

@@ -10,6 +10,10 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 /// <summary>The comparison of two versions of an instance.</summary>
 internal static class SnapshotComparison
 {
+    public const string NewWarning = "there is a new warning: ";
+
+    private const int MaxLeadingPrices = 3;
+
     /// <summary>The relative change from which a figure is listed before the changed parameters.</summary>
     private const double LargeChange = 0.05;
 
@@ -21,7 +25,7 @@ internal static class SnapshotComparison
     {
         var parameters = CompareParameters(first.Content, second.Content);
         var figures = CompareFigures(first.Answers.Figures, second.Answers.Figures);
-        var changed = Array.FindAll(figures, change => change.From?.Text != change.To?.Text);
+        var changed = Array.FindAll(figures, change => change.From?.Text != change.To?.Text && !IsTechnical(change));
         var visible = changed.DistinctBy(change => (GetSeries(change), change.From?.Text, change.To?.Text))
             .ToLookup(IsLarge);
         var described = changed.Select(change => change.Name).ToList();
@@ -32,8 +36,10 @@ internal static class SnapshotComparison
             change => Table.ParseReference(change.To ?? change.From!) is not null);
         var newWarnings = (second.Content.Warnings ?? [])
             .ExceptBy((first.Content.Warnings ?? []).Select(WarningKey.From), WarningKey.From);
-        var sentences = newWarnings.Select(warning => $"there is a new warning: {warning.TrimEnd('.')}").ToList();
-        sentences.AddRange([.. visible[true].Select(Describe), .. isTable[false].Select(Describe)]);
+        var sentences = newWarnings.Select(warning => NewWarning + warning.TrimEnd('.')).ToList();
+        var prices = visible[true].Where(change => change is { From: not null, To.Factor: not null });
+        var large = prices.Take(MaxLeadingPrices).Union(visible[true]);
+        sentences.AddRange([.. large.Select(Describe), .. isTable[false].Select(Describe)]);
         sentences.AddRange(visible[false].Select(Describe));
         if (described.Count == 0)
         {
@@ -60,6 +66,10 @@ internal static class SnapshotComparison
         var changes = after.UnionBy(before, figure => figure.Name).Select(Pair);
         return [.. changes.Where(change => change.From?.Value != change.To?.Value)];
     }
+
+    /// <summary>Returns true for a figure that describes the merging of rows, and not the instance.</summary>
+    private static bool IsTechnical(FigureChange change) => change.Name
+        is "rows" or "liquidatableDebtError" or "debtAboveCollateralError" or "liquidatableError" or "deficitError";
 
     private static string GetSeries(FigureChange change) =>
         Array.Find(Series, prefix => change.Name.StartsWith(prefix, StringComparison.Ordinal)) ?? change.Name;

@@ -1,6 +1,7 @@
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Monitors;
+using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Tests.Monitors;
 
@@ -73,6 +74,7 @@ public class BadNewsTests
     [Theory]
     [InlineData("debt", 5, false, MonitorState.Fail)]
     [InlineData("debt", 5, true, MonitorState.Pass)]
+    [InlineData("initialBadDebt", 100, false, MonitorState.Pass)]
     [InlineData("debt", 70, false, MonitorState.Pass)]
     [InlineData("borrowers", 70, false, MonitorState.Fail)]
     [InlineData("supplied", 100_000, false, MonitorState.Fail)]
@@ -127,9 +129,139 @@ public class BadNewsTests
             (await _monitor.ReadHistoryAsync()).Select(entry => entry.Alerts[0].State));
     }
 
+    [Fact]
+    public async Task A_worse_failure_leads_with_both_values()
+    {
+        await PushLossAsync(200);
+        await PushLossAsync(900, "the tick matters");
+        Assert.Equal("worse: loss went from 200 to 900", GetLeads().Last());
+    }
+
+    [Fact]
+    public async Task A_realised_loss_leads_an_alert_when_it_grows_and_cannot_vanish_unconfirmed()
+    {
+        foreach (var loss in new[] { 0, 150e3, 154e3, 158e3, 431e6 })
+        {
+            _monitor.Figures["initialBadDebt"] = loss;
+            await PushLossAsync(1000);
+        }
+
+        string[] moves = ["0 USD to 150k", "150k USD to 158k", "158k USD to 431M"];
+        Assert.Equal(moves.Select(move => $"{move} USD"), GetLeads().Skip(1).Select(lead => lead.Split("from ")[1]));
+        Assert.StartsWith(GetLeads().Last(), _monitor.Stored.Value!.Assess(_monitor.Now).Reason);
+        _monitor.Figures.Clear();
+        await PushLossAsync(0);
+        Assert.Equal(MonitorState.Fail, await _monitor.GetStateAsync());
+        await ConfirmAsync();
+        Assert.Equal(MonitorState.Pass, await _monitor.GetStateAsync());
+        Assert.Matches("confirmed.*to none.*was fail", GetLeads().Last());
+        Assert.Contains(await _monitor.ReadHistoryAsync(), entry => entry.Reason == GetLeads().Last());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_deepening_depeg_alerts_with_its_price_and_needs_another_confirmation(bool isReconciled)
+    {
+        async Task ExpectAsync(MonitorState state, params double[] prices)
+        {
+            foreach (var price in prices)
+            {
+                Assert.Equal(state, await PushMarketAsync(market => market.SetPrice("USDC", price)));
+            }
+        }
+
+        _monitor.IsReconciled = isReconciled;
+        await ExpectAsync(MonitorState.Pass, 1, 0.985);
+        await ExpectAsync(MonitorState.Conditional, 0.97, 0.965, 0.8);
+        await ConfirmAsync();
+        await ExpectAsync(MonitorState.Pass, 0.79);
+        await ExpectAsync(MonitorState.Conditional, 0.78, 0.6);
+        await ExpectAsync(MonitorState.Pass, 1);
+        await ExpectAsync(MonitorState.Conditional, 0.9);
+        var prices = GetLeads().Where(lead => lead.EndsWith(" USD")).Select(lead => lead.Split(' ')[^2]);
+        Assert.Equal(["0.97", "0.8", "0.78", "0.6", "0.9"], prices);
+    }
+
+    [Theory]
+    [InlineData("WETH", 2000, "USD", MonitorState.Fail)]
+    [InlineData("USDC", 0.001, "USD", MonitorState.Fail)]
+    [InlineData("WBTC", 1000, "ALT", MonitorState.Pass)]
+    [InlineData("DAI", 0.2, "USD", MonitorState.Pass)]
+    public async Task A_price_or_a_factor_jumps_only_if_the_holding_matters(
+        string asset, double price, string factor, MonitorState expected)
+    {
+        _monitor.IsReconciled = true;
+        await PushMarketAsync(market => market.Borrow("DAI", 50, "USDC", 1), loss: 1000);
+        Assert.Equal(expected, await PushMarketAsync(market =>
+        {
+            market.Borrow("DAI", 50, "USDC", 1);
+            market.Reserves[asset] = new(price, 0.8, factor);
+        }));
+    }
+
+    [Fact]
+    public async Task Departing_dust_and_loans_under_water_do_not_withhold_a_pass()
+    {
+        await PushMarketAsync(
+            market => Array.ForEach([1, 2, 3, 4, 5, 6], debt => market.Borrow("WETH", 50, "USDC", debt)));
+        Assert.Equal(MonitorState.Pass, await PushMarketAsync(market => market.Borrow("WETH", 1e5, "USDC", 81e3)));
+        await PushMarketAsync(market =>
+        {
+            market.Borrow("WETH", 1e5, "USDC", 1e4);
+            market.Borrow("WETH", 1e5, "USDC", 82e3);
+        });
+        Assert.Contains("under water", Assert.Single(GetLeads()));
+    }
+
+    [Fact]
+    public async Task An_update_is_reported_to_a_webhook_that_it_drops()
+    {
+        await PushLossAsync(0);
+        await DropWebhooksAsync();
+        Assert.Contains("was updated and no longer alerts", Assert.Single(GetLeads()));
+        Assert.Contains("was updated", _monitor.Stored.Value!.LastEvaluation!.Reason);
+    }
+
+    [Fact]
+    public async Task The_alerts_of_a_dropped_webhook_do_not_wait_for_ever()
+    {
+        _monitor.Refuses = _ => true;
+        await PushLossAsync(1000);
+        await DropWebhooksAsync();
+        for (var attempt = 0; attempt < 10; attempt++)
+        {
+            await _monitor.RunAfterAsync(TimeSpan.FromMinutes(5));
+        }
+
+        Assert.Equal(0, _monitor.Stored.Value!.CountPending());
+    }
+
+    private async Task DropWebhooksAsync()
+    {
+        var old = _monitor.Stored.Value!;
+        var updated = old with { Definition = old.Definition with { Webhooks = [] } };
+        await _monitor.Stored.UpdateAsync(_ => old.Redefine(updated, _monitor.Now));
+        await _monitor.RunAsync();
+    }
+
+    private IEnumerable<string> GetLeads() => _monitor.Alerts.Select(alert => alert.Text.Split('\n')[1]);
+
+    private async Task<MonitorState> PushMarketAsync(Action<TestMarket> change, int loss = 0)
+    {
+        var market = new TestMarket("cdp-lending");
+        change(market);
+        var (content, tables) = market.TakeSnapshot(_monitor.Now);
+        var instance = SnapshotRules.Bind(content, tables, MonitoringCluster.Catalog);
+        _monitor.BookFigures = ProtocolAnswers.Compute(instance).Figures;
+        _monitor.Warnings = content.Warnings!;
+        await PushLossAsync(loss);
+        return await _monitor.GetStateAsync();
+    }
+
     private async Task ConfirmAsync()
     {
-        await _monitor.Stored.UpdateAsync(record => record!.Confirm());
+        await _monitor.Stored.UpdateAsync(record => record!.Confirm(_monitor.Now));
         await _monitor.RunAsync();
     }
 
@@ -140,6 +272,7 @@ public class BadNewsTests
             new($"loss < {limit}", "loss", "<", limit, "USD", loss < limit ? Verdict.Pass : Verdict.Fail)
             {
                 Value = loss,
+                ValueText = $"{loss}",
             };
         var status = loss < 100 ? RunStatus.Pass : RunStatus.Fail;
         _monitor.Outcome = _ => new RunProgress.Completed(status, "", [Read(100), Read(10_000)])

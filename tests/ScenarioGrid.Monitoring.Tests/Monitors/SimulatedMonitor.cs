@@ -81,6 +81,8 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public Dictionary<string, double> Figures { get; } = [];
 
+    public InstanceFigure[] BookFigures { get; set; } = [];
+
     public string[] Warnings { get; set; } = [];
 
     public bool IsReconciled { get; set; }
@@ -187,7 +189,7 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
     public Task<InputReading> ReadAsync(MonitorRecord monitor, MonitorInput input) => CallAsync(() =>
     {
         var figures = Figures.Select(item => new InstanceFigure(item.Key, item.Key, item.Value, $"{item.Value}"));
-        return new InputReading(input, [.. figures], Warnings, IsReconciled);
+        return new InputReading(input, [.. figures, .. BookFigures], Warnings, IsReconciled);
     });
 
     public Task SubscribeAsync(MonitorRecord monitor) => CallAsync(() => true);

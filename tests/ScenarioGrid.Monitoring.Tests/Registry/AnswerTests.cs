@@ -30,6 +30,16 @@ public sealed class AnswerTests(RegistryFixture fixture)
     }
 
     [Fact]
+    public async Task A_difference_omits_the_figures_of_the_reduction()
+    {
+        await SnapshotTransfer.PushAsync(Registry, "aave", Lender(40), _user);
+        await SnapshotTransfer.PushAsync(Registry, "aave", Lender(40, block: 1, smallBorrowers: 7), _user);
+        var diff = await Registry.DiffSnapshotsAsync("aave", null, null, _user);
+
+        Assert.DoesNotContain(diff.Sentences, sentence => sentence.Contains("simulated rows"));
+    }
+
+    [Fact]
     public async Task A_book_that_is_under_water_is_accepted_with_a_warning()
     {
         var lender = Lender(90);

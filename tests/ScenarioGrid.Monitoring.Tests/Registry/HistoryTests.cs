@@ -37,6 +37,7 @@ public sealed class HistoryTests(RegistryFixture fixture)
         SnapshotContent[] rejected =
         [
             Pool(30, block: 4),
+            Pool(10),
             Pool(10, block: 4),
             Pool(30, block: 4) with { DataTime = Start.AddDays(6) },
             otherChain with { Block = otherChain.Block! with { ChainId = 2 } },
@@ -48,7 +49,6 @@ public sealed class HistoryTests(RegistryFixture fixture)
             await AssertFailsAsync(GridErrorCode.Conflict, () => PushAsync(content));
         }
 
-        Assert.Equal(1, (await PushAsync(Pool(10))).Snapshot.Version);
         Assert.Equal(2, (await Registry.GetInstanceAsync("pool", _user)).Latest!.Version);
     }
 

@@ -66,6 +66,7 @@ internal static class InstanceCommand
             var outcome = pushed.IsNewVersion ? "stored" : "unchanged";
             shared.Print(parsed, pushed, _ => Terminal.WriteLine(
                 $"{name} {outcome} in {connection.Address}: {InstancePrinter.Describe(pushed.Snapshot)}"));
+            Array.ForEach(snapshot.Content.Warnings ?? [], warning => Terminal.WriteError($"warning: {warning}"));
             return ExitCode.Ok;
         });
         return command;

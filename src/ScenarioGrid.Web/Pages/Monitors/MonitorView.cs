@@ -19,6 +19,17 @@ public sealed class MonitorView(
 
     public BadgeView State => MonitorText.CreateBadge(status.State);
 
+    /// <summary>The reason without its warnings, which the page lists separately.</summary>
+    public string Reason => status.Reason.Split(MonitorEntry.WarningsSeparator)[0];
+
+    /// <summary>The new warnings that precede the reason, because nothing else explains a withheld pass.</summary>
+    public IEnumerable<string> LeadingWarnings =>
+        status is { State: MonitorState.Conditional, LastEvaluation: { Headlines: [] } entry } ? entry.NewWarnings : [];
+
+    public IEnumerable<string> OtherWarnings => status.LastEvaluation is { } entry
+        ? entry.NewWarnings.Concat(entry.KnownWarnings).Except(LeadingWarnings)
+        : [];
+
     public string Schedule => status.Interval is { } interval
         ? $"Evaluated after each new snapshot, and at intervals of {MonitorText.FormatInterval(interval)}."
         : "Evaluated after each new snapshot.";

@@ -82,9 +82,12 @@ public sealed class StatusTimeline
 
     public string GetWidth(StatusPeriod period) => FormatPercent(GetPercent(period.End - period.Start));
 
-    /// <summary>Returns the name of the state if the period is wide enough for it, and otherwise null.</summary>
-    public string? GetLabel(StatusPeriod period) =>
-        GetPercent(period.End - period.Start) >= CharacterWidth * period.Badge.Text.Length ? period.Badge.Text : null;
+    /// <summary>Returns the name of the state or its abbreviation, or null if the period is too narrow.</summary>
+    public string? GetLabel(StatusPeriod period)
+    {
+        string[] labels = period.State == MonitorState.Conditional ? [period.Badge.Text, "cond."] : [period.Badge.Text];
+        return Array.Find(labels, label => GetPercent(period.End - period.Start) >= CharacterWidth * label.Length);
+    }
 
     private static string FormatPercent(double percent) => FormattableString.Invariant($"{percent:0.###}%");
 
