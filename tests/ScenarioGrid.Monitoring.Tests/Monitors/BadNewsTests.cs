@@ -142,14 +142,14 @@ public class BadNewsTests
     {
         foreach (var loss in new[] { 0, 150e3, 154e3, 158e3, 431e6 })
         {
-            _monitor.Figures["initialBadDebt"] = loss;
+            _monitor.BookFigures = [Figures.Dollars(ProtocolAnswers.InitialBadDebt, "loss", loss)];
             await PushLossAsync(1000);
         }
 
         string[] moves = ["0 USD to 150k", "150k USD to 158k", "158k USD to 431M"];
         Assert.Equal(moves.Select(move => $"{move} USD"), GetLeads().Skip(1).Select(lead => lead.Split("from ")[1]));
         Assert.StartsWith(GetLeads().Last(), _monitor.Stored.Value!.Assess(_monitor.Now).Reason);
-        _monitor.Figures.Clear();
+        _monitor.BookFigures = [];
         await PushLossAsync(0);
         Assert.Equal(MonitorState.Fail, await _monitor.GetStateAsync());
         await ConfirmAsync();
