@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Analysis.Exposure;
@@ -15,14 +16,8 @@ public sealed class PegEvidence
     /// <summary>The largest ratio of two pegged prices. It allows for years of accrued yield, as in wstETH.</summary>
     private const double MaxPriceRatio = 1.4;
 
-    /// <summary>The lowest price of a dollar token. It allows for the discount of a principal token.</summary>
-    private const double MinDollarPrice = 0.8;
-
     /// <summary>The distance from 1 USD within which a price is unlikely to be a coincidence.</summary>
     private const double ParTolerance = 0.05;
-
-    /// <summary>The liquidation threshold from which a lender evidently regards assets as correlated.</summary>
-    private const double CorrelatedThreshold = 0.9;
 
     /// <summary>The size, relative to a factor's largest asset, from which an asset must fit the peg too.</summary>
     private const double MinRelativeValue = 0.1;
@@ -56,7 +51,7 @@ public sealed class PegEvidence
         foreach (var factor in ordered)
         {
             var peg = evidence.FindNamedPeg(factor) ?? evidence.FindDollarPeg(factor) ?? evidence.FindModePeg(factor);
-            pegs[factor.Name] = peg ?? evidence.ExplainVolatility(factor);
+            pegs[factor.Name] = peg is null ? evidence.ExplainVolatility(factor) : CheckClaim(factor, peg, factors);
             if (peg?.Underlying is null)
             {
                 evidence._targets.Add(factor);
@@ -72,10 +67,19 @@ public sealed class PegEvidence
 
     private static double GetValue(AssetExposure total) => total.Supplied + total.Borrowed;
 
-    private static bool HasDollarPrice(BookAsset asset) => asset.Price is >= MinDollarPrice and <= MaxPriceRatio;
+    private static bool HasDollarPrice(BookAsset asset) => asset.Price is >= DollarPeg.MinPrice and <= MaxPriceRatio;
 
     private static bool IsDollar(BookAsset asset) =>
         asset.Factor == Dollar || (HasDollarPrice(asset) && FactorNames.FindCurrency(asset.Factor) == Dollar);
+
+    /// <summary>Weakens the peg of a principal token if it skips the token that the holder receives.</summary>
+    private static FactorPeg CheckClaim(Factor factor, FactorPeg peg, List<Factor> factors)
+    {
+        var claim = factors.Where(factor.IsNamedAfter).MaxBy(other => other.Name.Length);
+        return DollarPeg.IsPrincipalToken(factor.Main) && claim is not null && claim.Name != peg.Target
+            ? new FactorPeg(peg.Target, $"{peg.Reason}, but it then misses a depeg of {claim.Name}", IsWeak: true)
+            : peg;
+    }
 
     private Factor CreateFactor(IGrouping<string, AssetExposure> totals)
     {
@@ -90,7 +94,7 @@ public sealed class PegEvidence
 
     private bool SharesMode(Factor factor, Func<BookAsset, bool> isTarget)
     {
-        var groups = _book.Modes.Where(mode => mode.Threshold >= CorrelatedThreshold)
+        var groups = _book.Modes.Where(mode => mode.Threshold >= DollarPeg.CorrelatedThreshold)
             .Select(mode => mode.Collateral.Union(mode.Borrowable).Select(index => _book.Assets[index]).ToList())
             .Where(members => members.Except(factor.Assets).Any(isTarget));
         return !factor.Assets.Except(groups.SelectMany(members => members)).Any();
@@ -160,7 +164,7 @@ public sealed class PegEvidence
 
         public bool IsAtPar => Assets.All(asset => Math.Abs(asset.Price - 1) <= ParTolerance);
 
-        public bool HasHighThreshold => Main.Threshold >= CorrelatedThreshold;
+        public bool HasHighThreshold => Main.Threshold >= DollarPeg.CorrelatedThreshold;
 
         public bool IsNamedAfter(Factor other) =>
             FactorNames.IsNamedAfter(Name, other.Name) && !FactorNames.IsPoolShare(Name);

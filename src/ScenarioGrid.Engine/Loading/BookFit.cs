@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
@@ -8,15 +9,21 @@ namespace ScenarioGrid.Engine.Loading;
 /// <remarks>
 /// No single price shock harms both the holders and the borrowers of a token. The book is therefore revalued: such
 /// collateral is worthless, and such debt doubles (assumed). The effect is proportional to the position, and the
-/// scenario keeps its time grid and its random numbers.
+/// scenario keeps its time grid and its random numbers. A token that follows USD but has lost its peg is revalued too:
+/// as collateral it falls again by the same ratio, and as debt it returns to 1 USD.
 /// </remarks>
 internal sealed class BookFit(PositionBook source)
 {
     private const double DebtMultiple = 2;
 
-    /// <summary>The range of prices of a dollar token that has lost its peg (assumed). Debt rises to its top.</summary>
-    private const double MinPegPrice = 0.5;
-    private const double MaxPegPrice = 1.05;
+    /// <summary>The premium to which debt in a dollar token without an oracle rises (assumed).</summary>
+    private const double PegPremium = 1.05;
+
+    /// <summary>The price below which a lost peg needs a market of its own for a pass (assumed).</summary>
+    private const double DeepDepegPrice = 0.9;
+
+    /// <summary>The dollars at stake below which an asset keeps its value, or else a loss would seem certain.</summary>
+    private const double DustDebt = 100;
 
     /// <summary>The share of the debt from which changed positions prevent a pass (assumed).</summary>
     private const double MaterialShare = 0.01;
@@ -31,6 +38,8 @@ internal sealed class BookFit(PositionBook source)
     private const double MaxCoinPrice = 2;
 
     private const double NominalCollateralRatio = 1000;
+
+    private readonly Dictionary<int, Stake> _stakes = [];
 
     /// <summary>The changed book, with one row per borrower.</summary>
     public PositionBook Book { get; private set; } = source.Unmerge();
@@ -59,13 +68,15 @@ internal sealed class BookFit(PositionBook source)
             IsMaterial = true;
         }
 
-        bool IsPriced(BookAsset asset) => asset.Factor == BookAsset.DollarFactor || oracles.Contains(asset.Factor)
-            || (oracles.Contains(asset.Name) && !factors.Contains(asset.Name));
+        bool HasOwnOracle(BookAsset asset) => oracles.Contains(asset.Name) && !factors.Contains(asset.Name);
+        bool IsPriced(BookAsset asset) =>
+            asset.Factor == BookAsset.DollarFactor || oracles.Contains(asset.Factor) || HasOwnOracle(asset);
+        FitLostPegs(index => HasOwnOracle(Book.Assets[index]));
         var missing = Enumerable.Range(0, Book.Assets.Count).Where(index => !IsPriced(Book.Assets[index])).ToList();
         var filled = FindAssetsWithNamedCaps(settings).Append(Book.IndexOfAsset(attackAsset ?? "")).ToHashSet();
         var unpriced = missing.FindAll(index => IsHeld(index) || filled.Contains(index));
         IsMaterial |= unpriced.Exists(filled.Contains);
-        Revalue(holding => unpriced.Contains(holding.Asset)
+        IsMaterial |= Revalue(holding => unpriced.Contains(holding.Asset) && !GetStake(holding.Asset).IsDust
             ? [holding with { Supplied = 0, Borrowed = holding.Borrowed * GetDebtMultiple(holding.Asset) }]
             : [holding]);
         foreach (var index in unpriced)
@@ -105,7 +116,8 @@ internal sealed class BookFit(PositionBook source)
         }
 
         var debtFactor = hasDebtMarket || mintsDebt ? Book.Assets[debt].Factor : BookAsset.DollarFactor;
-        Revalue(holding => [ToCollateral(holding, collateral, debt), ToDebt(holding, debt, debtFactor)]);
+        FitLostPegs(index => index == collateral || (index == debt && hasDebtMarket));
+        IsMaterial |= Revalue(holding => [ToCollateral(holding, collateral, debt), ToDebt(holding, debt, debtFactor)]);
         if (Book.Assets[debt].Factor != debtFactor)
         {
             NoteFallback(debt);
@@ -176,11 +188,57 @@ internal sealed class BookFit(PositionBook source)
         from asset in mode?.Collateral ?? [Book.IndexOfAsset(cap.Asset!)]
         select asset;
 
-    private double GetDebtMultiple(int index)
+    /// <summary>Returns the rise of debt without an oracle. It is small only if the price confirms a peg.</summary>
+    private double GetDebtMultiple(int index) => Book.Assets[index].Price switch
     {
-        var asset = Book.Assets[index];
-        var hasDollarName = asset.Name.Contains("USD", StringComparison.OrdinalIgnoreCase) || asset.Name == "DAI";
-        return hasDollarName && asset.Price is >= MinPegPrice and <= 1 ? MaxPegPrice / asset.Price : DebtMultiple;
+        _ when IsDollar(index) => PegPremium,
+        _ when !DollarPeg.IsSuggested(Book, index) => DebtMultiple,
+        >= DollarPeg.MinPrice and <= DollarPeg.MaxPrice and var price => PegPremium / Math.Min(price, 1),
+        var price => Math.Max(DebtMultiple, PegPremium / price),
+    };
+
+    /// <summary>Returns what depends on an asset. It is measured once, before the asset is revalued.</summary>
+    private Stake GetStake(int index)
+    {
+        if (!_stakes.TryGetValue(index, out var stake))
+        {
+            var prices = Book.GetPrices();
+            var debt = Book.Accounts.Sum(
+                account => GetDependentDebt(account, [.. account.Holdings.Where(h => h.Asset == index)], prices));
+            var multiple = DollarPeg.IsLost(Book.Assets[index]) ? 1 / prices[index] : GetDebtMultiple(index);
+            var rise = (multiple - 1) * Sum(index, holding => holding.Borrowed);
+            stake = new Stake(debt, IsDust: Math.Max(debt, rise) < DustDebt);
+            _stakes[index] = stake;
+        }
+
+        return stake;
+    }
+
+    /// <summary>Returns the debt in dollars that some holdings of an account owe or secure.</summary>
+    private double GetDependentDebt(BookAccount account, Holding[] holdings, double[] prices)
+    {
+        var part = Book.Evaluate(account with { Holdings = holdings }, prices);
+        var whole = Book.Evaluate(account, prices);
+        return Math.Max(part.Debt, part.Pledged > 0 ? whole.Debt * part.Pledged / whole.Pledged : 0);
+    }
+
+    /// <summary>Moves each account's net position in a depegged token against it, unless a market does so.</summary>
+    private void FitLostPegs(Func<int, bool> hasMarket)
+    {
+        var lost = Book.Assets.Index().Where(asset => DollarPeg.IsLost(asset.Item) && !hasMarket(asset.Index))
+            .Where(asset => !GetStake(asset.Index).IsDust).ToList();
+        foreach (var (index, asset) in lost)
+        {
+            Holding Move(Holding h) => h.Supplied > h.Borrowed
+                ? h with { Supplied = h.Borrowed + (h.Supplied - h.Borrowed) * asset.Price }
+                : h with { Borrowed = h.Supplied + (h.Borrowed - h.Supplied) / asset.Price };
+            var isLarge = Revalue(holding => [holding.Asset == index ? Move(holding) : holding]);
+            isLarge |= Sum(index, holding => holding.Borrowed) > MaterialShare * SumDebt();
+            IsMaterial |= isLarge && asset.Price < DeepDepegPrice;
+            Notes.Add($"{asset.Name} has lost its peg at {Dollars(asset.Price)}, so it counts as "
+                + $"{Dollars(asset.Price * asset.Price)} in collateral and as 1 USD in loans, which affects "
+                + $"{Dollars(GetStake(index).Debt)} of debt");
+        }
     }
 
     private void Note(string note)
@@ -194,8 +252,12 @@ internal sealed class BookFit(PositionBook source)
     private void NoteFallback(int index)
     {
         var rise = QuantityFormat.Number(Math.Round(100 * (GetDebtMultiple(index) - 1)));
-        Note($"{Book.Assets[index].Name} has no oracle, so the fallback counts it as worthless collateral and raises "
-            + $"debt in it by {rise} %");
+        var stake = GetStake(index);
+        var effect = stake.IsDust
+            ? $"but only {Dollars(stake.Debt)} of debt depends on it, so it keeps its value"
+            : $"so the fallback counts it as worthless collateral and raises debt in it by {rise} %, which affects "
+                + $"{Dollars(stake.Debt)} of debt";
+        Note($"{Book.Assets[index].Name} has no oracle, {effect}");
     }
 
     private void Change(int index, Func<BookAsset, BookAsset> change) =>
@@ -259,10 +321,16 @@ internal sealed class BookFit(PositionBook source)
         if (asset.Factor != target.Factor && !(IsDollar(holding.Asset) && IsDollar(debt)))
         {
             NoteFallback(holding.Asset);
-            return default;
+            if (!GetStake(holding.Asset).IsDust)
+            {
+                return default;
+            }
+        }
+        else
+        {
+            Note($"collateral in {asset.Name} counts as {target.Name} on the terms of the lender's one pair");
         }
 
-        Note($"collateral in {asset.Name} counts as {target.Name} on the terms of the lender's one pair");
         return new Holding(collateral, holding.Supplied * asset.Price / target.Price, Borrowed: 0, null, null);
     }
 
@@ -274,14 +342,14 @@ internal sealed class BookFit(PositionBook source)
             return holding with { Supplied = 0 };
         }
 
-        var multiple = asset.Factor == factor ? 1 : GetDebtMultiple(holding.Asset);
+        var multiple = asset.Factor == factor || GetStake(holding.Asset).IsDust ? 1 : GetDebtMultiple(holding.Asset);
         Note($"debt in {asset.Name} counts as {QuantityFormat.Number(multiple)} times its value in the pair's debt");
         var tokens = multiple * holding.Borrowed * asset.Price / Book.Assets[debt].Price;
         return new Holding(debt, Supplied: 0, tokens, null, null);
     }
 
-    /// <summary>Replaces the borrowers' holdings, and measures the debt that depends on those that change.</summary>
-    private void Revalue(Func<Holding, Holding[]> replace)
+    /// <summary>Replaces the borrowers' holdings, and returns true if much debt depends on those changed.</summary>
+    private bool Revalue(Func<Holding, Holding[]> replace)
     {
         var prices = Book.GetPrices();
         var affected = 0.0;
@@ -296,13 +364,11 @@ internal sealed class BookFit(PositionBook source)
                 continue;
             }
 
-            var whole = Book.Evaluate(account, prices);
-            var part = Book.Evaluate(account with { Holdings = changed }, prices);
-            affected += Math.Max(part.Debt, part.Pledged > 0 ? whole.Debt * part.Pledged / whole.Pledged : 0);
+            affected += GetDependentDebt(account, changed, prices);
             accounts.Add(account with { Holdings = Combine(account.Holdings.SelectMany(replace)) });
         }
 
-        IsMaterial |= affected > MaterialShare * SumDebt();
+        var isLarge = affected > MaterialShare * SumDebt();
         var before = BookReserves.Get(Book).All;
         Book = Book with { Accounts = accounts };
         foreach (var (old, now) in before.Zip(BookReserves.Get(Book).All))
@@ -311,5 +377,10 @@ internal sealed class BookFit(PositionBook source)
             var debt = Math.Max(now.ListedDebt - old.ListedDebt, 0);
             Change(old.Index, a => a with { Supplied = a.Supplied + supply, Borrowed = a.Borrowed + debt });
         }
+
+        return isLarge;
     }
+
+    /// <summary>The debt in dollars that is owed in an asset or secured by it.</summary>
+    private readonly record struct Stake(double Debt, bool IsDust);
 }

@@ -10,6 +10,12 @@ namespace ScenarioGrid.Engine.Loading;
 /// </summary>
 public static partial class CampaignAdjustments
 {
+    internal const string MaterialClause = "the snapshot differs so much from the campaign that the result is a draft";
+
+    /// <summary>Returns true if the changes have made a campaign a draft.</summary>
+    public static bool AreMaterial(Campaign campaign) =>
+        List(campaign).Any(clause => clause.EndsWith(MaterialClause, StringComparison.Ordinal));
+
     /// <summary>Returns one clause for each change that was made to a campaign.</summary>
     public static IEnumerable<string> List(Campaign campaign) =>
         Sentence().Matches(campaign.Description).Select(match => match.Groups[1].Value);

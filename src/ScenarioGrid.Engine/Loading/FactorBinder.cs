@@ -142,7 +142,7 @@ internal sealed class FactorBinder(KeyReader keys)
             }
             else if (!known.Contains(entry.Key))
             {
-                keys.ReportUnknown(oracles, entry, known);
+                ReportUnknownFactor(oracles, entry, book, known);
             }
             else if (!SafeName.IsValid(entry.Key))
             {
@@ -159,6 +159,25 @@ internal sealed class FactorBinder(KeyReader keys)
         }
 
         return Problems.Count == errorsBefore;
+    }
+
+    /// <summary>Reports an unknown key. One that an import derived from a symbol gets that asset's present factor.
+    /// </summary>
+    private void ReportUnknownFactor(SpecMap oracles, SpecEntry entry, PositionBook book, List<string> known)
+    {
+        var asset = book.Assets.FirstOrDefault(candidate =>
+            string.Concat(candidate.Name.Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant)) == entry.Key);
+        if (asset is null)
+        {
+            keys.ReportUnknown(oracles, entry, known);
+            return;
+        }
+
+        var remedy = asset.Factor == BookAsset.DollarFactor || oracles.TryGet(asset.Factor, out _)
+            ? $"remove this key, or rename it to {asset.Name} for a separate price"
+            : $"rename this key to {asset.Factor}";
+        Problems.Add(entry.Value, "UNKNOWN_KEY", $"{entry.Key} is not a price factor, as {asset.Name} follows "
+            + $"{asset.Factor}; in {Oracles} and {Routers}, {remedy}");
     }
 
     private string? ReadAttackAsset(SpecMap instance, PositionBook book)

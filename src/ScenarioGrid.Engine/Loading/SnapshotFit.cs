@@ -112,7 +112,7 @@ internal sealed class SnapshotFit
         if (fit.IsMaterial || absent.IsMaterial)
         {
             _tree.Set("draft", "true");
-            _notes.Add((name, "the snapshot differs so much from the campaign that the result is a draft"));
+            _notes.Add((name, CampaignAdjustments.MaterialClause));
         }
 
         _notes.AddRange(fit.Notes.Select(note => (name, note)));

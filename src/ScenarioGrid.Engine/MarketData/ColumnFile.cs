@@ -30,6 +30,7 @@ public sealed class ColumnFile : IDisposable
     private IReadOnlyList<string> _headers = [];
     private Dictionary<FileColumn, int> _indices = [];
     private Lazy<bool> _hasDecimalPoint = new(value: true);
+    private Lazy<HashSet<int>> _groupedColumns = new(() => []);
     private SourceRow _row;
     private int _rowCount;
     private bool _isUnreadable;
@@ -160,7 +161,8 @@ public sealed class ColumnFile : IDisposable
     public double? Number(FileColumn column, double? ifEmpty = null)
     {
         var text = Text(column);
-        if (!PriceText.IsAmbiguous(text) || _hasDecimalPoint.Value)
+        bool SeemsGrouped() => text.EndsWith('0') && _groupedColumns.Value.Contains(_indices[column]);
+        if (!PriceText.IsAmbiguous(text) || (_hasDecimalPoint.Value && !SeemsGrouped()))
         {
             return Parse(column, text, ifEmpty);
         }
@@ -249,6 +251,10 @@ public sealed class ColumnFile : IDisposable
         {
             _hasDecimalPoint = new(() => ShowsDecimalPoint(resolved));
         }
+        else if (source is CsvRows)
+        {
+            _groupedColumns = new(() => FindGroupedColumns(resolved));
+        }
 
         // A file without the expected columns may be another file that contains secrets.
         if (source is CsvRows csv && _indices.Count > 0)
@@ -285,6 +291,37 @@ public sealed class ColumnFile : IDisposable
         {
             // The main pass reports the error when it reaches it.
             return false;
+        }
+    }
+
+    /// <summary>Reads the file again to find the columns with a whole number such as 950, unless a number needs a
+    /// decimal point. A program that pads 60 to 60.000 would have written 950.000.</summary>
+    private HashSet<int> FindGroupedColumns(string path)
+    {
+        try
+        {
+            using var stream = PriceFile.Open(path, Name);
+            var cells = new CsvRows(Name, stream).ReadRows().Skip(1).SelectMany(row => row.ToArray().Index());
+            var small = new HashSet<int>();
+            var ungrouped = new HashSet<int>();
+            foreach (var (index, text) in cells.Where(cell => _indices.ContainsValue(cell.Index)))
+            {
+                if (text is [not '0', ..] && text.All(char.IsAsciiDigit))
+                {
+                    (text.Length > 3 ? ungrouped : small).Add(index);
+                }
+                else if (PriceText.FindDecimalMark(text.TrimEnd('%')) == '.')
+                {
+                    return [];
+                }
+            }
+
+            return [.. small.Except(ungrouped)];
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            // The main pass reports the error when it reaches it.
+            return [];
         }
     }
 

@@ -14,6 +14,13 @@ public static class ScaleBreaks
     /// <summary>The ratio of consecutive prices from which a market is not calm.</summary>
     private const double ViolentRatio = 1.5;
 
+    /// <summary>The range of a fall that suggests a change from cents to dollars.</summary>
+    private const double MinCentsRatio = 90;
+    private const double MaxCentsRatio = 110;
+
+    /// <summary>The number of calm steps after such a fall that tell it from a collapse.</summary>
+    private const int CalmSteps = 5;
+
     /// <summary>Returns the ratio of the larger of two positive prices to the smaller.</summary>
     public static double GetRatio(double one, double other) => Math.Max(one / other, other / one);
 
@@ -30,11 +37,15 @@ public static class ScaleBreaks
             && (GetSize(neighbour) < CalmRatio || IsRise(neighbour) == IsRise(step));
         bool IsCalm(int step) => !IsViolent(step - 1, step) && !IsViolent(step + 1, step);
 
+        bool LeavesCents(int step) => GetSize(step) is >= MinCentsRatio and <= MaxCentsRatio
+            && Enumerable.Range(step + 1, CalmSteps).All(next => next < prices.Count && GetSize(next) < ViolentRatio);
         var large = Enumerable.Range(0, prices.Count).Where(step => GetSize(step) >= CalmRatio).ToList();
         var rises = large.FindAll(step => IsRise(step) && (GetSize(step) >= Ratio || IsCalm(step)));
 
         // Once a rise has shown that the history mixes units, a large fall is no longer taken for a crash.
-        return rises.Count > 0 ? large : large.FindAll(step => GetSize(step) >= Ratio && IsCalm(step));
+        return rises.Count > 0
+            ? large
+            : large.FindAll(step => (GetSize(step) >= Ratio || LeavesCents(step)) && IsCalm(step));
     }
 
     /// <summary>Describes a ratio of prices that is taken for a change of scale.</summary>

@@ -17,6 +17,9 @@ internal sealed class AaveBook
     /// <summary>The size in dollars below which the pool's rounding dominates the difference in health.</summary>
     private const double MinReportedValue = 100;
 
+    /// <summary>An amount that is dust even at the price of bitcoin (assumed).</summary>
+    private const double DustTokens = 0.001;
+
     private const int HealthDecimals = 18;
 
     private readonly AaveAccount[] _accounts;
@@ -46,20 +49,36 @@ internal sealed class AaveBook
     /// <summary>The reserves that a borrower holds.</summary>
     public AaveReserve[] Held { get; }
 
-    /// <summary>The reserves that have a price, in the order of the book's assets.</summary>
+    /// <summary>The reserves that have a price or a holder, in the order of the book's assets.</summary>
     public AaveReserve[] Reserves { get; }
 
     public PositionBook Book { get; }
+
+    /// <summary>Returns true if more than dust is owed in a reserve without a price, or secured by it.</summary>
+    public bool NeedsMissingPrice(AaveReserve reserve)
+    {
+        var asset = Array.IndexOf(Reserves, reserve);
+        var prices = Book.GetPrices();
+        var secured = Book.Accounts.Where(row => row.Holdings.Any(h => h.Asset == asset && h.Supplied > DustTokens))
+            .Select(row => Book.Evaluate(row, prices)).Where(value => value.IsLiquidatable);
+        return !reserve.HasPrice && (reserve.Debt > DustTokens || secured.Sum(value => value.Debt) >= MinReportedValue);
+    }
 
     /// <summary>Checks each account's collateral, debt and health factor, and describes the result.</summary>
     /// <param name="roundsThreshold">Whether the pool rounds the mean threshold.</param>
     /// <exception cref="ImportException">A difference exceeds what the pool's rounding can cause.</exception>
     public string Verify(bool roundsThreshold)
     {
-        var prices = Book.GetPrices();
+        var prices = Reserves.Zip(Book.Assets, (reserve, asset) => reserve.HasPrice ? asset.Price : 0).ToArray();
         var largest = 0.0;
         foreach (var (account, row) in _accounts.Zip(Book.Accounts))
         {
+            // The pool cannot value an account if one of its oracles reverts.
+            if (!account.Totals.Succeeded && account.Balances.Any(balance => !balance.Reserve.HasPrice))
+            {
+                continue;
+            }
+
             var value = Book.Evaluate(row, prices);
             var collateral = (double)account.Totals.GetUnsigned(0) * _dollarsPerUnit;
             var debt = (double)account.Totals.GetUnsigned(1) * _dollarsPerUnit;

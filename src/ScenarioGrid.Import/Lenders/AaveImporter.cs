@@ -54,6 +54,11 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         var toDollars = await ReadCurrencyAsync(chain, oracle);
         var reserves = await AaveReserve.ReadAsync(
             chain, Address, oracle, head[0].GetAddresses(0, AaveReserve.MaxCount));
+        if (revision >= Revision35 && reserves is [{ Deficit: null }, ..])
+        {
+            throw head[2].Invalid("a revision that records deficits, but getReserveDeficit() does not answer");
+        }
+
         var accounts = await BorrowerSearch.RunAsync(chain, GetBorrowEvent(Address), options,
             candidates => AaveAccount.ReadAsync(chain, Address, reserves, candidates),
             found => reserves.Select(reserve => FindGap(reserve, found, toDollars)).OfType<string>());
@@ -67,10 +72,10 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         result.Facts.Read("revision", $"{revision}", "POOL_REVISION()").Read("oracle", $"{oracle}", "getPriceOracle()");
         DescribeColumns(files);
         AddRules(files.Parameters, result, revision, hasDeficits: reserves[0].Deficit is not null);
-        AddDeficits(result, files.Parameters, reserves, toDollars);
+        AddDeficits(result, files, reserves, toDollars);
         AddInterest(result, files.Parameters, book);
         await AddSentinelAsync(chain, files.Parameters, provider[1].GetAddress());
-        DescribeReserves(result, reserves, book.Held);
+        DescribeReserves(result, reserves, book);
         await files.AddCampaignAsync(chain);
     }
 
@@ -111,15 +116,15 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
     /// <summary>Adds the losses that the pool has realised and not covered.</summary>
     private static void AddDeficits(
-        ImportResult result, ValueList parameters, AaveReserve[] reserves, Func<double, double> toDollars)
+        ImportResult result, LenderFiles files, AaveReserve[] reserves, Func<double, double> toDollars)
     {
-        var dollars = 0.0;
+        var deficits = new List<(string Symbol, double Dollars)>();
         foreach (var reserve in reserves.Where(reserve => reserve.Deficit > 0))
         {
             var tokens = reserve.Token.ToTokens(reserve.Deficit!.Value);
             if (reserve.HasPrice)
             {
-                dollars += toDollars(tokens * (double)reserve.GetPrice());
+                deficits.Add((reserve.Token.Symbol, toDollars(tokens * (double)reserve.GetPrice())));
             }
             else
             {
@@ -128,10 +133,18 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
             }
         }
 
+        var dollars = deficits.Sum(deficit => deficit.Dollars);
+        if (dollars >= DustDeficit)
+        {
+            files.RealisedBadDebt = Math.Ceiling(dollars);
+            var parts = deficits.OrderByDescending(deficit => deficit.Dollars)
+                .Select(deficit => $"{ValueText.Dollars(deficit.Dollars)} in {deficit.Symbol}");
+            result.Summary += $" Deficits count as bad debt that is already realised: {string.Join(", ", parts)}.";
+        }
+
         if (reserves[0].Deficit is not null)
         {
-            var counted = dollars < DustDeficit ? 0 : Math.Ceiling(dollars);
-            parameters.Read("initialBadDebt", $"{ValueText.Exact(counted)} USD",
+            files.Parameters.Read("initialBadDebt", $"{ValueText.Exact(files.RealisedBadDebt)} USD",
                 $"getReserveDeficit() times getAssetPrice(), or 0 below {ValueText.Dollars(DustDeficit)}");
         }
     }
@@ -173,7 +186,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         }
     }
 
-    private static void DescribeReserves(ImportResult result, AaveReserve[] all, AaveReserve[] held)
+    private static void DescribeReserves(ImportResult result, AaveReserve[] all, AaveBook book)
     {
         foreach (var reserve in all)
         {
@@ -191,7 +204,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
         void WarnOf(Func<AaveReserve, bool> applies, string text)
         {
-            var symbols = string.Join(", ", held.Where(applies).Select(reserve => reserve.Token.Symbol));
+            var symbols = string.Join(", ", book.Held.Where(applies).Select(reserve => reserve.Token.Symbol));
             if (symbols.Length > 0)
             {
                 result.Warn($"{text}: {symbols}.");
@@ -201,9 +214,10 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         WarnOf(reserve => reserve.IsPaused, "The campaign liquidates positions in reserves that are now paused");
         WarnOf(reserve => reserve.GraceEnd >= result.Block.Timestamp,
             "The campaign ignores the grace period that now blocks liquidations in these reserves");
+        WarnOf(book.NeedsMissingPrice, "The oracle has no price for these tokens, so the book values them at almost 0");
         foreach (var reserve in all.Where(reserve => !reserve.HasPrice))
         {
-            result.Warn($"The book omits {reserve.Token.Symbol}, which has no price and which no borrower holds.");
+            result.Facts.Read($"{reserve.Token.Symbol}.price", "none", "getAssetPrice()");
         }
     }
 

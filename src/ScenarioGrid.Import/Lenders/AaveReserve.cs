@@ -19,6 +19,9 @@ internal sealed class AaveReserve
     /// <summary>The units per dollar of a debt ceiling. The pool counts each borrowed token as one dollar.</summary>
     private const double CeilingUnits = 100;
 
+    private const int DeficitCall = 4;
+    private const int GraceCall = 6;
+
     private readonly BigInteger _configuration;
     private readonly BigInteger _storedDebtIndex;
     private readonly BigInteger _scaledTreasuryShare;
@@ -43,9 +46,9 @@ internal sealed class AaveReserve
         SupplyIndex = results[1].GetUnsigned(0, 128);
         DebtIndex = results[2].GetUnsigned(0, 128);
         _price = results[3];
-        Deficit = results[4].Succeeded ? results[4].GetUnsigned(0, 128) : null;
+        Deficit = results[DeficitCall].Succeeded ? results[DeficitCall].GetUnsigned(0, 128) : null;
         PriceSource = results[5].Succeeded ? results[5].GetAddress() : null;
-        GraceEnd = results[6].Succeeded ? (long)results[6].GetUnsigned(0, 40) : 0;
+        GraceEnd = results[GraceCall].Succeeded ? (long)results[GraceCall].GetUnsigned(0, 40) : 0;
         BorrowRate = Erc20Token.ToDouble(data.GetUnsigned(4, 128), RayDecimals);
         if (LoanToValue > Threshold || Threshold > 1 || Bonus > 1 || ProtocolFee > 1 || ReserveFactor > 1)
         {
@@ -155,6 +158,17 @@ internal sealed class AaveReserve
             new(oracle, "getSourceOfAsset(address)", asset),
             new(pool, "getLiquidationGracePeriod(address)", asset),
         ]);
+
+        // A pool has a function for all reserves or for none, so a single failure does not mean a value of 0.
+        foreach (var call in (int[])[DeficitCall, GraceCall])
+        {
+            var failed = results.Select(result => result[call]).Where(result => !result.Succeeded).ToList();
+            if (failed.Count > 0 && failed.Count < assets.Length)
+            {
+                throw failed[0].Invalid("nothing, although it answers for other reserves");
+            }
+        }
+
         var reserves = tokens.Zip(results, (token, result) => new AaveReserve(token, result)).ToArray();
         if (reserves.DistinctBy(reserve => reserve.Id).Count() < reserves.Length)
         {
@@ -183,9 +197,8 @@ internal sealed class AaveReserve
     }
 
     /// <summary>Returns the oracle's price in its base units per whole token.</summary>
-    public BigInteger GetPrice() => _price.GetUnsigned(0, 128) is { IsZero: false } price
-        ? price
-        : throw _price.Invalid($"a price of 0 for {Token.Symbol}");
+    /// <remarks>A book needs positive prices, so a token without one costs a single unit.</remarks>
+    public BigInteger GetPrice() => HasPrice ? _price.GetUnsigned(0, 128) : 1;
 
     /// <summary>Converts a scaled balance to whole tokens, including interest.</summary>
     public double ToTokens(BigInteger scaled, BigInteger index) =>

@@ -92,6 +92,9 @@ internal sealed class LenderFiles
     /// <summary>The parameters of the lender, to be completed by the importer.</summary>
     public ValueList Parameters { get; }
 
+    /// <summary>The lender's uncovered losses in dollars, to be set by the importer.</summary>
+    public double RealisedBadDebt { get; set; }
+
     /// <summary>Imports the venues that the user named, and adds the campaign.</summary>
     /// <exception cref="ImportException">A venue cannot be imported, or no price can move.</exception>
     public async Task AddCampaignAsync(ChainReader chain)
@@ -124,6 +127,7 @@ internal sealed class LenderFiles
         var imported = new ImportedLender(ImportFiles.Instances, _result.Kind, _result.Block.ChainId)
         {
             VenuePrices = venuePrices,
+            RealisedBadDebt = RealisedBadDebt,
         };
         var files = new StarterFiles(PositionsFile, AssetsFile, Markets: null) { Imported = imported };
         _result.Campaign = StarterCampaign.Create(_book, files, marketsPath: null, new DiagnosticBag())

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
@@ -86,7 +87,12 @@ internal sealed class PriceFactorChoice
             var peg = pegs.GetValueOrDefault(asset.Factor);
             var model = peg is not null && (hasOwnFactor || IsLarge(index)) ? $"; {peg.Description}" : "";
             result.Factors.Assume(asset.Name, asset.Factor, choices[index].Reason + model);
-            if (IsLarge(index) && FindQuestion(index, asset, peg) is { } question)
+            if (HasLeftPar(index, asset))
+            {
+                result.Warn($"{asset.Name} follows USD, but costs {ValueText.Dollars(asset.Price)}. To simulate its "
+                    + $"price, give it a market, and add {asset.Name} to the lender's oracles and routers.");
+            }
+            else if (IsLarge(index) && FindQuestion(index, asset, peg) is { } question)
             {
                 result.Warn(question);
             }
@@ -114,6 +120,11 @@ internal sealed class PriceFactorChoice
     private bool IsLarge(int index) => _values[index] > 0 && _values[index] >= MinOwnShare * _values.Sum();
 
     private bool IsAtPar(int index) => Math.Abs(_book.Assets[index].Price - 1) <= MaxStablecoinDeviation;
+
+    /// <summary>Returns true if a large asset that follows USD is off its peg. A fall does not make it small.</summary>
+    private bool HasLeftPar(int index, BookAsset asset) => DollarPeg.IsLost(asset)
+        ? _values[index] / asset.Price > MinOwnShare * _values.Sum()
+        : asset.Factor == Dollar && _tokens[index].HasDollarSymbol && !IsAtPar(index) && IsLarge(index);
 
     private PositionBook WithFactors(IEnumerable<string> factors) =>
         _book with { Assets = [.. _book.Assets.Zip(factors, (asset, factor) => asset with { Factor = factor })] };
@@ -153,6 +164,7 @@ internal sealed class PriceFactorChoice
             _ when isReserved => IsShared(name) ? "TOKEN" + name : name + "TOKEN",
             "WETH" or "WETHE" when hasMajorPrice => "ETH",
             "WBTC" => "BTC",
+            "CBBTC" or "BTCB" or "WBTCE" when hasMajorPrice && !IsListed("WBTC") => "BTC",
             _ => name,
         };
     }
@@ -189,21 +201,19 @@ internal sealed class PriceFactorChoice
     /// </summary>
     private string? FindQuestion(int index, BookAsset asset, FactorPeg? peg)
     {
-        if (asset.Factor == Dollar && _tokens[index].HasDollarSymbol && !IsAtPar(index))
-        {
-            return $"{asset.Name} is more than 2 % from 1 USD, but follows USD and so moves no further. To let it "
-                + $"move, give --follows {asset.Name}={NameFactor(index)}.";
-        }
-
+        // Only a scheduled refresh writes no campaign.
+        var answer = _options.WritesCampaign
+            ? $"--follows {asset.Name}={asset.Factor}"
+            : $"--option follows={asset.Name}={asset.Factor} in the schedule of 'instance refresh'";
         if (IsShared(asset.Factor) && !_given.ContainsKey(index))
         {
             return $"{asset.Name} has grown to 1 % of the book, but still moves with all assets that follow "
-                + $"{asset.Factor}. Confirm or change this with --follows {asset.Name}={asset.Factor}.";
+                + $"{asset.Factor}. Confirm or change this with {answer}.";
         }
 
         return peg is { IsWeak: true } && !_given.ContainsKey(index)
-            ? $"{asset.Name} is assumed to be {peg.Description}. Confirm this with --follows "
-                + $"{asset.Name}={asset.Factor}, or name the factor that it follows."
+            ? $"{asset.Name} is assumed to be {peg.Description}. Confirm this with {answer}, "
+                + "or name the factor that it follows."
             : null;
     }
 }

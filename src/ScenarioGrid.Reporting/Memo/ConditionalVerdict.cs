@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -20,6 +21,8 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     private string Subject => context.Limits.Count == 1 ? "The limit holds" : "The limits hold";
 
+    private bool IsAdjusted => CampaignAdjustments.AreMaterial(context.Campaign);
+
     private EvaluatedCell? Cell => _reason.Cell is { } index ? context.Data.FindCell(index) : null;
 
     /// <summary>Returns the finding that the headline states, or null if the run is not conditional.</summary>
@@ -32,8 +35,9 @@ internal sealed class ConditionalVerdict(MemoContext context)
     {
         if (Cell is not { } cell)
         {
+            var draft = IsAdjusted ? "a campaign that was adjusted to its snapshot" : "this draft's placeholder values";
             return _reason.Code == FindingCode.Draft
-                ? $"{Subject} for this draft's placeholder values"
+                ? $"{Subject} for {draft}"
                 : $"{Subject} in only some of the {context.Data.Assessment.Counts.Total} circumstances";
         }
 
@@ -46,6 +50,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     public IReadOnlyList<string> GetSentences() => (_reason.Code, Cell?.Assumptions) switch
     {
+        (FindingCode.Draft, _) when IsAdjusted => ["Large adjustments prevent a pass.", FindingText.AdjustmentRemedy],
         (FindingCode.Draft, _) =>
             ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."],
         (FindingCode.PeakExceedsLimit, _) => [.. FindingText.GetSentences(context.Data, [_reason])],

@@ -10,6 +10,9 @@ public sealed record ImportedLender(string File, string CampaignName, long Chain
     /// </summary>
     public IReadOnlyDictionary<string, double> VenuePrices { get; init; } = new Dictionary<string, double>();
 
+    /// <summary>The lender's <c>initialBadDebt</c> in dollars, for which the limit must allow.</summary>
+    public double RealisedBadDebt { get; init; }
+
     /// <summary>Returns the name of the venue of a price factor.</summary>
     public static string GetVenueName(string factor) => new StarterFactor(factor, []).Prefix + "-venue";
 }

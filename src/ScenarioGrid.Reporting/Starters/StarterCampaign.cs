@@ -507,11 +507,21 @@ public sealed class StarterCampaign
             """;
     }
 
+    /// <summary>Returns the limit on bad debt. With a deficit it is exact, as rounding could use up the margin.
+    /// </summary>
+    private string FormatLossLimit()
+    {
+        const string Comment = "  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral";
+        return _files.Imported is { RealisedBadDebt: > 0 and var deficit }
+            ? $"{ExactDollars(Math.Ceiling(deficit + _exposure.DefaultLimit))}{Comment}\n"
+                + $"  # The limit also allows for the present deficits of {Dollars(deficit)}."
+            : Dollars(_exposure.DefaultLimit) + Comment;
+    }
+
     private string FormatQuestion()
     {
         var sweep = _proposal is null ? FormatCuts() : FormatProposal(_proposal);
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
-        var limit = Dollars(_exposure.DefaultLimit);
         var borrowerCosts = _question.Proposal is null
             ? "disruption: minimise lending.liquidatableAtStart.mean"
             : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";
@@ -528,7 +538,7 @@ public sealed class StarterCampaign
               loss: minimise lending.badDebt.es99{ltv}
               {borrowerCosts}
             limits:
-              - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral
+              - lending.badDebt.p99 < {FormatLossLimit()}
             """ + FormatLiquidationLimit() + string.Concat(FormatOpenCreditLimits());
     }
 }

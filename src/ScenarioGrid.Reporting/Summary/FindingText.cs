@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -9,6 +10,9 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <remarks>The verdict and the tables of the memo cover the status, limits, stress cases and attacks.</remarks>
 internal static class FindingText
 {
+    public const string AdjustmentRemedy = "Give each adjusted asset a market, an oracle and a venue, and remove "
+        + "settings that no longer apply. For a monitor, then repeat 'monitor add'.";
+
     private const int MaxTermsNamed = 4;
 
     /// <summary>Returns the sentences for some findings of a run. Related findings share a sentence.</summary>
@@ -50,6 +54,8 @@ internal static class FindingText
                 + $"{Prose.Duration(finding.Figures["fineTick"])}.",
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
+            FindingCode.Draft when CampaignAdjustments.AreMaterial(data.Campaign) =>
+                $"The campaign no longer fits its snapshot. {AdjustmentRemedy}",
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),

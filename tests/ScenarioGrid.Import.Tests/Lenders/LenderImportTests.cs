@@ -154,7 +154,46 @@ public sealed class LenderImportTests
         var result = await aave.ImportAsync();
 
         Assert.Equal(["USDC", "WETH", "NEW"], ImportedBook.Read(result).Assets.Select(asset => asset.Name));
-        Assert.Contains("RETIRED", Assert.Single(result.Warnings), StringComparison.Ordinal);
+        Assert.Empty(result.Warnings);
+    }
+
+    [Fact]
+    public async Task Collateral_without_a_price_is_worthless_unless_the_pool_values_it()
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeAave.Oracle, "getAssetPrice(address)",
+            words => words[0] == FakeAave.GetToken(0) ? FakeNode.Words(100_000_000) : null);
+        await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync());
+        aave.Node.Define(FakeAave.Pool, "getUserAccountData(address)", _ => null);
+
+        var result = await aave.ImportAsync();
+
+        Assert.Equal(1e-8, ImportedBook.Read(result).Assets[1].Price);
+        Assert.Contains("no price", Assert.Single(result.Warnings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(9)]
+    public async Task A_deficit_that_cannot_be_read_fails_the_import(int answering)
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeAave.Pool, "getReserveDeficit(address)",
+            words => words[0] == FakeAave.GetToken(answering) ? FakeNode.Words(0) : null);
+
+        await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync());
+    }
+
+    [Fact]
+    public async Task Deficits_are_named_and_the_limit_of_the_starter_allows_for_them()
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeAave.Pool, "getReserveDeficit(address)", 1_000_000_000);
+
+        var result = await aave.ImportAsync();
+
+        Assert.EndsWith("2M USD in WETH, 1k USD in USDC.", result.Summary, StringComparison.Ordinal);
+        Assert.Matches(@"badDebt.p99 < 2\.?0010[1-9]", result.Campaign);
     }
 
     [Theory]

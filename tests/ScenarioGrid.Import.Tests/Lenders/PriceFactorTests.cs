@@ -20,7 +20,7 @@ public sealed class PriceFactorTests
     [InlineData("PT-weETH-26JUN2025", 1950, "wstETH", 2400, false, "WSTETH", false)]
     [InlineData("PT-sUSDE-25SEP2025", 0.93, "USDe", 1, false, "USDE", false)]
     [InlineData("ETHx", 2100, "WETH_e", 2000, false, "ETH", false)]
-    [InlineData("LBTC", 90_000, "cbBTC", 90_000, false, "CBBTC", false)]
+    [InlineData("LBTC", 90_000, "cbBTC", 90_000, false, "BTC", false)]
     [InlineData("sAVAX", 24, "WAVAX", 20, false, "WAVAX", false)]
     [InlineData("MaticX", 1.1, "WPOL", 1, true, "WPOL", true)]
     [InlineData("MaticX", 0.23, "WPOL", 0.2, true, "WPOL", false)]
@@ -96,6 +96,27 @@ public sealed class PriceFactorTests
         Apply(CreateBook(("MAI", 1), ("USDC", 1)), options);
 
         Assert.Empty(_result.Warnings);
+    }
+
+    [Fact]
+    public void A_refresh_states_the_price_of_any_depegged_token_and_its_own_option()
+    {
+        var earlier = new Dictionary<string, string> { ["MIM"] = "USD" };
+
+        Apply(CreateBook(("MIM", 0.65), ("MAI", 1)), new() { EarlierFactors = earlier, WritesCampaign = false });
+
+        Assert.Contains("costs 0.65 USD", _result.Warnings[0], StringComparison.Ordinal);
+        Assert.Contains("--option follows=MAI=MAI", _result.Warnings[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_peg_that_skips_the_token_behind_a_principal_token_is_questioned()
+    {
+        var book = CreateBook(("PT-sUSDE-25SEP2025", 0.96), ("USDe", 1), ("sUSDe", 1.18));
+
+        Apply(book with { Accounts = [.. book.Accounts, new BookAccount("b", [new Holding(2, 1e6, 0, null, null)])] });
+
+        Assert.Contains("depeg of SUSDE", Assert.Single(_result.Warnings), StringComparison.Ordinal);
     }
 
     private static string ListFactors(PositionBook book) => string.Join(' ', book.Assets.Select(asset => asset.Factor));

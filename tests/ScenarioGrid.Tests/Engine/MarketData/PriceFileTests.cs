@@ -238,6 +238,8 @@ public sealed class PriceFileTests : IDisposable
     [InlineData("20 21 2100 2150", true)]
     [InlineData("64 30 17 1.08 0.0003 0.0001 0.0004", false)]
     [InlineData("100 100 1 1", false)]
+    [InlineData("2000 2010 20 21 20 19 20 21", true)]
+    [InlineData("2000 2010 20 21 9 15 4 5", false)]
     [InlineData("2,2,2,2 2,2e10,2,2 2,2,2,2", true)]
     [InlineData("320,320,320,320 320,320,0.1,300 300,300,300,300", false)]
     [InlineData("9,9,9,9 9,9,0.001,0.001 0.001,0.001,0.001,0.001", false)]

@@ -190,6 +190,8 @@ public sealed class PositionFilesTests : IDisposable
     [InlineData("account;asset;supplied;borrowed\na;WETH;1.250;\na;USDC;;600.5", null)]
     [InlineData(Header + "\na,WETH,1.250,\na,USDC,,600", null)]
     [InlineData(Header + "\na,WETH,50,\na,USDC,,60.000", "BASE_UNITS")]
+    [InlineData(Header + "\na,WETH,50,\na,USDC,,60.000\nb,WETH,1,\nb,USDC,,950", "NOT_A_NUMBER")]
+    [InlineData(Header + "\na,WETH,1.125,\na,USDC,,60.000\nb,WETH,1,\nb,USDC,,950.000", null)]
     [InlineData(Positions + "whale,WETH,50000,\nwhale,USDC,,60", null)]
     [InlineData("{\"data\": {\"items\": [{\"user\": \"0xab\", \"borrowAssets\": 6}]}}", "UNREADABLE_FILE")]
     [InlineData("[\n  {\"account\": \"a\", \"asset\": \"WETH\"}\n]", "UNREADABLE_FILE")]
