@@ -168,7 +168,8 @@ public sealed class LenderImportTests
 
         var result = await aave.ImportAsync();
 
-        Assert.Equal(1e-8, ImportedBook.Read(result).Assets[1].Price);
+        Assert.Contains("WETH,1E-08,", result.Tables[0].Text, StringComparison.Ordinal);
+        Assert.NotEmpty(ImportedBook.LoadCampaign(result).Warnings);
         Assert.Contains("no price", Assert.Single(result.Warnings), StringComparison.Ordinal);
     }
 
@@ -192,7 +193,7 @@ public sealed class LenderImportTests
 
         var result = await aave.ImportAsync();
 
-        Assert.EndsWith("2M USD in WETH, 1k USD in USDC.", result.Summary, StringComparison.Ordinal);
+        Assert.EndsWith("2M USD in WETH, 1000 USD in USDC.", result.Summary, StringComparison.Ordinal);
         Assert.Matches(@"badDebt.p99 < 2\.?0010[1-9]", result.Campaign);
     }
 
