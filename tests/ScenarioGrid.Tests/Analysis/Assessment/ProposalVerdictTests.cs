@@ -258,7 +258,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
 
         Assert.Equal(RunStatus.Pass, data.Assessment.Status);
         Assert.Equal([recommended], data.Recommendation!.Cell.Settings);
-        Assert.Matches("largest .* is 12,000.* from a cap of 900,000", headline);
+        Assert.Matches("largest .* is 12,000.* breaks from 900,000", headline);
     }
 
     [Fact]
