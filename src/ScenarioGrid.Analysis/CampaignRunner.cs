@@ -60,7 +60,7 @@ public static class CampaignRunner
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         var decision = SweepDecision.Create(campaign, results);
         var cases = new LocalCaseRunner(campaign, parallel) { Recordings = recordings };
-        var evidence = decision.GatherEvidence(cases, parallel);
+        var evidence = decision.GatherEvidence(cases, forReport: false, cancellationToken);
         var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
         return new CampaignResult(campaign, results, evidence, assessment);
     }

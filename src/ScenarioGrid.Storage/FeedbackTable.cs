@@ -3,9 +3,7 @@ using ScenarioGrid.Analysis.Attribution;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>
-/// The stored effects of the liquidation feedback loop in a run. They let a report be rewritten without simulating.
-/// </summary>
+/// <summary>The effects of the liquidation feedback loop in a run, as a table for queries.</summary>
 public static class FeedbackTable
 {
     /// <summary>The name of the table and of its folder.</summary>
@@ -13,11 +11,6 @@ public static class FeedbackTable
 
     /// <summary>The number of columns before the amounts: the cell and the instance.</summary>
     private const int KeyColumns = 2;
-
-    /// <summary>
-    /// An effect has three columns: with price impact, without it, and the lower confidence bound of the difference.
-    /// </summary>
-    private const int ColumnsPerEffect = 3;
 
     private static readonly DataField[] Fields =
     [
@@ -42,47 +35,7 @@ public static class FeedbackTable
         }).GetAwaiter().GetResult());
     }
 
-    /// <summary>
-    /// Reads the loop's effects in some cells. Returns null if one is missing or the file is damaged.
-    /// </summary>
-    public static IReadOnlyList<FeedbackAttribution>? Read(RunFolder folder, IReadOnlyList<long> cells)
-    {
-        ArgumentNullException.ThrowIfNull(folder);
-        if (folder.IsInMemory)
-        {
-            return null;
-        }
-
-        try
-        {
-            var loops = ReadAsync(GetPath(folder)).GetAwaiter().GetResult().Where(l => cells.Contains(l.Cell)).ToList();
-            return cells.All(c => loops.Exists(l => l.Cell == c)) ? loops : null;
-        }
-        catch (Exception e) when (e is IOException or InvalidDataException)
-        {
-            return null;
-        }
-    }
-
     private static string GetPath(RunFolder folder) => Path.Combine(folder.FullPath, Name, "part-0.parquet");
-
-    private static async Task<IReadOnlyList<FeedbackAttribution>> ReadAsync(string path)
-    {
-        using var file = ChecksummedParquet.Open(path);
-        var cells = await file.ReadAsync<long>(0);
-        var names = await file.ReadTextsAsync(1);
-        var numbers = new double[Fields.Length - KeyColumns][];
-        for (var i = 0; i < numbers.Length; i++)
-        {
-            numbers[i] = await file.ReadAsync<double>(i + KeyColumns);
-        }
-
-        LoopEffect ReadEffect(int row, int column) =>
-            new(numbers[column][row], numbers[column + 1][row], numbers[column + 2][row]);
-
-        return [.. cells.Select((cell, row) =>
-            new FeedbackAttribution(cell, names[row], ReadEffect(row, 0), ReadEffect(row, ColumnsPerEffect)))];
-    }
 
     private static double[] GetValues(FeedbackAttribution loop) =>
     [

@@ -13,11 +13,15 @@ public sealed class Journal : IDisposable
 {
     /// <summary>A record's header holds its length in four bytes, followed by its checksum in eight.</summary>
     private const int HeaderBytes = 12;
+    private const int BufferBytes = 4096;
     private readonly FileStream _file;
+    private readonly bool _isDurable;
 
     /// <summary>Opens a journal for appending. An incomplete record at the end is removed first.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="isDurable">False if records need to survive only a crash of the process, not a power cut.</param>
     /// <exception cref="IOException">The path is a symbolic link, which could lead outside the run.</exception>
-    public Journal(string path)
+    public Journal(string path, bool isDurable = true)
     {
         if (new FileInfo(path).LinkTarget is { } target)
         {
@@ -25,10 +29,15 @@ public sealed class Journal : IDisposable
         }
 
         var (_, length) = Read(path);
-        _file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read);
+        var bufferSize = isDurable ? BufferBytes : 0;
+        _isDurable = isDurable;
+        _file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read, bufferSize);
         _file.SetLength(length);
         _file.Seek(0, SeekOrigin.End);
     }
+
+    /// <summary>The size of the file in bytes.</summary>
+    public long Length => _file.Position;
 
     /// <summary>Returns the valid records and the offset after the last one. A missing file counts as empty.</summary>
     public static (IReadOnlyList<CellResult> Results, long Length) Read(string path)
@@ -67,7 +76,7 @@ public sealed class Journal : IDisposable
         return (results, end);
     }
 
-    /// <summary>Appends results and flushes them to disk.</summary>
+    /// <summary>Appends results and flushes them.</summary>
     /// <exception cref="IOException">The disk is full. The next reader skips the incomplete record.</exception>
     public void Add(IEnumerable<CellResult> results)
     {
@@ -96,7 +105,7 @@ public sealed class Journal : IDisposable
             _file.Write(record);
         }
 
-        _file.Flush(flushToDisk: true);
+        _file.Flush(flushToDisk: _isDurable);
     }
 
     private static ulong Checksum(ReadOnlySpan<byte> record) =>

@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
@@ -23,6 +22,20 @@ public static class StoredDecision
     /// </returns>
     public static DecisionEvidence GetOrCompute(RunFolder folder, string resultHash, ParallelOptions? options = null)
     {
+        options ??= new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
+        var runner = new LocalCaseRunner(folder.Campaign, options);
+        return GetOrCompute(folder, resultHash, runner, options.CancellationToken);
+    }
+
+    /// <summary>Returns the evidence of a run. If it must be gathered, the runner simulates the missing cases.
+    /// </summary>
+    /// <param name="folder">The run.</param>
+    /// <param name="resultHash">The hash of the run's results.</param>
+    /// <param name="runner">The executor of the cases that no interrupted attempt has finished.</param>
+    /// <param name="stop">Cancels the process between its steps.</param>
+    public static DecisionEvidence GetOrCompute(
+        RunFolder folder, string resultHash, ICaseRunner runner, CancellationToken stop)
+    {
         if (folder.Count < folder.Grid.Count)
         {
             return DecisionEvidence.None;
@@ -38,21 +51,15 @@ public static class StoredDecision
             return DecisionEvidence.None;
         }
 
-        var evidence = Compute(folder, options, RecordingStore.Shared);
+        DecisionEvidence evidence;
+        using (var cases = new StoredCaseRunner(folder, runner))
+        {
+            var decision = SweepDecision.Create(folder.Campaign, folder.Read());
+            evidence = decision.GatherEvidence(cases, forReport: true, stop);
+        }
+
         Save(folder, DecisionFormat.Write(evidence, resultHash));
         return evidence;
-    }
-
-    /// <summary>Gathers the evidence of a run that has all its results, regardless of what is stored.</summary>
-    /// <param name="folder">The run.</param>
-    /// <param name="options">The number of workers and the cancellation token, or null for the defaults.</param>
-    /// <param name="recordings">The store through which cases share identical work, or null.</param>
-    public static DecisionEvidence Compute(
-        RunFolder folder, ParallelOptions? options = null, RecordingStore? recordings = null)
-    {
-        options ??= new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
-        return SweepDecision.Create(folder.Campaign, folder.Read())
-            .GatherEvidence(new LocalCaseRunner(folder.Campaign, options) { Recordings = recordings }, options);
     }
 
     /// <summary>Returns the results of a run that is not large, combined with its evidence.</summary>
@@ -76,6 +83,7 @@ public static class StoredDecision
         if (folder.HasLock)
         {
             GetFile(folder).Write(evidence);
+            StoredCaseRunner.Delete(folder);
         }
     }
 

@@ -4,7 +4,7 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
@@ -16,8 +16,8 @@ public static class StoredRun
     /// <summary>Analyses the results that a run has so far.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="withSeries">
-    /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop is then
-    /// simulated too, unless the run has stored it. Neither affects the assessment.
+    /// True to simulate the <see cref="DiagnosticReruns"/> here if the evidence lacks them, as that of an unfinished
+    /// run does. They do not affect the assessment.
     /// </param>
     public static RunOutcome Analyse(RunFolder folder, bool withSeries) =>
         AddDetails(folder, Assess(folder, StoredDecision.GetState(folder)), withSeries);
@@ -53,17 +53,15 @@ public static class StoredRun
 
     private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome, bool withSeries)
     {
-        var plan = new ScenarioPlan(outcome.Campaign, folder.Manifest.BlockPaths);
         var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence);
-        var feedbackCells = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, frontier);
-        var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
-        var missingFeedback = storedFeedback is null ? feedbackCells : [];
-        var reruns = withSeries ? DiagnosticReruns.Run(plan, frontier, missingFeedback) : DiagnosticResults.None;
+        var runner = new LocalCaseRunner(folder.Campaign, new ParallelOptions());
+        var reruns = outcome.Evidence.Reruns
+            ?? (withSeries ? DiagnosticReruns.Run(outcome.Campaign, frontier, runner) : DiagnosticResults.None);
         return outcome with
         {
             Frontier = frontier,
             Series = reruns.Series,
-            Feedback = storedFeedback ?? reruns.Feedback,
+            Feedback = reruns.Feedback,
             CostBenefits = reruns.CostBenefits,
             Service = reruns.Service,
             ReverseStressNotes = RunNotes.Read(folder),

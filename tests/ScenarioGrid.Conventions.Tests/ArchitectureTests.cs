@@ -62,7 +62,7 @@ public class ArchitectureTests
         [
             "RunAssessor.", "SweepDecision.", "DecisionProcess.", "StoredDecision.", "StoredRun.", "CampaignRunner.",
             "CellRunner.", "CaseSimulator.", "ICaseRunner.", "LocalCaseRunner.", "LocalWorkers.", "ICellSource.",
-            "ScenarioFactory.", "SeriesRecorder.", "PathTrace.", "DiagnosticReruns.Run", "PathRecording.Record",
+            "ScenarioFactory.", "CellPaths.", "PathTrace.", "DiagnosticReruns.Run", "PathRecording.Record",
             "RankedPath.Find", "Frontier.Compute", "Frontier.Recommend", "LargeRunSummary.Compute",
         ];
         var declared = GetLayersBelow("Reporting").SelectMany(layer => Load(layer).GetExportedTypes())
@@ -72,6 +72,28 @@ public class ArchitectureTests
         // A renamed entry point must not drop out of the rule unnoticed.
         Violations.AssertNone(entryPoints.Where(entry => !declared.Any(member => Matches(member, entry))));
         Violations.AssertNone(GetUsedMembers("Reporting").Where(member => entryPoints.Any(e => Matches(member, e))));
+    }
+
+    [Fact]
+    public void The_decision_and_the_reruns_simulate_only_through_a_case_runner()
+    {
+        // These start a run or serve commands of their own.
+        string[] hosts = ["CampaignRunner", "Calibration.", "Forecasting.", "Search.", "Tracing."];
+        string[] simulators =
+        [
+            "CellRunner::", "RangeRunner::", "LocalWorkers::", "LocalCaseRunner::", "CellSource::", "PathTrace::",
+            "CaseSimulator::Run", "ScenarioBlock::Run", "CampaignRunner::", "PathRecording::Record", "RankedPath::Find",
+        ];
+        using var module = Mono.Cecil.ModuleDefinition.ReadModule(Load("Analysis").Location);
+        var calls =
+            from method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody)
+            from callee in method.Body.Instructions.Select(i => i.Operand).OfType<Mono.Cecil.MethodReference>()
+            select $"{method.DeclaringType.FullName} calls {callee.DeclaringType.Name}::{callee.Name}";
+        var simulating = calls.Where(call => simulators.Any(s => call.Contains(s, StringComparison.Ordinal))).ToList();
+
+        Assert.NotEmpty(simulating);
+        Violations.AssertNone(simulating.Where(call =>
+            !hosts.Any(host => call.StartsWith($"ScenarioGrid.Analysis.{host}", StringComparison.Ordinal))));
     }
 
     [Theory]

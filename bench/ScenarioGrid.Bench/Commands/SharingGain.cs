@@ -68,7 +68,7 @@ public static class SharingGain
         {
             var options = new ParallelOptions { MaxDegreeOfParallelism = 1 };
             var cases = new CollectingRunner(new LocalCaseRunner(campaign, options) { Recordings = store });
-            SweepDecision.Create(campaign, results).GatherEvidence(cases, options);
+            SweepDecision.Create(campaign, results).GatherEvidence(cases, forReport: false, CancellationToken.None);
             results = [.. results, .. cases.Results];
         }
 

@@ -17,6 +17,9 @@ internal sealed class AssumptionStep : IDecisionStep
     private const int MaxCircumstances = 16;
 
     /// <inheritdoc/>
+    public string Name => "assumptions";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var cell = state.Frontier.FindDeciding(state.Campaign).FirstOrDefault(LacksCheck) ?? FindNext(state);

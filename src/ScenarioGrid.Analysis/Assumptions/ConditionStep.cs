@@ -12,6 +12,9 @@ internal sealed class ConditionStep : IDecisionStep
     private const int Halvings = 3;
 
     /// <inheritdoc/>
+    public string Name => "conditions";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var open = state.Frontier.FindAssessed(state.Campaign).Where(cell => cell.IsConditional)

@@ -52,9 +52,11 @@ public sealed record CostBenefit(long From, long To, IReadOnlyList<CostLine> Lin
             return new CostLine(name, new Sample(before).Mean, new Sample(after).Mean, increase);
         }
 
-        // The measure of the total cost follows the last cost item.
-        return new CostBenefit(from, to, [.. campaign.Costs.Append(campaign.Costs[^1] + 1).Select(Compare)]);
+        return new CostBenefit(from, to, [.. GetMeasures(campaign).Select(Compare)]);
     }
+
+    /// <summary>Returns the measures of the cost items and that of the total, which follows the last item.</summary>
+    internal static int[] GetMeasures(Campaign campaign) => [.. campaign.Costs, campaign.Costs[^1] + 1];
 
     /// <summary>
     /// Returns the pairs of cells to compare. The first is the current and the recommended configuration. The others

@@ -1,5 +1,7 @@
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -18,9 +20,12 @@ public static class DiagnosticReruns
     /// <summary>The number of paths behind the time series and feedback loops, unless a run is exhaustive.</summary>
     private const int ShortPaths = 128;
 
+    /// <summary>The largest number of paths. Only the first paths of a larger cell are simulated again.</summary>
+    private const int MaxPaths = 4096;
+
     /// <summary>Returns the number of paths behind the time series and the feedback loops of a campaign.</summary>
     public static int GetPathCount(Campaign campaign) =>
-        Math.Min(campaign.Paths, campaign.IsExhaustive ? SeriesRecorder.MaxPaths : ShortPaths);
+        Math.Min(campaign.Paths, campaign.IsExhaustive ? MaxPaths : ShortPaths);
 
     /// <summary>
     /// Selects the cells for feedback attribution. In order of priority, they are the recommended cell, the current
@@ -44,67 +49,72 @@ public static class DiagnosticReruns
 
     /// <summary>
     /// Simulates the cells again. Cells selected for feedback attribution are simulated twice, with and without the
-    /// price impact of forced sales.
+    /// price impact of forced sales. A result is left out if one of its simulations violates an invariant.
     /// </summary>
-    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="campaign">The campaign, including the cells that the decision added.</param>
     /// <param name="frontier">The analysis of the campaign's results.</param>
-    /// <param name="feedbackCells">The cells selected for feedback attribution.</param>
-    public static DiagnosticResults Run(ScenarioPlan plan, Frontier frontier, IReadOnlyList<long> feedbackCells)
+    /// <param name="runner">The executor of the campaign's cases. It receives at most one batch.</param>
+    public static DiagnosticResults Run(Campaign campaign, Frontier frontier, ICaseRunner runner)
     {
-        ArgumentNullException.ThrowIfNull(plan);
-        ArgumentNullException.ThrowIfNull(frontier);
-        var monitored = new ScenarioPlan(ServiceCurve.AddMonitor(plan.Campaign), plan.BlockPaths);
-        var serviceMeasure = ServiceCurve.IndexOfLevel(monitored.Campaign);
-        var charted = SelectChartedCells(plan.Campaign, frontier);
-        var measures = SelectMeasures(plan.Campaign);
-        int[] recorded = serviceMeasure < 0 ? measures : [.. measures, serviceMeasure];
-        var noImpact = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
-        int[] GetRecordedMeasures(long cell) => charted.Contains(cell) ? recorded : [];
-        var paths = GetPathCount(plan.Campaign);
-        CellPaths? Simulate((long Cell, bool HasImpact) run) => run.HasImpact
-            ? SeriesRecorder.Record(monitored, run.Cell, GetRecordedMeasures(run.Cell), paths)
-            : TryRecord(noImpact, run.Cell, paths);
+        var monitored = ServiceMonitor.AddTo(campaign);
+        var requests = CreateRequests(campaign, monitored, frontier).ToArray();
+        runner.BeginStep("report");
+        var simulated = CellPaths.Simulate([.. requests.Select(r => r.Case)], ScenarioPlan.DefaultBlockPaths, runner);
+        Dictionary<long, CellPaths> GetPaths(Purpose purpose) => requests.Zip(simulated)
+            .Where(run => run.First.Purpose == purpose && run.Second.Error is null)
+            .ToDictionary(run => run.First.Cell, run => run.Second);
 
-        var cells = charted.Union(feedbackCells);
-        var requests = cells.Select(cell => (cell, true)).Concat(feedbackCells.Select(cell => (cell, false))).ToList();
-        var runs = requests.AsParallel().Select(run => KeyValuePair.Create(run, Simulate(run))).ToDictionary();
-        CellPaths GetPaths(long cell) => runs[(cell, true)]!;
-
-        var series = charted.SelectMany(cell => CreateAllSeries(plan, cell, measures, GetPaths(cell)));
-        var feedback = feedbackCells.SelectMany(cell => runs[(cell, false)] is { } withoutImpact
-            ? FeedbackAttribution.Compute(plan.Campaign, cell, GetPaths(cell).FinalValues, withoutImpact.FinalValues)
-            : []);
+        var paths = GetPaths(Purpose.WithImpact);
+        var withoutImpact = GetPaths(Purpose.WithoutImpact);
+        var charted = SelectChartedCells(campaign, frontier).TakeWhile(paths.ContainsKey).ToArray();
+        var measures = SelectMeasures(campaign);
+        var series = charted.SelectMany(cell => CreateAllSeries(campaign, cell, measures, paths[cell]));
+        var compared = SelectFeedbackCells(campaign, frontier).Intersect(paths.Keys).Intersect(withoutImpact.Keys);
+        var feedback = compared.SelectMany(cell =>
+            FeedbackAttribution.Compute(campaign, cell, paths[cell].FinalValues, withoutImpact[cell].FinalValues));
         ServiceCurve? curve = null;
-        if (charted is [var recommended, ..] && serviceMeasure >= 0)
+        if (charted is [var recommended, ..] && ServiceCurve.IndexOfLevel(monitored) >= 0)
         {
-            var levels = CreateSeries(plan, recommended, ServiceCurve.Name, GetPaths(recommended), measures.Length);
-            curve = ServiceCurve.Create(monitored.Campaign, levels, GetPaths(recommended));
+            var levels = CreateSeries(campaign, recommended, ServiceMonitor.Name, paths[recommended].Values[^1]);
+            curve = ServiceCurve.Create(monitored, levels, paths[recommended]);
         }
 
-        return new DiagnosticResults([.. series], [.. feedback], CompareCosts(plan, frontier), curve);
+        var costs = CompareCosts(campaign, frontier, GetPaths(Purpose.Costs));
+        return new DiagnosticResults([.. series], [.. feedback], costs, curve);
     }
 
-    /// <summary>Computes the cost breakdowns from all paths, so that their totals agree with the results.</summary>
-    private static CostBenefit[] CompareCosts(ScenarioPlan plan, Frontier frontier)
+    private static IEnumerable<Rerun> CreateRequests(Campaign campaign, Campaign monitored, Frontier frontier)
     {
-        var changes = CostBenefit.FindChanges(plan.Campaign, frontier);
-        var values = changes.SelectMany(change => new[] { change.From, change.To }).Distinct().AsParallel()
-            .Select(cell => KeyValuePair.Create(cell, SeriesRecorder.Record(plan, cell, []).FinalValues))
-            .ToDictionary();
-        return [.. changes.Select(c => CostBenefit.Compute(plan.Campaign, c.From, c.To, cell => values[cell]))];
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        Rerun Create(long cell, Purpose purpose, BlockRequest block)
+        {
+            // The cost breakdowns use all paths, so that their totals agree with the results.
+            var paths = purpose == Purpose.Costs ? Math.Min(campaign.Paths, MaxPaths) : GetPathCount(campaign);
+            return new Rerun(cell, purpose, new CaseRequest(grid.Settings(cell), paths) { Block = block });
+        }
+
+        var level = ServiceCurve.IndexOfLevel(monitored);
+        var loops = new BlockRequest([.. FeedbackAttribution.GetMeasures(campaign)]);
+        var charts = new BlockRequest([.. loops.Measures, .. ServiceCurve.GetMeasures(monitored)])
+        {
+            Series = level < 0 ? SelectMeasures(campaign) : [.. SelectMeasures(campaign), level],
+            MonitorsService = true,
+        };
+        var charted = SelectChartedCells(campaign, frontier);
+        var attributed = SelectFeedbackCells(campaign, frontier);
+        var costed = CostBenefit.FindChanges(campaign, frontier).SelectMany(c => new[] { c.From, c.To }).Distinct();
+        var withImpact = charted.Union(attributed)
+            .Select(cell => Create(cell, Purpose.WithImpact, charted.Contains(cell) ? charts : loops));
+        return withImpact
+            .Concat(attributed.Select(cell => Create(cell, Purpose.WithoutImpact, loops with { OmitsFeedback = true })))
+            .Concat(costed.Select(cell => Create(cell, Purpose.Costs, new(CostBenefit.GetMeasures(campaign)))));
     }
 
-    /// <summary>Simulates a cell, or returns null if the simulation violates an invariant.</summary>
-    private static CellPaths? TryRecord(ScenarioPlan plan, long cell, int paths)
+    private static CostBenefit[] CompareCosts(Campaign campaign, Frontier frontier, Dictionary<long, CellPaths> paths)
     {
-        try
-        {
-            return SeriesRecorder.Record(plan, cell, [], paths);
-        }
-        catch (ScenarioFaultException)
-        {
-            return null;
-        }
+        var changes = CostBenefit.FindChanges(campaign, frontier)
+            .TakeWhile(change => paths.ContainsKey(change.From) && paths.ContainsKey(change.To));
+        return [.. changes.Select(c => CostBenefit.Compute(campaign, c.From, c.To, cell => paths[cell].FinalValues))];
     }
 
     /// <summary>
@@ -140,19 +150,25 @@ public static class DiagnosticReruns
     /// Creates the series of a cell. A port that is NaN at some tick gets no series, which does not affect the results.
     /// </summary>
     private static IEnumerable<CellSeries> CreateAllSeries(
-        ScenarioPlan plan, long cell, int[] measures, CellPaths paths) =>
+        Campaign campaign, long cell, int[] measures, CellPaths paths) =>
         Enumerable.Range(0, measures.Length).Where(m => !paths.Values[m].Any(v => v.Any(double.IsNaN)))
-            .Select(m => CreateSeries(plan, cell, plan.Campaign.Measures[measures[m]].Name, paths, m));
+            .Select(m => CreateSeries(campaign, cell, campaign.Measures[measures[m]].Name, paths.Values[m]));
 
-    private static CellSeries CreateSeries(ScenarioPlan plan, long cell, string name, CellPaths paths, int measure)
-    {
-        double[] seconds = [.. paths.Ticks.Select(tick => plan.Campaign.Grid[tick].End)];
-        return new CellSeries(cell, name, seconds, Quantiles(paths.Values[measure]));
-    }
+    private static CellSeries CreateSeries(Campaign campaign, long cell, string name, double[][] points) =>
+        new(cell, name, CellPaths.GetSeconds(campaign.Grid), Quantiles(points));
 
     private static double[][] Quantiles(double[][] points)
     {
         var samples = points.Select(p => new Sample(p)).ToArray();
         return [.. CellSeries.Levels.Select(q => samples.Select(s => s.Quantile(q)).ToArray())];
     }
+
+    private enum Purpose
+    {
+        WithImpact,
+        WithoutImpact,
+        Costs,
+    }
+
+    private sealed record Rerun(long Cell, Purpose Purpose, CaseRequest Case);
 }

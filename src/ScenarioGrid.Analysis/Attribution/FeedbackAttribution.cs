@@ -50,6 +50,10 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
             .Select(loop => new FeedbackAttribution(cell, loop.Instance, Compare(loop.Forced), Compare(loop.Loss)));
     }
 
+    /// <summary>Returns the measures that <see cref="Compute"/> reads.</summary>
+    internal static IEnumerable<int> GetMeasures(Campaign campaign) =>
+        FindLoops(campaign).SelectMany(loop => new[] { loop.Forced, loop.Loss });
+
     private static IEnumerable<LoopMeasures> FindLoops(Campaign campaign) =>
         campaign.Instances.SelectMany(instance => FindLoops(campaign, instance));
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -29,38 +28,11 @@ public sealed record ServiceLoss(double LowestLevel, double DegradedSeconds, dou
 public sealed record ServiceCurve(
     CellSeries Series, double FullService, ServiceLoss Median, ServiceLoss Tail, string? WeakestInstance)
 {
-    /// <summary>The name of the series, and of the monitor that is added to a campaign without one. It contains a
-    /// space, so it cannot collide with the name of an instance.</summary>
-    public const string Name = "service level";
-
     private const string MonitorKind = WellKnownNames.Kinds.ServiceLevel;
     private const string LevelPort = WellKnownNames.Ports.Level;
     private const string DegradedTimePort = WellKnownNames.Ports.DegradedTime;
     private const string RecoveryTimePort = WellKnownNames.Ports.RecoveryTime;
     private const string InstanceLevelPort = WellKnownNames.Ports.PartLevel;
-
-    /// <summary>Adds a service level monitor that watches every instance which reports a level.</summary>
-    /// <remarks>The monitor runs last and changes nothing, so all other results stay the same.</remarks>
-    /// <returns>The campaign itself if it already has a monitor, or if there is nothing to watch.</returns>
-    public static Campaign AddMonitor(Campaign campaign)
-    {
-        ArgumentNullException.ThrowIfNull(campaign);
-        if (!campaign.Catalog.Components.TryGetValue(MonitorKind, out var kind))
-        {
-            return campaign;
-        }
-
-        var slot = kind.Slots[0];
-        string[] watched = [.. campaign.Instances.Where(i => Wiring.FitsSlot(i.Kind, slot)).Select(i => i.Name)];
-        if (watched.Length == 0 || campaign.Instances.Any(instance => instance.Kind == kind))
-        {
-            return campaign;
-        }
-
-        var slots = new Dictionary<string, IReadOnlyList<string>> { [slot.Name] = watched };
-        var monitor = new InstanceSpec(Name, kind, [.. kind.Parameters.Select(p => p.Default)], slots, null);
-        return campaign.WithObserver(monitor);
-    }
 
     /// <summary>Returns the index of the service level among a campaign's measures, or -1 without a monitor.</summary>
     public static int IndexOfLevel(Campaign monitored) => FindMeasures(monitored, LevelPort).FirstOrDefault(-1);
@@ -84,6 +56,11 @@ public sealed record ServiceCurve(
         var weakestInstance = lowestLevel.Min < fullService ? monitored.Measures[weakest].ListItemName : null;
         return new ServiceCurve(series, fullService, LossAt(0.5), LossAt(0.95), weakestInstance);
     }
+
+    /// <summary>Returns the measures whose final values <see cref="Create"/> reads.</summary>
+    internal static IEnumerable<int> GetMeasures(Campaign monitored) =>
+        new[] { LevelPort, DegradedTimePort, RecoveryTimePort, InstanceLevelPort }
+            .SelectMany(port => FindMeasures(monitored, port));
 
     private static IEnumerable<int> FindMeasures(Campaign campaign, string port) =>
         from index in Enumerable.Range(0, campaign.Measures.Count)

@@ -9,6 +9,9 @@ namespace ScenarioGrid.Analysis.Changes;
 internal sealed class ChangeEffectStep : IDecisionStep
 {
     /// <inheritdoc/>
+    public string Name => "effect of the change";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var checks = state.Evidence.ChangeChecks;

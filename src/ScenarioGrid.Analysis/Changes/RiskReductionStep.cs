@@ -26,6 +26,9 @@ internal sealed class RiskReductionStep : IDecisionStep
     private const double MaxGrowthUnderFirstCap = 2;
 
     /// <inheritdoc/>
+    public string Name => "risk reduction";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         if (state.Frontier.Recommendation is not { IsProposal: true, Current: { } current, Cell: var proposal }

@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Convergence;

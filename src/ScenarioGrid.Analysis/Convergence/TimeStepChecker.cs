@@ -35,9 +35,9 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     internal IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
 
     /// <summary>Simulates the configurations on which the answer depends on both grids.</summary>
-    /// <param name="options">The number of workers and the cancellation token.</param>
+    /// <param name="runner">The executor of the campaign's cases.</param>
     /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
-    public TimeStepCheck? Run(ParallelOptions options)
+    public TimeStepCheck? Run(ICaseRunner runner)
     {
         if (campaign.CriterionStatistics().Count == 0 || frontier.Cells.Count == 0)
         {
@@ -59,20 +59,8 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
                 own.LongestTick, own.ShortestTick, Paths: 0, [.. cases.Select(c => c.ToError(Reason))]);
         }
 
-        var plan = new ScenarioPlan(campaign);
-        var simulated = CoupledSimulation.Run(campaign, fineGrid, [.. cases.Select(c => c.Settings)], paths, options);
-        var compared = cases.Zip(simulated, (selected, values) => Compare(plan, selected, values)).ToArray();
-        foreach (var (index, selected) in cases.Index().Where(entry => GetExcluded(entry.Item.Settings).Any()))
-        {
-            var request = ExcludedAttack.Remove(new(selected.Settings, paths), GetExcluded(selected.Settings));
-            var without = Simulate(CaseSimulator.CreateCampaign(campaign, request), fineGrid, selected, paths, options);
-            compared[index] = without.Error is null ? compared[index] with { Limits = without.Limits } : without;
-        }
-
-        return new TimeStepCheck(fineGrid.LongestTick, fineGrid.ShortestTick, paths, compared)
-        {
-            Tactic = CheckTactic(fineGrid, paths, options),
-        };
+        runner.BeginStep("time step");
+        return Check(cases, fineGrid, paths, runner);
     }
 
     /// <summary>Estimates the path-ticks of the check, given the paths of the sweep without racing.</summary>
@@ -92,23 +80,46 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     private static double GetBudget(Campaign campaign, double swept) =>
         Math.Clamp(BudgetShare * swept * campaign.Ticks, MinBudget, MaxBudget);
 
-    /// <summary>Compares the only cell of a campaign on both grids.</summary>
-    private static CheckedCase Simulate(
-        Campaign single, TimeGrid fineGrid, Case selected, int paths, ParallelOptions options)
+    /// <summary>Simulates the cases, their variants without excluded attacks and a tactic, all in one batch.</summary>
+    private TimeStepCheck Check(Case[] cases, TimeGrid fineGrid, int paths, ICaseRunner runner)
     {
-        var settings = new CellGrid(single.Sweep, single.Seed).Settings(0);
-        var values = CoupledSimulation.Run(single, fineGrid, [settings], paths, options)[0];
-        return Compare(new ScenarioPlan(single), selected with { Settings = settings }, values);
+        List<Trial> trials =
+            [.. cases.Select(c => new Trial(campaign, c, new(new(c.Settings, paths), campaign.Grid, fineGrid)))];
+        var withExclusions = cases.Index().Where(entry => GetExcluded(entry.Item.Settings).Any()).ToArray();
+        foreach (var (_, selected) in withExclusions)
+        {
+            var request = ExcludedAttack.Remove(new(selected.Settings, paths), GetExcluded(selected.Settings));
+            trials.Add(Trial.InOnlyCell(CaseSimulator.CreateCampaign(campaign, request), selected, request, fineGrid));
+        }
+
+        var tactic = SelectTactic(fineGrid, paths);
+        if (tactic is not null)
+        {
+            trials.Add(tactic.Value.Trial);
+        }
+
+        int[] measures = [.. MeanComparison.GetJudgedMeasures(campaign)];
+        var simulated = CoupledSimulation.Run([.. trials.Select(trial => trial.Coupled)], measures, runner);
+        CheckedCase[] compared = [.. trials.Zip(simulated, (t, values) => Compare(new(t.Campaign), t.Case, values))];
+        foreach (var ((index, _), without) in withExclusions.Zip(compared[cases.Length..]))
+        {
+            compared[index] = without.Error is null ? compared[index] with { Limits = without.Limits } : without;
+        }
+
+        return new TimeStepCheck(fineGrid.LongestTick, fineGrid.ShortestTick, paths, compared[..cases.Length])
+        {
+            Tactic = tactic is var (attack, last) ? new(attack, last.Coupled.FineGrid.LongestTick, compared[^1]) : null,
+        };
     }
 
     private IEnumerable<ExcludedAttack> GetExcluded(double[] settings) =>
         ExcludedAttacks.Where(entry => entry.AppliesTo(settings));
 
     /// <summary>
-    /// Checks the tactic that a search found, that the attacker carries out, and that leaves a passing configuration
+    /// Selects the tactic that a search found, that the attacker carries out, and that leaves a passing configuration
     /// the least headroom in a case that it must pass.
     /// </summary>
-    private CheckedTactic? CheckTactic(TimeGrid sweepsFineGrid, int paths, ParallelOptions options)
+    private (string Attack, Trial Trial)? SelectTactic(TimeGrid sweepsFineGrid, int paths)
     {
         var cell = frontier.FindReported(campaign.Current)!;
         double[]? GetLevels(string? name) => name is null
@@ -133,12 +144,13 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             SeedOffset = tactic.SeedOffset,
         };
         var others = GetExcluded(selected.Settings).Where(entry => entry.Attack != tactic.Attack);
-        var single = CaseSimulator.CreateCampaign(campaign, ExcludedAttack.Remove(request, others));
+        request = ExcludedAttack.Remove(request, others);
+        var single = CaseSimulator.CreateCampaign(campaign, request);
 
         // The tactic has its own short ticks. They are added to the size of the finer grid of the sweep.
         var maxTicks = (long)sweepsFineGrid.Count + Math.Max(0, single.Ticks - campaign.Ticks);
         return (FineGrids.FindFinest(single, maxTicks) ?? FineGrids.FindCoarsest(single)) is { } fine
-            ? new CheckedTactic(tactic.Attack, fine.LongestTick, Simulate(single, fine, selected, paths, options))
+            ? (tactic.Attack, Trial.InOnlyCell(single, selected, request, fine))
             : null;
     }
 
@@ -212,6 +224,16 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
 
         var coarsest = FineGrids.FindCoarsest(campaign);
         return coarsest?.Count <= (long)MaxFactorOverBudget * campaign.Ticks ? (coarsest, paths) : null;
+    }
+
+    /// <summary>A case to simulate, with the campaign to which its settings refer.</summary>
+    private sealed record Trial(Campaign Campaign, Case Case, CoupledCase Coupled)
+    {
+        public static Trial InOnlyCell(Campaign single, Case selected, CaseRequest request, TimeGrid fineGrid)
+        {
+            var settings = new CellGrid(single.Sweep, single.Seed).Settings(0);
+            return new Trial(single, selected with { Settings = settings }, new(request, single.Grid, fineGrid));
+        }
     }
 
     /// <summary>One case of a cell with the run's estimates of the objectives and limits.</summary>

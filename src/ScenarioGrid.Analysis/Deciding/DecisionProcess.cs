@@ -17,9 +17,9 @@ public static class DecisionProcess
     /// <param name="campaign">The campaign.</param>
     /// <param name="results">The results of the sweep, in cell order.</param>
     /// <param name="runner">The executor of further cases of the campaign.</param>
-    /// <param name="options">The number of workers and the cancellation token.</param>
+    /// <param name="stop">Cancels the process between its steps.</param>
     public static DecisionEvidence Run(
-        Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, ParallelOptions options)
+        Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, CancellationToken stop)
     {
         if (campaign.CriterionStatistics().Count == 0)
         {
@@ -27,12 +27,12 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        var state = Apply(CreateSteps(new MorePathsStep()), swept, runner, options.CancellationToken);
+        var state = Apply(CreateSteps(new MorePathsStep()), swept, runner, stop);
         var checker = new TimeStepChecker(state.Campaign, state.Results, state.Frontier)
         {
             ExcludedAttacks = state.Evidence.ExcludedAttacks,
         };
-        return state.Evidence with { TimeStep = checker.Run(options) };
+        return state.Evidence with { TimeStep = checker.Run(runner) };
     }
 
     /// <summary>Creates the steps that can change the verdict of a cell, in order of priority.</summary>
@@ -45,8 +45,7 @@ public static class DecisionProcess
     {
         while (true)
         {
-            var excluding = new ExcludingRunner(state.Campaign, state.Evidence.ExcludedAttacks, runner);
-            var added = steps.Select(step => step.Advance(state, excluding)).FirstOrDefault(next => next is not null);
+            var added = steps.Select(step => Advance(step, state, runner)).FirstOrDefault(next => next is not null);
             if (added is null)
             {
                 return state;
@@ -55,6 +54,12 @@ public static class DecisionProcess
             stop.ThrowIfCancellationRequested();
             state = state.With(added);
         }
+    }
+
+    private static DecisionEvidence? Advance(IDecisionStep step, DecisionState state, ICaseRunner runner)
+    {
+        var named = new StepRunner(step.Name, runner);
+        return step.Advance(state, new ExcludingRunner(state.Campaign, state.Evidence.ExcludedAttacks, named));
     }
 
     /// <summary>
@@ -76,4 +81,19 @@ public static class DecisionProcess
         new ConditionStep(),
         new BreakEvenStep(),
     ];
+
+    /// <summary>Announces a step only when it simulates, because most calls of a step have nothing to add.</summary>
+    private sealed class StepRunner(string name, ICaseRunner inner) : ICaseRunner
+    {
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
+        {
+            if (requests.Count == 0)
+            {
+                return [];
+            }
+
+            inner.BeginStep(name);
+            return inner.Run(requests);
+        }
+    }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -80,9 +81,19 @@ public sealed class SweepDecision
 
     /// <summary>Runs the <see cref="DecisionProcess"/> on the shortlist. Every cell must have been added.</summary>
     /// <param name="runner">The executor of further cases of the campaign.</param>
-    /// <param name="options">The number of workers and the cancellation token.</param>
-    public DecisionEvidence GatherEvidence(ICaseRunner runner, ParallelOptions options) =>
-        DecisionProcess.Run(_campaign, Shortlist, runner, options);
+    /// <param name="forReport">True to add the <see cref="DiagnosticReruns"/>, unless the run is too large.</param>
+    /// <param name="stop">Cancels the process between its steps.</param>
+    public DecisionEvidence GatherEvidence(ICaseRunner runner, bool forReport, CancellationToken stop)
+    {
+        var evidence = DecisionProcess.Run(_campaign, Shortlist, runner, stop);
+        if (!forReport || _grid.Count > MaxRankedCells)
+        {
+            return evidence;
+        }
+
+        var state = GetState(evidence);
+        return evidence with { Reruns = DiagnosticReruns.Run(state.Campaign, state.Frontier, runner) };
+    }
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>
     public DecisionState GetState(DecisionEvidence evidence) => new(_campaign, Shortlist, evidence);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
@@ -54,6 +55,9 @@ public sealed record DecisionEvidence : ICellEvidence
 
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
+
+    /// <summary>The simulations that only the report shows, or null if the run was not meant to have one.</summary>
+    public DiagnosticResults? Reruns { get; init; }
 
     /// <inheritdoc/>
     public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells) =>

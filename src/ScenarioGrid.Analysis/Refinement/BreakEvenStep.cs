@@ -19,6 +19,9 @@ internal sealed class BreakEvenStep : IDecisionStep
     private const int BlockPaths = ScenarioPlan.DefaultBlockPaths;
 
     /// <inheritdoc/>
+    public string Name => "break-even values";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;

@@ -21,6 +21,9 @@ namespace ScenarioGrid.Analysis.Refinement;
 internal sealed class ChangeCostStep : IDecisionStep
 {
     /// <inheritdoc/>
+    public string Name => "cost of the change";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         if (state.Frontier.Recommendation is not { Current: { } current } recommendation)

@@ -19,6 +19,9 @@ internal sealed class ConfirmationStep : IDecisionStep
     private const int Growth = 3;
 
     /// <inheritdoc/>
+    public string Name => "confirmation";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;

@@ -19,6 +19,9 @@ internal sealed class EqualPathsStep(MorePathsStep sampling) : IDecisionStep
     private int _rounds;
 
     /// <inheritdoc/>
+    public string Name => "equal paths";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var assessed = state.Frontier.FindAssessed(state.Campaign).Select(cell => cell.Index).ToList();

@@ -24,6 +24,9 @@ internal sealed class HorizonStep : IDecisionStep
     private const double NoticeableShare = 0.1;
 
     /// <inheritdoc/>
+    public string Name => "horizon";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var frontier = state.Frontier;

@@ -20,6 +20,9 @@ internal sealed class MissingCellsStep : IDecisionStep
     private const int MaxCellsPerAxis = 4;
 
     /// <inheritdoc/>
+    public string Name => "added cells";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var evidence = state.Evidence;

@@ -25,6 +25,9 @@ internal sealed class MorePathsStep : IDecisionStep
     private PathBudget? _budget;
 
     /// <inheritdoc/>
+    public string Name => "more paths";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         if (state.Campaign.Limits.Count == 0)

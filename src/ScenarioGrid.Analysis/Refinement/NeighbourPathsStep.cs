@@ -12,6 +12,9 @@ namespace ScenarioGrid.Analysis.Refinement;
 internal sealed class NeighbourPathsStep : IDecisionStep
 {
     /// <inheritdoc/>
+    public string Name => "neighbours";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         if (state.Frontier.Recommendation is not { IsProposal: false } recommendation)

@@ -17,6 +17,9 @@ internal sealed class StoppedCellsStep : IDecisionStep
     private const int ClosestCandidates = 3;
 
     /// <inheritdoc/>
+    public string Name => "stopped cells";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var frontier = state.Frontier;

@@ -73,13 +73,12 @@ public sealed class ReverseStressTest
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithoutRacing();
         var results = await runRound(evaluated, [cell ?? 0], SearchPhase.RequiredStressCases);
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
-        var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results))
-            .Run(new ParallelOptions());
+        var runner = new LocalCaseRunner(evaluated, new ParallelOptions());
+        var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results)).Run(runner);
         var state = new DecisionState(evaluated with { Current = results[0].Cell }, results, DecisionEvidence.None);
         var assessment = Assess(evaluated, results[0]);
         if (assessment.Status == RunStatus.Pass)
         {
-            var runner = new LocalCaseRunner(evaluated, new ParallelOptions());
             state = DecisionProcess.Apply(
                 [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, CancellationToken.None);
             assessment = Assess(evaluated, results[0], state.Frontier.Cells[0]);

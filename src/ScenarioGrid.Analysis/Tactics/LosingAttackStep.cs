@@ -31,6 +31,9 @@ internal sealed class LosingAttackStep : IDecisionStep
     private readonly HashSet<long> _otherCells = [];
 
     /// <inheritdoc/>
+    public string Name => "losing attacks";
+
+    /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;

@@ -21,6 +21,9 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
     /// <summary>The number of passing cells of a sweep of circumstances that must survive a challenge.</summary>
     private const int MaxCircumstances = 32;
 
+    /// <inheritdoc/>
+    public string Name => "tactics";
+
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;

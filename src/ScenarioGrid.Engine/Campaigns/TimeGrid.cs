@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -16,6 +17,7 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// leaves the random numbers of the others unchanged.
 /// </para>
 /// </remarks>
+[JsonConverter(typeof(TimeGridConverter))]
 public sealed class TimeGrid
 {
     // Lengths that differ by less than this share are equal. It absorbs the rounding of decimal fractions.
@@ -87,6 +89,19 @@ public sealed class TimeGrid
         BitConverter.DoubleToInt64Bits(BaseTick), _baseTicks, Count, _splits.Length, .. _splits.Select(n => (long)n),
         .. _segments.SelectMany(segment => new[] { segment.FirstIndex, segment.FirstPosition, segment.Units }),
     ];
+
+    /// <summary>Creates the grid that has the given <see cref="GetDefinition"/>.</summary>
+    internal static TimeGrid FromDefinition(long[] definition)
+    {
+        const int HeaderLength = 4;
+        const int SegmentLength = 3;
+        int[] splits = [.. definition.Skip(HeaderLength).Take((int)definition[3]).Select(parts => (int)parts)];
+        var baseTick = BitConverter.Int64BitsToDouble(definition[0]);
+        var grid = new TimeGrid(baseTick, (int)definition[1], splits) { Count = (int)definition[2] };
+        var segments = definition.Skip(HeaderLength + splits.Length).Chunk(SegmentLength);
+        grid._segments.AddRange(segments.Select(fields => new Segment((int)fields[0], fields[1], fields[2])));
+        return grid;
+    }
 
     /// <summary>Creates a grid in which all ticks have the same length.</summary>
     public static TimeGrid Uniform(double tick, int count)

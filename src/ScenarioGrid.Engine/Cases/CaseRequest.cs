@@ -1,3 +1,6 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -19,6 +22,10 @@ public sealed record InputOverride(string Owner, string Name, double Value)
 /// <param name="Paths">The number of paths, at least 1.</param>
 public sealed record CaseRequest(double[] Settings, int Paths)
 {
+    /// <summary>A limit of "none" is an infinite value.</summary>
+    private static readonly JsonSerializerOptions Format =
+        new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
+
     /// <summary>The inputs to replace. They take precedence over <see cref="Settings"/>.</summary>
     public IReadOnlyList<InputOverride> Overrides { get; init; } = [];
 
@@ -48,4 +55,13 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// Importance splitting then needs only one group of paths.
     /// </summary>
     public bool KeepsPathValues { get; init; }
+
+    /// <summary>The values to return from one block of <see cref="Paths"/> paths, or null for statistics.</summary>
+    public BlockRequest? Block { get; init; }
+
+    /// <summary>Reads the output of <see cref="ToJson"/>.</summary>
+    public static CaseRequest FromJson(string json) => JsonSerializer.Deserialize<CaseRequest>(json, Format)!;
+
+    /// <summary>Returns the exact form in which the request is sent. Equal requests have equal text.</summary>
+    public string ToJson() => JsonSerializer.Serialize(this, Format);
 }

@@ -1,7 +1,9 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.TimeSteps;
+using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Cases;
 
@@ -17,8 +19,9 @@ public static class CaseSimulator
         => CellRunner.Run(CreatePlan(campaign, request), cancellationToken: cancellationToken)[0];
 
     /// <summary>Creates the plan whose cell 0 has the result of <see cref="Run"/>.</summary>
-    public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request) =>
-        new(CreateCampaign(campaign, request))
+    public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request) => request.Block is { } block
+        ? CreateBlockPlan(CreateCampaign(campaign, request with { SkipsSplitting = true }), block)
+        : new(CreateCampaign(campaign, request))
         {
             MeasuresOnlyCriteria = request.MeasuresOnlyCriteria,
             KeepsPathValues = request.KeepsPathValues,
@@ -57,6 +60,14 @@ public static class CaseSimulator
     {
         var groups = (paths + RareEventSpec.GroupSize - 1) / RareEventSpec.GroupSize;
         return campaign.RareEvent is null ? paths : Math.Max(groups, minGroups) * RareEventSpec.GroupSize;
+    }
+
+    private static ScenarioPlan CreateBlockPlan(Campaign single, BlockRequest block)
+    {
+        var campaign = single with { Grid = block.Grid ?? single.Grid };
+        var observed = block.MonitorsService ? ServiceMonitor.AddTo(campaign) : campaign;
+        var paddedPaths = (single.Paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
+        return new ScenarioPlan(observed, paddedPaths, block.OmitsFeedback) { Block = block };
     }
 
     private static Campaign ApplyOverrides(Campaign campaign, CaseRequest request)

@@ -9,4 +9,23 @@ public interface ICaseRunner
     /// <returns>The results as <see cref="CaseSimulator.Run"/> computes them.</returns>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests);
+
+    /// <summary>Simulates the cases, and also reports each result as early as the runner can.</summary>
+    /// <param name="requests">The cases.</param>
+    /// <param name="report">Receives the position and the result of each case once, on any thread.</param>
+    IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
+    {
+        var results = Run(requests);
+        foreach (var (index, result) in results.Index())
+        {
+            report(index, result);
+        }
+
+        return results;
+    }
+
+    /// <summary>Receives the name of the step to which the following batches belong, such as "time step".</summary>
+    void BeginStep(string name)
+    {
+    }
 }

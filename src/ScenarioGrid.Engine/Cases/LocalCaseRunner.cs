@@ -14,6 +14,10 @@ public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) 
     public RecordingStore? Recordings { get; init; } = RecordingStore.Shared;
 
     /// <inheritdoc/>
-    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => LocalWorkers.Run(
-        requests.Count, index => CaseSimulator.CreatePlan(campaign, requests[index]), Recordings, options);
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
+
+    /// <inheritdoc/>
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report) =>
+        LocalWorkers.Run(
+            requests.Count, index => CaseSimulator.CreatePlan(campaign, requests[index]), Recordings, options, report);
 }

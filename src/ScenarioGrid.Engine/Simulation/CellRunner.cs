@@ -34,6 +34,7 @@ public sealed class CellRunner
     private readonly List<CellResult> _results = [];
     private StressCaseSequence? _stressCases;
     private ScenarioBlock? _block;
+    private RequestedBlock? _requested;
     private int _blockIndex;
     private long _pathTicks;
 
@@ -120,12 +121,12 @@ public sealed class CellRunner
         {
             try
             {
-                pathTicks -= AdvanceBlock(pathTicks);
+                pathTicks -= _plan.Block is { } request ? AdvanceRequest(request, pathTicks) : AdvanceBlock(pathTicks);
             }
             catch (ScenarioFaultException fault)
             {
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
-                HandleFault(Locate(fault).Message);
+                HandleFault(_plan.Block is null ? Locate(fault).Message : fault.Message);
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {
@@ -134,6 +135,24 @@ public sealed class CellRunner
                 HandleFault($"internal-fault: {exception.GetType().Name}: {exception.Message}");
             }
         }
+    }
+
+    private long AdvanceRequest(BlockRequest request, long pathTicks)
+    {
+        if (_requested is null)
+        {
+            Cell = _cells.Dequeue();
+            _requested = new RequestedBlock(_plan, request, _instances);
+        }
+
+        var simulated = _requested.Advance(pathTicks);
+        _pathTicks += simulated;
+        if (_requested.IsDone)
+        {
+            Finish(_requested.GetResult());
+        }
+
+        return simulated;
     }
 
     private long AdvanceBlock(long pathTicks)
@@ -252,6 +271,7 @@ public sealed class CellRunner
         _results.Add(result);
         Cell = -1;
         _block = null;
+        _requested = null;
         _stressCases = null;
     }
 

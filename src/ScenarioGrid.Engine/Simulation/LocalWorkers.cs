@@ -28,16 +28,23 @@ public sealed class LocalWorkers
         _stop = stop;
     }
 
+    private Action<int, CellResult>? ReportResult { get; init; }
+
     /// <summary>Simulates cell 0 of several plans. The calling thread is one of the workers.</summary>
     /// <param name="count">The number of plans.</param>
     /// <param name="getPlan">Returns the plan at a position. It is called once per position, on any thread.</param>
     /// <param name="recordings">The store through which cases share identical work, or null.</param>
     /// <param name="options">The number of workers and the cancellation token.</param>
+    /// <param name="report">Receives each position and its result as soon as it is known, on any thread.</param>
     /// <returns>The results, by position.</returns>
     public static CellResult[] Run(
-        int count, Func<int, ScenarioPlan> getPlan, RecordingStore? recordings, ParallelOptions options)
+        int count, Func<int, ScenarioPlan> getPlan, RecordingStore? recordings, ParallelOptions options,
+        Action<int, CellResult>? report = null)
     {
-        var workers = new LocalWorkers(count, index => (getPlan(index), 0), recordings, options.CancellationToken);
+        var workers = new LocalWorkers(count, index => (getPlan(index), 0), recordings, options.CancellationToken)
+        {
+            ReportResult = report,
+        };
         var threads = options.MaxDegreeOfParallelism > 0 ? options.MaxDegreeOfParallelism : Environment.ProcessorCount;
         Parallel.For(0, threads, options, _ =>
         {
@@ -99,6 +106,11 @@ public sealed class LocalWorkers
                     runner.RunTimeSlice(TimeProvider.System);
                     var finished = runner.TakeResults();
                     _results[index] = finished.SingleOrDefault()!;
+                    if (finished is [var result])
+                    {
+                        ReportResult?.Invoke(index, result);
+                    }
+
                     var pathTicks = runner.PathTicks;
                     report?.Invoke(finished, pathTicks - reported);
                     reported = pathTicks;

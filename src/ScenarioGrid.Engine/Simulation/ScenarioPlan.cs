@@ -97,6 +97,9 @@ public sealed class ScenarioPlan
     /// <summary>True if results include <see cref="CellResult.PathValues"/>.</summary>
     public bool KeepsPathValues { get; init; }
 
+    /// <summary>The block whose values are the result of the only cell, or null to compute statistics.</summary>
+    internal BlockRequest? Block { get; init; }
+
     /// <summary>
     /// For each measure, true if an objective, a limit or the score of importance splitting depends on it.
     /// </summary>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime.Placement;
@@ -28,17 +27,12 @@ internal sealed class DecisionService(
 
     public async Task<DecisionEvidence?> GatherEvidenceAsync(CampaignRecord campaign, SweepDecision decision)
     {
-        // The audit occupies one worker slot, so the work that is not distributed uses one thread.
-        var options = new ParallelOptions
-        {
-            MaxDegreeOfParallelism = 1,
-            CancellationToken = lifetime.ApplicationStopping,
-        };
-        var runner = new BlockingRunner(requests => RunBatchAsync(campaign, requests, options.CancellationToken));
+        var stop = lifetime.ApplicationStopping;
+        var runner = new BlockingRunner(requests => RunBatchAsync(campaign, requests, stop));
         try
         {
             return await Task.Factory.StartNew(
-                () => decision.GatherEvidence(runner, options), CancellationToken.None,
+                () => decision.GatherEvidence(runner, forReport: true, stop), CancellationToken.None,
                 TaskCreationOptions.LongRunning, TaskScheduler.Default);
         }
         catch (OperationCanceledException)
@@ -91,7 +85,7 @@ internal sealed class DecisionService(
     private async Task<CellResult> RunCaseAsync(
         CampaignRecord campaign, CaseRequest request, SiloAddress silo, CancellationToken stop)
     {
-        var json = JsonSerializer.Serialize(request, PlanCache.CaseFormat);
+        var json = request.ToJson();
         var grain = grains.GetGrain<ICaseGrain>(Guid.NewGuid());
         RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
         while (true)

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
@@ -26,10 +24,6 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
 {
     private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
-    /// <summary>The JSON form of a <see cref="CaseRequest"/>. A limit of "none" is an infinite value.</summary>
-    internal static JsonSerializerOptions CaseFormat { get; } =
-        new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
-
     /// <summary>Returns the plan of a campaign.</summary>
     /// <param name="campaign">The campaign's id.</param>
     /// <param name="contentHash">Hash of the submission.</param>
@@ -47,7 +41,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
             return sweep;
         }
 
-        var request = JsonSerializer.Deserialize<CaseRequest>(reference.Case, CaseFormat)!;
+        var request = CaseRequest.FromJson(reference.Case);
         return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request));
     }
 

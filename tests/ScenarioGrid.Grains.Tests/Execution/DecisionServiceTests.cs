@@ -55,8 +55,9 @@ public sealed class DecisionServiceTests
         var evidence = await cluster.Service.GetDecisionAsync(status.Campaign, Caller.Local);
 
         Assert.NotEmpty(local.Evidence.TacticSearches);
-        Assert.Equal(DecisionFormat.Write(local.Evidence, local.ResultHash), evidence);
         var read = DecisionFormat.Read(evidence, local.ResultHash)!;
+        Assert.NotEmpty(read.Reruns!.Series);
+        Assert.Equal(DecisionFormat.Write(local.Evidence with { Reruns = read.Reruns }, local.ResultHash), evidence);
         Assert.Equal(evidence, DecisionFormat.Write(read, local.ResultHash));
         Assert.Null(DecisionFormat.Read(evidence, "the hash of other results"));
         Assert.Equal(RunStatus.Fail, local.Assessment.Status);

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.TestingHost;
 using ScenarioGrid.Bench;
@@ -78,7 +77,7 @@ public sealed class SplitRunTests : IDisposable
         var expected = CaseSimulator.Run(ReferenceCampaign.Read(text), request).ToBytes();
         var (status, _) = await cluster.Run(Submit(text));
         var record = await GetService<CampaignRepository>(cluster.Cluster.Silos[0]).FindAsync(status.Campaign);
-        var json = JsonSerializer.Serialize(request, PlanCache.CaseFormat);
+        var json = request.ToJson();
         var grain = cluster.Grains.GetGrain<ICaseGrain>(Guid.NewGuid());
         RandomWalk.Gate.Reset();
 

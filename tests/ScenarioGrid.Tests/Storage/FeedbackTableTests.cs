@@ -18,26 +18,17 @@ public sealed class FeedbackTableTests : IDisposable
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]
-    public void The_requested_cells_are_read_back_bit_for_bit()
+    public async Task The_table_has_one_exact_row_for_each_cell_and_instance()
     {
         using var folder = CreateFolder();
-        Assert.Null(FeedbackTable.Read(folder, [7]));
-        FeedbackTable.Write(folder, Attributions);
-        Assert.Equal(Attributions, FeedbackTable.Read(folder, [3, 7]));
-        Assert.Equal(Attributions[..2], FeedbackTable.Read(folder, [7]));
-        Assert.Null(FeedbackTable.Read(folder, [7, 8]));
-    }
 
-    [Fact]
-    public void A_file_with_one_bit_flipped_counts_as_missing()
-    {
-        using var folder = CreateFolder();
         FeedbackTable.Write(folder, Attributions);
-        var file = Assert.Single(folder.Files(FeedbackTable.Name));
-        var bytes = File.ReadAllBytes(file);
-        bytes[40] ^= 1;
-        File.WriteAllBytes(file, bytes);
-        Assert.Null(FeedbackTable.Read(folder, [7]));
+
+        using var file = ChecksummedParquet.Open(Assert.Single(folder.Files(FeedbackTable.Name)));
+        Assert.Equal(Attributions.Select(loop => loop.Cell), await file.ReadAsync<long>(0));
+        Assert.Equal(Attributions.Select(loop => loop.Instance), await file.ReadTextsAsync(1));
+        Assert.Equal(Attributions.Select(loop => loop.Liquidated.AddedLowerBound), await file.ReadAsync<double>(4));
+        Assert.Equal(Attributions.Select(loop => loop.BadDebt.AddedLowerBound), await file.ReadAsync<double>(7));
     }
 
     private RunFolder CreateFolder()

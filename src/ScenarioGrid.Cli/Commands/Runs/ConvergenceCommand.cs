@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formats;
@@ -90,8 +91,10 @@ internal sealed class ConvergenceCommand
         var grid = SelectGrid(campaign, parsed.GetValue(_step), paths);
         var settings = plan.Cells.Settings(cell);
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
+        var coupled = new CoupledCase(new CaseRequest(settings, paths), campaign.Grid, grid);
+        var runner = new LocalCaseRunner(campaign, options);
         var runs = new Terminal(parsed.GetValue(_noColor)).ShowWhile(
-            "simulating on both time grids", () => CoupledSimulation.Run(campaign, grid, [settings], paths, options));
+            "simulating on both time grids", () => CoupledSimulation.Run([coupled], measures, runner));
         var simulated = runs[0];
         if (simulated.Error is { } error)
         {

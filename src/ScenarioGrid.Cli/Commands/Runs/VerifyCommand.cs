@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Storage;
 
@@ -78,7 +80,9 @@ internal static class VerifyCommand
             MaxDegreeOfParallelism = Environment.ProcessorCount,
             CancellationToken = stop,
         };
-        var computed = StoredDecision.Compute(folder, options);
+        var runner = new LocalCaseRunner(folder.Campaign, options) { Recordings = null };
+        var computed = SweepDecision.Create(folder.Campaign, folder.Read())
+            .GatherEvidence(runner, forReport: stored.Reruns is not null, stop);
         return DecisionFormat.Write(computed, hash).AsSpan().SequenceEqual(DecisionFormat.Write(stored, hash));
     }
 

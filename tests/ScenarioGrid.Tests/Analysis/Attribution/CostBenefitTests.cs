@@ -35,7 +35,7 @@ public class CostBenefitTests
     {
         var text = Text.Replace("10k USD/yr * bridge.signers", "-2M USD", StringComparison.Ordinal);
         var campaign = TestCampaigns.Parse(text);
-        var values = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double GetValue(string measure) => values[campaign.IndexOfMeasure(measure)][0];
 
         Assert.Equal(2 * GetValue("bridge.runningCost") - 4e6, GetValue("upkeep-twice"), 1e-6);
@@ -46,7 +46,7 @@ public class CostBenefitTests
     public void Cost_items_add_up_to_the_total_and_annual_rates_are_scaled_to_the_horizon()
     {
         var campaign = TestCampaigns.Parse(Text);
-        var values = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] GetValues(string measure) => values[campaign.IndexOfMeasure(measure)];
 
         // The horizon of 73 days is a fifth of a year. The bridge holds 300M USD by default and has 9 signers.
@@ -63,7 +63,7 @@ public class CostBenefitTests
     public void Each_cost_item_is_compared_path_by_path()
     {
         var campaign = TestCampaigns.Parse(Text);
-        double[][] GetValues(long cell) => SeriesRecorder.Record(new ScenarioPlan(campaign), cell, []).FinalValues;
+        double[][] GetValues(long cell) => PathTrace.ComputeValues(new ScenarioPlan(campaign), cell);
 
         var change = CostBenefit.Compute(campaign, from: 0, to: 3, GetValues);
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
@@ -35,7 +36,8 @@ public class FeedbackAttributionTests
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
         var cells = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, outcome.Frontier);
         Assert.Equal([0, HighDebtCell], cells);
-        var (series, loops, _, _) = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, cells);
+        var runner = new LocalCaseRunner(outcome.Campaign, new ParallelOptions());
+        var (series, loops, _, _) = DiagnosticReruns.Run(outcome.Campaign, outcome.Frontier, runner);
         Assert.Equal([0], series.Select(s => s.Cell).Distinct());
         Assert.Equal([(0, false), (HighDebtCell, true)], loops.Select(l => (l.Cell, l.IsMaterial)));
         Assert.Single(FeedbackText.GetSentences(new ReportData(outcome with { Feedback = loops })));

@@ -1,4 +1,6 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
@@ -13,7 +15,7 @@ public class ServiceCurveTests
     public void Adding_the_monitor_changes_no_other_result()
     {
         var campaign = CampaignRuns.Read("coupled-crisis", "paths=8");
-        var monitored = ServiceCurve.AddMonitor(campaign);
+        var monitored = ServiceMonitor.AddTo(campaign);
         Assert.Equal(campaign.Instances.Count + 1, monitored.Instances.Count);
         var original = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         Assert.Equal(original, PathTrace.ComputeValues(new ScenarioPlan(monitored), 0).Take(original.Length));
@@ -23,7 +25,7 @@ public class ServiceCurveTests
     public void A_campaign_that_already_has_a_monitor_is_unchanged()
     {
         var campaign = CampaignRuns.Read("resilience");
-        Assert.Same(campaign, ServiceCurve.AddMonitor(campaign));
+        Assert.Same(campaign, ServiceMonitor.AddTo(campaign));
         Assert.Equal("market.level", campaign.Measures[ServiceCurve.IndexOfLevel(campaign)].Name);
     }
 
@@ -31,7 +33,8 @@ public class ServiceCurveTests
     public void A_report_charts_the_service_level_of_the_whole_system()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
-        var service = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
+        var runner = new LocalCaseRunner(outcome.Campaign, new ParallelOptions());
+        var service = DiagnosticReruns.Run(outcome.Campaign, outcome.Frontier, runner).Service!;
         Assert.StartsWith("On the median path, service ", ServiceText.Describe(service), StringComparison.Ordinal);
         var data = new ReportData(outcome with { Service = service });
         var chart = FanChart.Create(data).Single(c => c.Id == "fan-service");

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
@@ -49,10 +50,17 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
         var plan = new ScenarioPlan(campaign);
         var settings = plan.Cells.Settings(0);
 
-        var paths = CoupledSimulation.Run(campaign, campaign.Grid.Refine(300), [settings], 128, new ParallelOptions());
+        var paths = Simulate(campaign, campaign.Grid.Refine(300), settings, 128);
 
-        var liquidated = MeanComparison.Compute(plan, settings, campaign.IndexOfMeasure("vaults.liquidated"), paths[0]);
+        var liquidated = MeanComparison.Compute(plan, settings, campaign.IndexOfMeasure("vaults.liquidated"), paths);
         Assert.True(liquidated.IsMaterial, liquidated.ToString());
+    }
+
+    private static CoupledPaths Simulate(Campaign campaign, TimeGrid fineGrid, double[] settings, int paths)
+    {
+        var runner = new LocalCaseRunner(campaign, new ParallelOptions { MaxDegreeOfParallelism = 1 });
+        var coupled = new CoupledCase(new CaseRequest(settings, paths), campaign.Grid, fineGrid);
+        return CoupledSimulation.Run([coupled], [.. Enumerable.Range(0, campaign.Measures.Count)], runner)[0];
     }
 
     private MeanComparison[] Compare(Campaign campaign)
@@ -61,8 +69,7 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
         var settings = plan.Cells.Settings(campaign.Current ?? plan.Cells.Count / 2);
         var grid = FineGrids.FindFinest(campaign, Budget / Paths) ?? FineGrids.FindCoarsest(campaign)!;
         var pathCount = (long)grid.Count * Paths > 3 * Budget / 2 ? Paths / 2 : Paths;
-        var options = new ParallelOptions { MaxDegreeOfParallelism = 1 };
-        var paths = CoupledSimulation.Run(campaign, grid, [settings], pathCount, options)[0];
+        var paths = Simulate(campaign, grid, settings, pathCount);
         Assert.True(paths.Error is null, paths.Error);
         var measures = MeanComparison.GetJudgedMeasures(campaign);
         MeanComparison[] means = [.. measures.Select(m => MeanComparison.Compute(plan, settings, m, paths))];

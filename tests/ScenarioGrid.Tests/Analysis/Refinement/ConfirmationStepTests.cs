@@ -70,7 +70,7 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
         var campaign = Create(limit);
         var rigs = Enumerable.Range(1, seeds).Select(seed => new StepRig(campaign with { Seed = (ulong)seed }));
         return [.. rigs.Select(rig => rig.Swept.With(
-            DecisionProcess.Run(rig.Swept.Campaign, rig.Swept.Results, rig, new ParallelOptions())))];
+            DecisionProcess.Run(rig.Swept.Campaign, rig.Swept.Results, rig, CancellationToken.None)))];
     }
 
     private static Campaign Create(double limit, string statistic = "p99")

@@ -184,5 +184,5 @@ public sealed class LosingAttackStepTests
         DecisionProcess.Apply([new LosingAttackStep()], swept, CreateRunner(swept.Campaign), CancellationToken.None);
 
     private static DecisionState Decide(DecisionState swept) => swept.With(
-        DecisionProcess.Run(swept.Campaign, swept.Results, CreateRunner(swept.Campaign), new ParallelOptions()));
+        DecisionProcess.Run(swept.Campaign, swept.Results, CreateRunner(swept.Campaign), CancellationToken.None));
 }

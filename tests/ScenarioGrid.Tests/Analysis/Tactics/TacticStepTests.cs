@@ -308,7 +308,8 @@ public sealed class TacticStepTests
         };
         var state = swept.With(new DecisionEvidence { AttackCases = [tactic] });
 
-        var check = new TimeStepChecker(state.Campaign, state.Results, state.Frontier).Run(new ParallelOptions());
+        var check = new TimeStepChecker(state.Campaign, state.Results, state.Frontier)
+            .Run(CreateRunner(state.Campaign));
 
         var assessment = Assess(state.With(state.Evidence with { TimeStep = check }));
         Assert.Equal("pump", check!.Tactic!.Attack);

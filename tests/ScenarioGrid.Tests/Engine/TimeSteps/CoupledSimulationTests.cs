@@ -1,6 +1,8 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.TimeSteps;
@@ -22,8 +24,8 @@ public class CoupledSimulationTests
         var paths = Simulate(campaign, fineGrid, workers: 2);
 
         var price = campaign.IndexOfMeasure("eth.price");
-        var plain = SeriesRecorder.Record(new ScenarioPlan(campaign with { Grid = fineGrid }), cell: 0, []);
-        Assert.Equal(plain.FinalValues[price], paths.Fine[price]);
+        var plain = PathTrace.ComputeValues(new ScenarioPlan(campaign with { Grid = fineGrid }), cell: 0);
+        Assert.Equal(plain[price], paths.Fine[price]);
         Assert.Equal(paths.Fine[price], paths.Coarse[price]);
     }
 
@@ -36,7 +38,7 @@ public class CoupledSimulationTests
 
         var paths = Simulate(campaign, campaign.Grid, workers: 1);
 
-        Assert.Equal(SeriesRecorder.Record(new ScenarioPlan(campaign), cell: 0, []).FinalValues, paths.Coarse);
+        Assert.Equal(PathTrace.ComputeValues(new ScenarioPlan(campaign), cell: 0), paths.Coarse);
     }
 
     [Fact]
@@ -64,10 +66,35 @@ public class CoupledSimulationTests
             Assert.Equal(grid.GetStart(index), refined.GetStart(refined.IndexAt(grid.GetStart(index)))));
     }
 
+    [Fact]
+    public void A_block_that_is_sent_as_JSON_and_run_tick_by_tick_has_the_same_result()
+    {
+        var campaign = Read("eth: {kind: gbm-market}");
+        var grid = TimeGrid.Create(3600, baseTicks: 12, finestTick: 600, (start, _) => start < 3600 ? 600 : 3600);
+        var block = new BlockRequest([0]) { FirstPath = 16, Series = [0], Grid = grid, MarketGrid = grid.Refine(300) };
+        var request = new CaseRequest([], Paths: 5) { Block = block };
+
+        var received = CaseRequest.FromJson(request.ToJson());
+        var plan = CaseSimulator.CreatePlan(campaign, received);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
+        for (var tick = 0; tick < grid.Count; tick++)
+        {
+            Assert.False(runner.IsDone);
+            runner.Advance(pathTicks: 1);
+        }
+
+        var result = CellResult.Read(Assert.Single(runner.TakeResults()).ToBytes());
+        Assert.Equal(request.ToJson(), received.ToJson());
+        Assert.Equal(1 + grid.Count, result.PathValues.Count);
+        Assert.Equal(CaseSimulator.Run(campaign, request).PathValues, result.PathValues);
+    }
+
     private static CoupledPaths Simulate(Campaign campaign, TimeGrid fineGrid, int workers)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers };
-        var paths = Assert.Single(CoupledSimulation.Run(campaign, fineGrid, [[]], Paths, options));
+        var coupled = new CoupledCase(new CaseRequest([], Paths), campaign.Grid, fineGrid);
+        int[] measures = [.. Enumerable.Range(0, campaign.Measures.Count)];
+        var paths = Assert.Single(CoupledSimulation.Run([coupled], measures, new LocalCaseRunner(campaign, options)));
         Assert.Null(paths.Error);
         return paths;
     }
