@@ -78,8 +78,8 @@ public static class DecisionProcess
         new NeighbourPathsStep(),
         new ChangeCostStep(),
         new RiskReductionStep(),
+        new BreakEvenStep(companion: new ConditionStep()),
         new ConditionStep(),
-        new BreakEvenStep(),
     ];
 
     /// <summary>Announces a step only when it simulates, because most calls of a step have nothing to add.</summary>

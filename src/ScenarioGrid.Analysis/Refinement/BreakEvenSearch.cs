@@ -33,20 +33,6 @@ internal sealed class BreakEvenSearch(
     public static bool Holds(IEnumerable<LimitVerdict> limits) =>
         limits.All(limit => limit.Margin >= 0 && limit.Verdict != Verdict.Fail);
 
-    /// <summary>Runs searches side by side, with one batch of requests in each round.</summary>
-    public static void Run(Campaign campaign, IReadOnlyList<BreakEvenSearch> searches, int rounds, ICaseRunner runner)
-    {
-        for (var round = 0; round < rounds; round++)
-        {
-            var open = searches.Where(search => search._near != search._far).ToList();
-            var results = open.Count == 0 ? [] : runner.Run([.. open.Select(search => search.CreateRequest())]);
-            foreach (var (search, result) in open.Zip(results))
-            {
-                search.Record(result.Error is null ? Holds(result.EvaluateBaseLimits(campaign)) : null);
-            }
-        }
-    }
-
     private CaseRequest CreateRequest() => createRequest(Next);
 
     /// <summary>Narrows the range. A value that cannot be simulated has no outcome, and becomes its end.</summary>
@@ -64,5 +50,36 @@ internal sealed class BreakEvenSearch(
         }
 
         _triesEnd = !IsFound && !_hasError;
+    }
+
+    /// <summary>A runner that adds the next round of some searches to each batch of other work.</summary>
+    internal sealed class SharedRounds(
+        Campaign campaign, IReadOnlyList<BreakEvenSearch> searches, int rounds, ICaseRunner inner) : ICaseRunner
+    {
+        private int _round;
+
+        /// <inheritdoc/>
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
+        {
+            var open = searches.Where(search => _round < rounds && search._near != search._far).ToList();
+            CaseRequest[] batch = [.. requests, .. open.Select(search => search.CreateRequest())];
+            var results = batch.Length == 0 ? [] : inner.Run(batch);
+            foreach (var (search, result) in open.Zip(results.Skip(requests.Count)))
+            {
+                search.Record(result.Error is null ? Holds(result.EvaluateBaseLimits(campaign)) : null);
+            }
+
+            _round++;
+            return [.. results.Take(requests.Count)];
+        }
+
+        /// <summary>Runs the remaining rounds on their own.</summary>
+        public void Finish()
+        {
+            while (_round < rounds)
+            {
+                Run([]);
+            }
+        }
     }
 }

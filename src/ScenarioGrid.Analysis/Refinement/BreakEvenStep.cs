@@ -12,7 +12,8 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Analysis.Refinement;
 
 /// <summary>The search for the break-even values of the advised or proposed change. It affects no verdict.</summary>
-internal sealed class BreakEvenStep : IDecisionStep
+/// <param name="companion">An independent step whose batches the rounds of the search share, or null.</param>
+internal sealed class BreakEvenStep(IDecisionStep? companion = null) : IDecisionStep
 {
     private const int MaxQuantities = 2;
     private const int Rounds = 5;
@@ -49,12 +50,24 @@ internal sealed class BreakEvenStep : IDecisionStep
         }
 
         var groups = FindGroups(campaign, request);
+        if (groups.Count == 0)
+        {
+            return null;
+        }
+
         var holds = BreakEvenSearch.Holds(start.Limits);
         var searches = groups.ConvertAll(group => new BreakEvenSearch(1, holds, group.GetEnd(holds), group.Scale));
-        BreakEvenSearch.Run(campaign, searches, paths > 0 ? Rounds : 0, runner);
+        var shared = new BreakEvenSearch.SharedRounds(campaign, searches, paths > 0 ? Rounds : 0, runner);
+        var evidence = companion?.Advance(state, shared);
+        if (evidence is not null && state.With(evidence).Frontier.FindReported(campaign.Current)?.Index != cell.Index)
+        {
+            return evidence;
+        }
+
+        shared.Finish();
         var values = groups.Zip(searches, (group, search) => group.Describe(campaign, search));
         var found = new BreakEven(cell.Index, start.Name, holds, paths, [.. values.Where(v => v.Multiple != 1)]);
-        return groups.Count == 0 ? null : state.Evidence with { BreakEven = found };
+        return (evidence ?? state.Evidence) with { BreakEven = found };
     }
 
     /// <summary>Returns the base case, unless only breaches in stress cases keep the cell from passing.</summary>
