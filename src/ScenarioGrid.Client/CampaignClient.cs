@@ -31,8 +31,10 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, STORE_LOST, STORE_DOWN.</exception>
     public Task<CampaignStatus> GetStatusAsync(string campaign) => service.GetStatusAsync(campaign, caller);
 
-    /// <inheritdoc cref="ICampaignService.GetDecisionAsync"/>
-    internal Task<byte[]> GetDecisionAsync(string campaign) => service.GetDecisionAsync(campaign, caller);
+    /// <summary>Returns the evidence for the decision of a campaign, or nothing if other work replaced it.</summary>
+    internal async Task<byte[]> GetDecisionAsync(string campaign) =>
+        await service.GetDecisionAsync(campaign, caller) is [_, ..] evidence
+        && (await service.GetSubmissionAsync(campaign, caller)).FollowUp is null ? evidence : [];
 
     /// <summary>Cancels a campaign. Its finished cells stay readable.</summary>
     public Task CancelAsync(string campaign, string reason) => service.CancelAsync(campaign, reason, caller);

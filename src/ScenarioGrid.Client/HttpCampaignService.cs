@@ -28,7 +28,7 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         var partitioned = submission.IsPartitioned ? "true" : "false";
         var priority = submission.Priority.ToString().ToLowerInvariant();
         var query = $"?blockPaths={Format(submission.BlockPaths)}&partitioned={partitioned}&priority={priority}"
-            + (submission.IsSweepOnly ? "&sweepOnly=true" : "")
+            + (submission.FollowUp is { } followUp ? $"&followUp={Uri.EscapeDataString(followUp)}" : "")
             + (submission.Id is { } id ? $"&id={Uri.EscapeDataString(id)}" : "");
         var response = await _http.RequestJsonAsync<SubmitDocument>(
             HttpMethod.Post, Campaigns + query, () => CreateYamlContent(submission.Text));

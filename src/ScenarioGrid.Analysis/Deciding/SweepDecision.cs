@@ -47,6 +47,12 @@ public sealed class SweepDecision
             : Math.Max(MinShortlistCells, MaxShortlistBytes / resultBytes);
     }
 
+    /// <summary>The work of a search that replaces the decision, or null. Only the search uses its evidence.</summary>
+    internal Func<IReadOnlyList<CellResult>, ICaseRunner, ParallelOptions, DecisionEvidence>? SearchWork { get; init; }
+
+    /// <summary>True if the shortlist has room for every cell.</summary>
+    internal bool KeepsAllCells => _grid.Count <= _capacity;
+
     private IReadOnlyList<CellResult> Shortlist =>
         [.. _named.Concat(_candidates.UnorderedItems.Select(item => item.Element)).OrderBy(result => result.Cell)];
 
@@ -82,10 +88,11 @@ public sealed class SweepDecision
     /// <param name="runner">The executor of further cases of the campaign.</param>
     /// <param name="options">The number of workers and the cancellation token.</param>
     public DecisionEvidence GatherEvidence(ICaseRunner runner, ParallelOptions options) =>
-        DecisionProcess.Run(_campaign, Shortlist, runner, options);
+        SearchWork?.Invoke(Shortlist, runner, options) ?? DecisionProcess.Run(_campaign, Shortlist, runner, options);
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>
-    public DecisionState GetState(DecisionEvidence evidence) => new(_campaign, Shortlist, evidence);
+    public DecisionState GetState(DecisionEvidence evidence) =>
+        new(_campaign, Shortlist, SearchWork is null ? evidence : DecisionEvidence.None);
 
     /// <summary>Returns the verdict of the run and its findings. Every host obtains them here.</summary>
     /// <param name="evidence">The evidence for these results.</param>
@@ -96,7 +103,7 @@ public sealed class SweepDecision
 
     private Promise GetPromise(CellResult result)
     {
-        if (_grid.Count <= _capacity || result.Error is not null)
+        if (KeepsAllCells || result.Error is not null)
         {
             return new Promise(Rank: int.MaxValue, Fragility: 0, Cost: 0, result.Cell);
         }

@@ -77,7 +77,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <summary>
     /// Lets attackers challenge the recommendation among the results so far. It is null if there are no tactics.
     /// </summary>
-    public Func<IReadOnlyList<CellResult>, DecisionState>? Challenge { get; init; }
+    public Func<IReadOnlyList<CellResult>, Task<DecisionState>>? Challenge { get; init; }
 
     private DecisionRule Rule => field ??= DecisionRule.Create(campaign, _grid);
 
@@ -137,7 +137,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
             // The new results can change the recommendation, whose neighbours are then run too.
         }
 
-        while (Challenge is not null && await RunAlternativesAsync(Challenge([.. _full.Values]), levels))
+        while (Challenge is not null && await RunAlternativesAsync(await Challenge([.. _full.Values]), levels))
         {
             // The new cells face the tactics found so far, and a new choice gets a search of its own.
         }

@@ -58,11 +58,12 @@ public sealed class ReverseStressTest
     /// <summary>
     /// Finds the breaking points, and also evaluates the stress cases and challenges a pass, so that
     /// the configuration gets the status that a run would give it. The search alone omits cases that cannot be scaled,
-    /// such as another model.
+    /// such as another model. The challenge runs on the cluster if one is given, and otherwise in this process.
     /// </summary>
     /// <inheritdoc cref="RunAsync"/>
     public static async Task<ReverseStressResult?> RunAndAssessAsync(
-        Campaign campaign, long? cell, RoundRunner runRound, Action<ReverseStressProgress>? progress = null)
+        Campaign campaign, long? cell, RoundRunner runRound, Action<ReverseStressProgress>? progress = null,
+        FollowUpRunner? cluster = null)
     {
         var result = await RunAsync(campaign, cell, runRound, progress);
         if (result is null)
@@ -70,22 +71,22 @@ public sealed class ReverseStressTest
             return null;
         }
 
-        var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithoutRacing();
-        var results = await runRound(evaluated, [cell ?? 0], SearchPhase.RequiredStressCases);
+        var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithAllCells().WithoutRacing();
+        var number = cell is { } position ? campaign.Sweep.Only?[(int)position] ?? position : 0;
+        var results = await runRound(evaluated, [number], SearchPhase.RequiredStressCases);
+        var options = new ParallelOptions();
+        var evidence = cluster is null
+            ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, options), options)
+            : await cluster(evaluated, [number], FollowUp.Assessment);
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
-        var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results))
-            .Run(new ParallelOptions());
-        var state = new DecisionState(evaluated with { Current = results[0].Cell }, results, DecisionEvidence.None);
+        var state = new DecisionState(evaluated with { Current = number }, results, evidence with { TimeStep = null });
         var assessment = Assess(evaluated, results[0]);
         if (assessment.Status == RunStatus.Pass)
         {
-            var runner = new LocalCaseRunner(evaluated, new ParallelOptions());
-            state = DecisionProcess.Apply(
-                [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, CancellationToken.None);
             assessment = Assess(evaluated, results[0], state.Frontier.Cells[0]);
         }
 
-        assessment = assessment.Given(evaluated with { Current = null }, check);
+        assessment = assessment.Given(evaluated with { Current = null }, evidence.TimeStep);
         assessment = ConditionAssessment.Apply(assessment, new AssessmentContext(state));
         if (assessment.Status == RunStatus.Undecided
             && Frontier.EvaluateCell(evaluated, grid, results[0]) is { Verdict: Verdict.Undecided } open)
@@ -94,6 +95,22 @@ public sealed class ReverseStressTest
         }
 
         return result with { Assessment = assessment };
+    }
+
+    /// <summary>Checks the time step of one configuration, and challenges the configuration if it passes.</summary>
+    internal static DecisionEvidence GatherEvidence(
+        Campaign campaign, CellResult result, ICaseRunner runner, ParallelOptions options)
+    {
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var check = new TimeStepChecker(campaign, [result], Frontier.Recommend(campaign, grid, [result])).Run(options);
+        var state = new DecisionState(campaign with { Current = result.Cell }, [result], DecisionEvidence.None);
+        if (Assess(campaign, result).Status == RunStatus.Pass)
+        {
+            state = DecisionProcess.Apply(
+                [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, options.CancellationToken);
+        }
+
+        return state.Evidence with { TimeStep = check };
     }
 
     /// <summary>Returns the value of every scalable uncertainty, given the severity in each direction.</summary>

@@ -35,17 +35,16 @@ public static class RobustSearch
     /// <param name="campaign">A campaign with objectives or limits, and a sweep.</param>
     /// <param name="runRound">Runs the rounds of the search.</param>
     /// <param name="options">The workers and the cancellation token for the search of attackers' tactics.</param>
+    /// <param name="cluster">Searches the tactics on a cluster. With null, they are searched in this process.</param>
     public static async Task<RobustSearchResult> RunAsync(
-        Campaign campaign, RoundRunner runRound, ParallelOptions options)
+        Campaign campaign, RoundRunner runRound, ParallelOptions options, FollowUpRunner? cluster = null)
     {
         var addedCases = new List<AxisValue[]>();
         while (true)
         {
-            var found = await SearchOnceAsync(campaign, runRound, options);
+            var found = await SearchOnceAsync(campaign, runRound, options, cluster);
 
-            // Only a campaign that asks for the combined worst case requires combinations of stresses to pass.
-            var combinesStresses = campaign.StressCases.All.Any(stressCase => stressCase.Settings is null);
-            if (!combinesStresses
+            if (!MayAddStressCases(campaign)
                 || addedCases.Count == MaxAddedCases
                 || found.ReverseStress is not { Nearest.Evaluation.Severities: { } severities } test
                 || test.UnscaledUncertainties.Count() == campaign.StressCases.Axes.Count
@@ -79,29 +78,55 @@ public static class RobustSearch
             : await ReverseStressTest.RunAsync(decision.Campaign, cell.Index, runRound);
     }
 
-    /// <summary>Creates the <see cref="AdaptiveSearch.Challenge"/>. It keeps its evidence between calls.</summary>
-    internal static Func<IReadOnlyList<CellResult>, DecisionState>? CreateChallenge(
-        Campaign campaign, ParallelOptions options)
+    /// <summary>Returns true if the campaign has the combined worst case, so combined stresses must pass.</summary>
+    public static bool MayAddStressCases(Campaign campaign) =>
+        campaign.StressCases.All.Any(stressCase => stressCase.Settings is null);
+
+    /// <summary>Creates the attackers' challenge of a growing set of results. It keeps its evidence.</summary>
+    internal static Func<IReadOnlyList<CellResult>, DecisionEvidence> CreateChallenge(
+        Campaign campaign, ICaseRunner runner, CancellationToken stop)
+    {
+        var steps = DecisionProcess.CreateVerdictSteps();
+        var evidence = DecisionEvidence.None;
+        return results =>
+        {
+            evidence = DecisionProcess.Apply(steps, new(campaign, results, evidence), runner, stop).Evidence;
+            return evidence;
+        };
+    }
+
+    /// <summary>Returns the <see cref="AdaptiveSearch.Challenge"/> in this process or on a cluster.</summary>
+    internal static Func<IReadOnlyList<CellResult>, Task<DecisionState>>? ChooseChallenge(
+        Campaign campaign, ParallelOptions options, FollowUpRunner? cluster)
     {
         if (campaign.Limits.Count == 0 || campaign.Instances.All(s => s.Kind.Tactics.Count <= s.PinnedTactics.Count))
         {
             return null;
         }
 
-        var steps = DecisionProcess.CreateVerdictSteps();
-        var runner = new LocalCaseRunner(campaign, options);
-        var evidence = DecisionEvidence.None;
-        return results =>
+        var open = campaign.WithoutProposal();
+        if (cluster is null)
         {
-            var state = new DecisionState(campaign, results, evidence);
-            state = DecisionProcess.Apply(steps, state, runner, options.CancellationToken);
-            evidence = state.Evidence;
-            return state;
+            var challenge = CreateChallenge(open, new LocalCaseRunner(open, options), options.CancellationToken);
+            return results => Task.FromResult(new DecisionState(open, results, challenge(results)));
+        }
+
+        var stages = new SortedDictionary<long, int>();
+        return async results =>
+        {
+            var stage = stages.Values.Distinct().Count();
+            foreach (var result in results)
+            {
+                stages.TryAdd(result.Cell, stage);
+            }
+
+            var evidence = await cluster(campaign, [.. stages.Keys], FollowUp.FormatChallenge([.. stages.Values]));
+            return new DecisionState(open, results, evidence);
         };
     }
 
     private static async Task<RobustSearchResult> SearchOnceAsync(
-        Campaign campaign, RoundRunner runRound, ParallelOptions options)
+        Campaign campaign, RoundRunner runRound, ParallelOptions options, FollowUpRunner? cluster)
     {
         var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
 
@@ -110,7 +135,7 @@ public static class RobustSearch
         var search = new AdaptiveSearch(open, (cells, isScreening, phase) =>
             runRound(isScreening ? screening : campaign, cells, phase))
         {
-            Challenge = CreateChallenge(open, options),
+            Challenge = ChooseChallenge(campaign, options, cluster),
         };
         var results = await search.RunAsync();
 

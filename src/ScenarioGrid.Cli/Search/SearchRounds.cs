@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
@@ -45,6 +46,9 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     /// </summary>
     private readonly List<string> _submitted = [];
 
+    /// <summary>Ids of the rounds in which simulations follow the sweep.</summary>
+    private readonly HashSet<string> _withEvidence = new(StringComparer.Ordinal);
+
     private bool _hasSeenFaultySilo;
     private bool _hasMixedEngines;
     private bool _isDisputed;
@@ -70,8 +74,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     {
         for (var pass = 0; pass < MaxPasses; pass++)
         {
-            var found = await search(
-                (campaign, cells, phase) => RunAsync(campaign, cells, SearchPhaseText.GetLabel(phase), stop));
+            var found = await search((campaign, cells, phase) => RunCellsAsync(campaign, cells, phase, stop));
             if (grid.Embedded is not null || await ConfirmRoundsAsync(stop))
             {
                 return found;
@@ -86,23 +89,70 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
             + "ask its operator to check the silos");
     }
 
-    /// <summary>Runs one round, or returns its results if it was run before.</summary>
-    /// <param name="campaign">The campaign.</param>
-    /// <param name="cells">Numbers of the round's cells, ascending.</param>
+    /// <summary>Returns the runner of the simulations that follow rounds, or null if there is no cluster.</summary>
+    public FollowUpRunner? GetFollowUpRunner(CancellationToken stop) => grid.Embedded is not null
+        ? null
+        : async (campaign, cells, followUp) =>
+            ReadEvidence(await RunAsync(campaign.WithOnlyCells(cells), followUp, "challenging the result", stop))!;
+
+    /// <summary>Has the cluster, if there is one, gather the evidence for the decision of a campaign.</summary>
+    public Task DecideOnClusterAsync(Campaign campaign, CancellationToken stop) =>
+        grid.Embedded is null ? RunAsync(campaign, followUp: null, "deciding", stop) : Task.CompletedTask;
+
+    /// <summary>Stores any evidence from <see cref="DecideOnClusterAsync"/> in a run of the same campaign.</summary>
+    /// <exception cref="CommandException">The evidence belongs to other results.</exception>
+    public void CopyDecisionTo(RunFolder run)
+    {
+        if (!_folders.TryGetValue(ComputeId(run.Campaign, followUp: null), out var round))
+        {
+            return;
+        }
+
+        if (round.ResultHash != run.ResultHash || ReadEvidence(round) is not { } evidence)
+        {
+            _isDisputed = true;
+            throw new CommandException(ExitCode.Failed, $"DISPUTED: the results of {round.Id} differ from those of "
+                + $"earlier rounds; ask the operator of {grid.Cluster.Address} to check the silos");
+        }
+
+        StoredDecision.Save(run, DecisionFormat.Write(evidence, run.ResultHash));
+    }
+
+    /// <summary>The evidence may use the cell numbers of the whole sweep, so only the search may read it.</summary>
+    private static string GetEvidenceKey(RunFolder round) => round.Id + round.ResultHash;
+
+    private static DecisionEvidence? ReadEvidence(RunFolder round) => StoredDecision.Read(round, GetEvidenceKey(round));
+
+    /// <summary>Runs some cells of a campaign as a round, and returns their results in the same order.</summary>
+    private async Task<IReadOnlyList<CellResult>> RunCellsAsync(
+        Campaign campaign, IReadOnlyList<long> cells, SearchPhase phase, CancellationToken stop)
+    {
+        // A round that is known to have the final cells is decided at once, so that they are computed only once.
+        var isFinal = phase == SearchPhase.WholeGrid && !RobustSearch.MayAddStressCases(campaign);
+        var followUp = isFinal && grid.Embedded is null ? null : FollowUp.None;
+        var folder = await RunAsync(campaign.WithOnlyCells(cells), followUp, SearchPhaseText.GetLabel(phase), stop);
+        return [.. folder.Read().Select(result => result with { Cell = cells[(int)result.Cell] })];
+    }
+
+    /// <summary>Runs one round unless it was run before, and returns its folder.</summary>
+    /// <param name="round">The campaign, restricted to the round's cells.</param>
+    /// <param name="followUp">The work that follows the sweep, or null for the decision.</param>
     /// <param name="purpose">Description of the round for the progress output.</param>
     /// <param name="stop">Stops the round. Results that have arrived are kept.</param>
-    /// <returns>One result per cell, in the order of <paramref name="cells"/>.</returns>
     /// <exception cref="CommandException">The round is disputed or cancelled, or the engine changed.</exception>
-    private async Task<IReadOnlyList<CellResult>> RunAsync(
-        Campaign campaign, IReadOnlyList<long> cells, string purpose, CancellationToken stop)
+    private async Task<RunFolder> RunAsync(Campaign round, string? followUp, string purpose, CancellationToken stop)
     {
-        var round = campaign.WithOnlyCells(cells);
-        var id = ComputeId(round);
+        var id = ComputeId(round, followUp);
+        if (followUp != FollowUp.None)
+        {
+            _withEvidence.Add(id);
+        }
+
         if (!_folders.ContainsKey(id) && !await TryLoadAsync(id))
         {
             terminal.WriteMessage(
-                FormattableString.Invariant($"{purpose}: {cells.Count} cells x {round.PathsText} paths"));
-            await SubmitAsync(id, round);
+                FormattableString.Invariant($"{purpose}: {round.Sweep.Only!.Count} cells x {round.PathsText} paths"));
+            await SubmitAsync(id, round, followUp);
             var status = await CollectAsync(id, purpose, stop);
             PathTicks += status.PathTicks;
             if (status.Failed > 0)
@@ -111,7 +161,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
             }
         }
 
-        return [.. _folders[id].Read().Select(result => result with { Cell = cells[(int)result.Cell] })];
+        return _folders[id];
     }
 
     /// <summary>Marks the search as successful, so that its rounds are deleted on disposal.</summary>
@@ -151,10 +201,10 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     /// <summary>Computes the id of a round, which is also the name of its folder.</summary>
     /// <remarks>The id is the same whenever this search is started here. It differs from the ids of searches on other
     /// machines or in other folders, so a search never removes a campaign that it did not submit.</remarks>
-    private string ComputeId(Campaign round)
+    private string ComputeId(Campaign round, string? followUp)
     {
         var identity = string.Join('\0', Environment.MachineName, _roundsPath, grid.Cluster.Address,
-            ClusterVersion.Compute(grid.Cluster.Catalog), blockPaths, round.Text);
+            ClusterVersion.Compute(grid.Cluster.Catalog), blockPaths, followUp, round.Text);
         return "search-" + RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(identity))[..16];
     }
 
@@ -170,7 +220,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
 
         var folder = await RunFolder.OpenAsync(path, grid.Cluster.Catalog, repair: true);
         var isComplete = folder.Manifest is { State: "completed", DisputedCells: 0 }
-            && folder.Count == folder.Grid.Count;
+            && folder.Count == folder.Grid.Count && (!_withEvidence.Contains(id) || ReadEvidence(folder) is not null);
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);
 
@@ -186,7 +236,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     }
 
     /// <summary>Submits a round and prepares its folder.</summary>
-    private async Task SubmitAsync(string id, Campaign round)
+    private async Task SubmitAsync(string id, Campaign round, string? followUp)
     {
         if (grid.Embedded is { } embedded && _folders.TryGetValue(id, out var partial))
         {
@@ -195,7 +245,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
 
         // The id is recorded first, because a submission can succeed although its response never arrives.
         _submitted.Add(id);
-        var submission = new CampaignSubmission(round.Text, blockPaths, Id: id) { IsSweepOnly = true };
+        var submission = new CampaignSubmission(round.Text, blockPaths, Id: id) { FollowUp = followUp };
         try
         {
             await PluginSubmission.SubmitAsync(_client, submission, round);
@@ -266,7 +316,21 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
             throw new CommandException(ExitCode.Failed, $"{id} was cancelled: {status.Reason}");
         }
 
+        if (_withEvidence.Contains(id))
+        {
+            await FetchEvidenceAsync(_folders[id]);
+        }
+
         return status;
+    }
+
+    private async Task FetchEvidenceAsync(RunFolder round)
+    {
+        var bytes = await grid.Cluster.Service.GetDecisionAsync(round.Id, grid.Cluster.Caller);
+        var evidence = DecisionFormat.Read(bytes, round.ResultHash)
+            ?? throw new CommandException(ExitCode.Failed, $"the evidence of round {round.Id} is missing, damaged or "
+                + "from another version; run this command again with the version of the cluster");
+        StoredDecision.Save(round, DecisionFormat.Write(evidence, GetEvidenceKey(round)));
     }
 
     /// <summary>Has the cluster audit every round again, and returns true if the search used only valid
@@ -276,12 +340,18 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     private async Task<bool> ConfirmRoundsAsync(CancellationToken stop)
     {
         var hasChanged = false;
-        foreach (var id in _submitted)
+        foreach (var id in _submitted.OrderBy(_withEvidence.Contains))
         {
-            var hashBefore = HashSuccessfulCells(id);
+            // The audit of such a round repeats its simulations after the sweep, so it needs a reason.
+            if (_withEvidence.Contains(id) && !_hasSeenFaultySilo)
+            {
+                break;
+            }
+
+            var hashBefore = HashRound(id);
             await grid.Cluster.Service.RetryAsync(id, grid.Cluster.Caller);
             await CollectAsync(id, "auditing the rounds", stop);
-            hasChanged |= HashSuccessfulCells(id) != hashBefore;
+            hasChanged |= HashRound(id) != hashBefore;
             _hasSeenFaultySilo |= hasChanged;
         }
 
@@ -292,7 +362,12 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     }
 
     /// <summary>Hashes a round without its failed cells, whose error text may differ after a retry.</summary>
-    private string HashSuccessfulCells(string id) => CellResult.Hash(_folders[id].Read().Where(r => r.Error is null));
+    private string HashRound(string id)
+    {
+        var cells = CellResult.Hash(_folders[id].Read().Where(r => r.Error is null));
+        var evidence = ReadEvidence(_folders[id]) ?? DecisionEvidence.None;
+        return RunFolder.ComputeInputHash(DecisionFormat.Write(evidence, cells));
+    }
 
     private void DeleteFolder(string id)
     {

@@ -33,10 +33,11 @@ public sealed record CampaignSubmission(
     [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null)
 {
     /// <summary>
-    /// True to omit the simulations after the sweep, because the caller makes its own decision. The status of the
-    /// campaign then rests on the sweep alone: attackers' tactics and the time step are not checked.
+    /// The work that follows the sweep, or null for the decision. A caller that makes its own decision names one of
+    /// <see cref="Analysis.Search.FollowUp"/>, such as "none". The status of the campaign then rests on the sweep
+    /// alone: it ignores attackers' tactics and the time step.
     /// </summary>
-    [Id(5)]
+    [Id(6)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsSweepOnly { get; init; }
+    public string? FollowUp { get; init; }
 }

@@ -8,11 +8,13 @@ namespace ScenarioGrid.Client.Contracts;
 /// The compressed format in which the results of several cells are stored and sent to clients as one entry.
 /// </summary>
 /// <remarks>
-/// An entry consists of a format byte, the first 8 bytes of the payload's SHA-256, and the payload.
+/// An entry consists of a format byte, the first 8 bytes of the payload's SHA-256, and the payload. The payload has
+/// the differences of an <see cref="EstimateCoder"/>, followed by a Deflate stream with the layout of each result, the
+/// remainders and the coder's tags. A remainder is a result without the numbers that the coder takes.
 /// </remarks>
 public static class PackedResults
 {
-    private const byte Format = 2;
+    private const byte Format = 3;
 
     /// <summary>Maximum uncompressed size of the results in one entry, in bytes.</summary>
     private const int MaxEntryBytes = 1 << 28;
@@ -22,21 +24,35 @@ public static class PackedResults
 
     private const int HeaderBytes = 1 + sizeof(ulong);
 
+    /// <summary>The size of a serialised estimate, which ends with its number of paths.</summary>
+    private const int EstimateBytes = EstimateCoder.Bytes + sizeof(int);
+
     /// <summary>Packs serialised results (<see cref="CellResult.ToBytes"/>), at most one per cell of a shard.</summary>
     public static byte[] Pack(IReadOnlyList<byte[]> results)
     {
-        using var packed = new MemoryStream();
-        packed.Write(stackalloc byte[HeaderBytes]);
-        using (var deflate = new DeflateStream(packed, CompressionLevel.Fastest))
-        using (var writer = new BinaryWriter(deflate))
+        using var layouts = new BinaryWriter(new MemoryStream());
+        using var tags = new BinaryWriter(new MemoryStream());
+        using var differences = new MemoryStream();
+        var coder = new EstimateCoder();
+        var remainders = new byte[results.Count][];
+        layouts.Write7BitEncodedInt(results.Count);
+        for (var i = 0; i < results.Count; i++)
         {
-            writer.Write(results.Count);
-            foreach (var result in results)
-            {
-                writer.Write(result.Length);
-            }
+            var layout = Layout.Find(results[i]);
+            layout.Write(layouts);
+            remainders[i] = Split(results[i], layout, coder, tags, differences);
+        }
 
-            writer.Write(Transpose([.. results]));
+        layouts.Write(Transpose(remainders));
+        using var packed = new MemoryStream();
+        using var writer = new BinaryWriter(packed);
+        writer.Write(stackalloc byte[HeaderBytes]);
+        writer.Write7BitEncodedInt((int)differences.Length);
+        differences.WriteTo(packed);
+        using (var deflate = new DeflateStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+        {
+            ((MemoryStream)layouts.BaseStream).WriteTo(deflate);
+            ((MemoryStream)tags.BaseStream).WriteTo(deflate);
         }
 
         var entry = packed.ToArray();
@@ -61,23 +77,9 @@ public static class PackedResults
 
         try
         {
-            using var packed = new MemoryStream(entry, HeaderBytes, entry.Length - HeaderBytes);
-            using var reader = new BinaryReader(new DeflateStream(packed, CompressionMode.Decompress));
-            var lengths = new int[CheckRange(reader.ReadInt32(), Shard.Capacity)];
-            var maxLength = (int)Math.Min(MaxEntryBytes, MaxCompressionRatio * entry.Length);
-            var totalLength = 0;
-            for (var i = 0; i < lengths.Length; i++)
-            {
-                lengths[i] = CheckRange(reader.ReadInt32(), maxLength - totalLength);
-                totalLength += lengths[i];
-            }
-
-            var transposed = reader.ReadBytes(totalLength);
-            return transposed.Length == totalLength
-                ? Untranspose(transposed, lengths)
-                : throw new InvalidDataException("the result entry is truncated");
+            return UnpackPayload(entry);
         }
-        catch (EndOfStreamException e)
+        catch (Exception e) when (e is EndOfStreamException or FormatException)
         {
             throw new InvalidDataException("the result entry is truncated", e);
         }
@@ -101,6 +103,69 @@ public static class PackedResults
             return [];
         }
     }
+
+    private static byte[][] UnpackPayload(byte[] entry)
+    {
+        using var payload = new BinaryReader(new MemoryStream(entry, HeaderBytes, entry.Length - HeaderBytes));
+        using var differences = new MemoryStream(payload.ReadBytes(ReadCount(payload, entry.Length)));
+        using var deflate = new DeflateStream(payload.BaseStream, CompressionMode.Decompress);
+        using var reader = new BinaryReader(new BufferedStream(deflate));
+        var layouts = new Layout[ReadCount(reader, Shard.Capacity)];
+
+        // The Deflate stream has at least the number of paths of each estimate.
+        var room = (int)Math.Min(MaxEntryBytes, MaxCompressionRatio * entry.Length * EstimateBytes / sizeof(int));
+        for (var i = 0; i < layouts.Length; i++)
+        {
+            layouts[i] = Layout.Read(reader, room);
+            room -= layouts[i].Length;
+        }
+
+        int[] lengths = [.. layouts.Select(layout => layout.RemainderLength)];
+        var transposed = new byte[lengths.Sum()];
+        reader.BaseStream.ReadExactly(transposed);
+        var coder = new EstimateCoder();
+        return [.. Untranspose(transposed, lengths)
+            .Zip(layouts, (remainder, layout) => Join(remainder, layout, coder, reader, differences))];
+    }
+
+    /// <summary>Encodes the estimates of a result and returns its remainder.</summary>
+    private static byte[] Split(
+        byte[] result, Layout layout, EstimateCoder coder, BinaryWriter tags, Stream differences)
+    {
+        var remainder = new byte[layout.RemainderLength];
+        var (read, written) = (0, 0);
+        coder.BeginResult();
+        foreach (var offset in layout.GetEstimateOffsets())
+        {
+            result.AsSpan(read..offset).CopyTo(remainder.AsSpan(written));
+            coder.Write(result.AsSpan(offset), tags, differences);
+            written += offset - read;
+            read = offset + EstimateCoder.Bytes;
+        }
+
+        result.AsSpan(read).CopyTo(remainder.AsSpan(written));
+        return remainder;
+    }
+
+    private static byte[] Join(
+        byte[] remainder, Layout layout, EstimateCoder coder, BinaryReader tags, Stream differences)
+    {
+        var result = new byte[layout.Length];
+        var (read, written) = (0, 0);
+        coder.BeginResult();
+        foreach (var offset in layout.GetEstimateOffsets())
+        {
+            remainder.AsSpan(read, offset - written).CopyTo(result.AsSpan(written));
+            coder.Read(result.AsSpan(offset), tags, differences);
+            read += offset - written;
+            written = offset + EstimateCoder.Bytes;
+        }
+
+        remainder.AsSpan(read).CopyTo(result.AsSpan(written));
+        return result;
+    }
+
+    private static int ReadCount(BinaryReader reader, int max) => CheckRange(reader.Read7BitEncodedInt(), max);
 
     private static int CheckRange(int number, int max) => number >= 0 && number <= max
         ? number
@@ -152,5 +217,60 @@ public static class PackedResults
         }
 
         return results;
+    }
+
+    /// <summary>The places of the estimates in a serialised result.</summary>
+    /// <param name="Length">The size of the result, in bytes.</param>
+    /// <param name="Lists">The lengths of the lists of estimates at its end. Each list starts with its length.</param>
+    private readonly record struct Layout(int Length, int[] Lists)
+    {
+        public int RemainderLength => Length - Lists.Sum() * EstimateCoder.Bytes;
+
+        public static Layout Find(byte[] bytes)
+        {
+            try
+            {
+                var result = CellResult.Read(bytes);
+                return new Layout(bytes.Length, [result.Estimates.Length, .. result.StressCases.Select(c => c.Length)]);
+            }
+            catch (InvalidDataException)
+            {
+                return new Layout(bytes.Length, []);
+            }
+        }
+
+        public static Layout Read(BinaryReader reader, int maxLength)
+        {
+            var length = ReadCount(reader, maxLength);
+            var lists = new int[ReadCount(reader, length / sizeof(int))];
+            var room = (length - lists.Length * sizeof(int)) / EstimateBytes;
+            for (var i = 0; i < lists.Length; i++)
+            {
+                lists[i] = ReadCount(reader, room);
+                room -= lists[i];
+            }
+
+            return new Layout(length, lists);
+        }
+
+        public void Write(BinaryWriter writer)
+        {
+            writer.Write7BitEncodedInt(Length);
+            writer.Write7BitEncodedInt(Lists.Length);
+            Array.ForEach(Lists, writer.Write7BitEncodedInt);
+        }
+
+        public IEnumerable<int> GetEstimateOffsets()
+        {
+            var offset = Length - Lists.Length * sizeof(int) - Lists.Sum() * EstimateBytes;
+            foreach (var count in Lists)
+            {
+                offset += sizeof(int);
+                for (var i = 0; i < count; i++, offset += EstimateBytes)
+                {
+                    yield return offset;
+                }
+            }
+        }
     }
 }

@@ -9,17 +9,17 @@ namespace ScenarioGrid.Client.Contracts;
 public sealed record SubmissionDocument(string Text, int BlockPaths, bool Partitioned, Priority Priority, string? Id)
     : ApiDocument
 {
-    /// <inheritdoc cref="CampaignSubmission.IsSweepOnly"/>
-    public bool SweepOnly { get; init; }
+    /// <inheritdoc cref="CampaignSubmission.FollowUp"/>
+    public string? FollowUp { get; init; }
 
     /// <summary>Creates the document for a submission.</summary>
     public static SubmissionDocument From(CampaignSubmission submission) =>
         new(submission.Text, submission.BlockPaths, submission.IsPartitioned, submission.Priority, submission.Id)
         {
-            SweepOnly = submission.IsSweepOnly,
+            FollowUp = submission.FollowUp,
         };
 
     /// <summary>Converts the document back to a submission.</summary>
     public CampaignSubmission ToSubmission() =>
-        new(Text, BlockPaths, Partitioned, Priority, Id) { IsSweepOnly = SweepOnly };
+        new(Text, BlockPaths, Partitioned, Priority, Id) { FollowUp = FollowUp };
 }

@@ -34,6 +34,24 @@ public static class CampaignEdits
         return Apply(campaign, isSwept ? $"sweep.only={list}" : $"sweep={{only: {list}}}");
     }
 
+    /// <summary>Returns the campaign without the restriction of its sweep to some cells.</summary>
+    public static Campaign WithAllCells(this Campaign campaign)
+    {
+        var root = ReadRoot(campaign);
+        if (campaign.Sweep.Only is null || !root.TryGet("sweep", out var sweep))
+        {
+            return campaign;
+        }
+
+        var whole = (SpecMap)sweep.CopyUnder(root, "sweep");
+        foreach (var entry in ((SpecMap)sweep).Entries.Where(entry => entry.Key != "only"))
+        {
+            whole.Append(entry);
+        }
+
+        return Apply(campaign, CampaignOverrides.Copy(root, new() { ["sweep"] = whole }), []);
+    }
+
     /// <summary>Returns the campaign with every cell evaluated in full.</summary>
     public static Campaign WithoutRacing(this Campaign campaign) => Apply(campaign, "exhaustive=true");
 
@@ -99,10 +117,12 @@ public static class CampaignEdits
             ?? throw new CampaignException(errors);
     }
 
-    private static Campaign Apply(Campaign campaign, params string[] overrides)
+    private static Campaign Apply(Campaign campaign, params string[] overrides) =>
+        Apply(campaign, ReadRoot(campaign), overrides);
+
+    private static Campaign Apply(Campaign campaign, SpecMap root, string[] overrides)
     {
         var errors = new DiagnosticBag();
-        var root = ReadRoot(campaign);
         var changed = CampaignOverrides.Read(campaign.Name, root, overrides, campaign.Catalog, errors, campaign.Tables)
             ?? throw new CampaignException(errors);
         if (campaign.Tables.All.Count == 0)

@@ -22,9 +22,7 @@ internal sealed class DecisionService(
     PlanCache plans, CampaignRepository campaigns, PartitionPlacement placement, ClusterView cluster,
     IGrainFactory grains, IHostApplicationLifetime lifetime, ILogger<DecisionService> log) : IDecisionService
 {
-    public async Task<SweepDecision?> BeginAsync(CampaignRecord campaign) => await plans.IsSweepOnlyAsync(campaign)
-        ? null
-        : new SweepDecision((await plans.GetAsync(campaign.Id, campaign.ContentHash)).Campaign);
+    public Task<SweepDecision?> BeginAsync(CampaignRecord campaign) => plans.BeginFollowUpAsync(campaign);
 
     public async Task<DecisionEvidence?> GatherEvidenceAsync(CampaignRecord campaign, SweepDecision decision)
     {

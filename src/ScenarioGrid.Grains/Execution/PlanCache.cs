@@ -3,6 +3,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
@@ -64,10 +66,13 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
         return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
 
-    /// <summary>Returns true if the campaign was submitted without the simulations after the sweep.</summary>
+    /// <summary>Creates the work that follows the sweep of a campaign, or returns null if there is none.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
-    public async Task<bool> IsSweepOnlyAsync(CampaignRecord campaign) =>
-        (await FindAsync(campaign.Id, campaign.ContentHash)).Submission.IsSweepOnly;
+    public async Task<SweepDecision?> BeginFollowUpAsync(CampaignRecord campaign)
+    {
+        var (plan, submission) = await FindAsync(campaign.Id, campaign.ContentHash);
+        return FollowUp.Begin(plan.Campaign, submission.FollowUp);
+    }
 
     /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
     public void Add(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>

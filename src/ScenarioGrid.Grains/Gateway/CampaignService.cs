@@ -1,6 +1,8 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
@@ -46,9 +48,10 @@ internal sealed class CampaignService(
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
             var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);
+            var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
             var layout = ResultLayout.ComputeHash(plan.Campaign);
             response = await GuardAsync(() => campaigns.AcceptAsync(
-                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, heartbeat.Engine, CellSize.From(plan),
+                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, heartbeat.Engine, size,
                 contentHash, layout));
             plans.Add(response.Campaign, contentHash, submission, plan);
         }
@@ -233,6 +236,20 @@ internal sealed class CampaignService(
         if (!condition)
         {
             throw new GridException(GridErrorCode.Invalid, problem);
+        }
+    }
+
+    /// <summary>Checks the work that is to follow the sweep, and returns true if there is any.</summary>
+    private static bool CheckFollowUp(ScenarioPlan plan, string? followUp)
+    {
+        CheckSize(followUp ?? "");
+        try
+        {
+            return FollowUp.Begin(plan.Campaign, followUp) is not null;
+        }
+        catch (Exception e) when (e is FormatException or CampaignException)
+        {
+            throw new GridException(GridErrorCode.Invalid, e.Message);
         }
     }
 

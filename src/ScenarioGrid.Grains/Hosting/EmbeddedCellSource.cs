@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
@@ -28,7 +29,7 @@ public sealed class EmbeddedCellSource(
         var client = new CampaignClient(grid.Service, Caller.Local);
         var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign)
         {
-            IsSweepOnly = true,
+            FollowUp = FollowUp.None,
         };
         await client.SubmitAsync(submission, plan.Campaign.Tables);
         using var results = new StreamingSink(known, arrived);

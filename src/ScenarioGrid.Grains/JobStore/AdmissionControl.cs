@@ -44,7 +44,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
                 + FormattableString.Invariant($"{limits.MaxQueuedCells:N0}: try later"));
         }
 
-        CheckCapacity(await store.GetMemoryUsageAsync(), reservedBytes, cells * size.ResultBytes);
+        CheckCapacity(await store.GetMemoryUsageAsync(), reservedBytes, cells, size);
         return new StoreEffect.Require(StoreKeys.Admission, lastAdmission);
     }
 
@@ -71,9 +71,10 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     /// Checks whether the new results fit into the store, in addition to the stored results and those that running
     /// campaigns will add. A full store would stop every campaign.
     /// </summary>
-    private static void CheckCapacity(StoreMemory memory, long reservedBytes, long newBytes)
+    private static void CheckCapacity(StoreMemory memory, long reservedBytes, long cells, CellSize size)
     {
         const double BytesPerMb = 1e6;
+        var newBytes = size.GetStoreBytes(cells);
         var freeBytes = Math.Max(0, memory.Limit - memory.Used - reservedBytes);
         if (memory.Limit == 0 || newBytes <= freeBytes)
         {
@@ -81,11 +82,13 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         }
 
         var needs = FormattableString.Invariant($"the results need {newBytes / BytesPerMb:N0} MB and the store has ");
+        var fitting = Math.Max(0, freeBytes - size.DecisionBytes) / Math.Max(1, size.ResultBytes);
+        var room = FormattableString.Invariant($", with room for {fitting:N0} of the {cells:N0} cells");
         throw newBytes > memory.Limit
             ? new GridException(GridErrorCode.Invalid, needs + FormattableString.Invariant(
-                $"{memory.Limit / BytesPerMb:N0} MB in total: use fewer cells or measures"))
+                $"{memory.Limit / BytesPerMb:N0} MB in total{room}: use fewer cells or measures, or a larger store"))
             : new GridException(GridErrorCode.Busy, needs + FormattableString.Invariant(
-                $"{freeBytes / BytesPerMb:N0} MB left: remove campaigns that have ended, or try later"));
+                $"{freeBytes / BytesPerMb:N0} MB left{room}: remove campaigns that have ended, or try later"));
     }
 
     /// <summary>

@@ -94,20 +94,61 @@ public sealed record CampaignRecord(
 /// <param name="SlicePathTicks">
 /// Number of path-ticks in one time slice. A worker reports progress after each slice.
 /// </param>
-/// <param name="ResultBytes">Size of the cell's result, in bytes.</param>
+/// <param name="ResultBytes">Memory that the store needs for the cell's packed result, in bytes.</param>
 /// <param name="WorkerBytes">Memory that a worker needs to compute the cell, in bytes.</param>
 public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long ResultBytes, long WorkerBytes = 0)
 {
-    public static CellSize From(ScenarioPlan plan)
+    /// <summary>
+    /// The memory for a packed estimate. The examples need 6 to 17 bytes, and the allocator of Redis rounds sizes up.
+    /// </summary>
+    private const int PackedEstimateBytes = 20;
+
+    /// <summary>The cell's 10 bytes in its shard record, and the headers of an entry of its own.</summary>
+    private const int OverheadBytes = 10 + 40;
+
+    /// <summary>The assumed number of cases that measure only the objectives and limits.</summary>
+    private const int ReservedCases = 4_000;
+
+    /// <summary>The memory for the key of a stored case.</summary>
+    private const int CaseKeyBytes = 200;
+
+    /// <summary>The number of cases that are assumed to have all measures, or to be part of the evidence.</summary>
+    private const int FullCases = 400;
+
+    /// <summary>The assumed number of further such cases for each attack in each stress case.</summary>
+    private const int TacticCases = 100;
+
+    /// <summary>The number of copies of all paths' values that cases return so that they can be pooled.</summary>
+    private const int PooledSamples = 32;
+
+    /// <summary>Memory that the store needs for the cases and the evidence of the whole campaign, in bytes.</summary>
+    public long DecisionBytes { get; init; }
+
+    /// <summary>Estimates the resources of a campaign's cells.</summary>
+    /// <param name="plan">The campaign.</param>
+    /// <param name="hasCases">False if nothing is simulated after the sweep.</param>
+    public static CellSize From(ScenarioPlan plan, bool hasCases = true)
     {
         var campaign = plan.Campaign;
-        var statisticCount = campaign.Measures.Count * campaign.Statistics.Count;
-        var criterionCount = campaign.CriterionStatistics().Count;
-        var resultBytes = CellResult.GetByteCount(
-            statisticCount, campaign.StressCases.All.Count, criterionCount, criterionCount);
+        var criteria = campaign.CriterionStatistics().Count;
+        var measureBytes = (long)campaign.Statistics.Count * PackedEstimateBytes;
+        var estimateBytes = campaign.Measures.Count * measureBytes;
+        var resultBytes = OverheadBytes + estimateBytes
+            + CellResult.GetByteCount(estimates: 0, campaign.StressCases.All.Count, criteria, criteria);
+        var caseBytes = CaseKeyBytes + criteria * measureBytes + CellResult.GetByteCount(0, residuals: criteria);
+        var pathBytes = (campaign.Limits.Count + 1L) * campaign.Paths * sizeof(double);
+        var attacks = campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
+        var fullCases = FullCases + TacticCases * attacks * (1L + campaign.StressCases.All.Count);
+        var decisionBytes = ReservedCases * caseBytes + fullCases * estimateBytes + PooledSamples * pathBytes;
         var pathTicks = (long)campaign.Paths * campaign.Ticks;
-        return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan));
+        return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan))
+        {
+            DecisionBytes = hasCases && criteria > 0 ? decisionBytes : 0,
+        };
     }
+
+    /// <summary>Returns the memory that the store needs for a number of cells and the decision, in bytes.</summary>
+    public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes;
 }
 
 /// <summary>The limits on the workload that the grid accepts.</summary>

@@ -158,7 +158,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         var counts = await Task.WhenAll(active.Select(r => GetCountersAsync(r.Id)));
         var cells = active.Zip(counts, (r, c) => r.Cells - c.GetValueOrDefault(CounterNames.Done)
             + (r.IsRetrying ? c.GetValueOrDefault(CounterNames.Failed) : 0)).ToList();
-        return (cells.Sum(), active.Zip(cells, (r, waiting) => waiting * r.Size.ResultBytes).Sum());
+        return (cells.Sum(), active.Zip(cells, (r, waiting) => r.Size.GetStoreBytes(waiting)).Sum());
     }
 
     /// <summary>Returns the counters of a campaign.</summary>
@@ -286,7 +286,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// </summary>
     public static string ComputeContentHash(CampaignSubmission submission, string owner, string engine) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', owner, engine,
-            submission.BlockPaths, submission.IsPartitioned, submission.IsSweepOnly, submission.Id,
+            submission.BlockPaths, submission.IsPartitioned, submission.FollowUp, submission.Id,
             CanonicalText.From(submission.Text)))));
 
     private static string DescribeConflict(CampaignRecord existing, string content)

@@ -116,7 +116,7 @@ internal sealed class CampaignRuns(
         {
             var expected = await BindAsync(monitor, run);
             var submitted = await service.GetSubmissionAsync(run.Id, monitor.GetCaller());
-            return submitted.Text == expected.Text && !submitted.IsSweepOnly
+            return submitted.Text == expected.Text && submitted.FollowUp is null
                 ? null
                 : new RunProgress.Failed($"another campaign has taken the id {run.Id}", Exists: false);
         }

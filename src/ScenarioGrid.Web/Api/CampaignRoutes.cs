@@ -82,12 +82,12 @@ internal static class CampaignRoutes
 
     private static async Task<IResult> SubmitAsync(
         HttpContext http, ICampaignService service, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
-        string priority = "normal", string? id = null, bool partitioned = false, bool sweepOnly = false)
+        string priority = "normal", string? id = null, bool partitioned = false, string? followUp = null)
     {
         var body = await ReadBodyAsync(http);
         var submission = new CampaignSubmission(Decode(body), blockPaths, partitioned, ParsePriority(priority), id)
         {
-            IsSweepOnly = sweepOnly,
+            FollowUp = followUp,
         };
         var submitted = service.SubmitAsync(await ResolveAsync(http, service, submission), http.Caller());
         await audit.LogSubmissionAsync(http, body, submitted);

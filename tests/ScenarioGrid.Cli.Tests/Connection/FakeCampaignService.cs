@@ -79,8 +79,11 @@ internal sealed class FakeCampaignService : ICampaignService
         return new ShardPage([.. entries.Skip((int)from)], entries.Count, known.Status.HasEnded);
     }
 
+    /// <summary>Returns the stored evidence of the campaign with an id.</summary>
+    public Func<string, byte[]> OnGetDecision { get; set; } = _ => [];
+
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
-        Task.FromResult<byte[]>([]);
+        Task.FromResult(OnGetDecision(campaign));
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {

@@ -72,7 +72,7 @@ public sealed class DecisionServiceTests
     {
         await using var cluster = await TestCluster.Start(silos: 1);
 
-        var (status, _) = await cluster.Run(new CampaignSubmission(Campaign, BlockPaths: 16) { IsSweepOnly = true });
+        var (status, _) = await cluster.Run(new CampaignSubmission(Campaign, BlockPaths: 16) { FollowUp = "none" });
 
         Assert.Equal(RunStatus.Pass, status.Status);
         Assert.Empty(await cluster.Service.GetDecisionAsync(status.Campaign, Caller.Local));

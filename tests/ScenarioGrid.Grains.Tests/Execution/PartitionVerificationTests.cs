@@ -23,7 +23,7 @@ public sealed class PartitionVerificationTests
         .Replace("horizon: 600000s", "horizon: 3000s", StringComparison.Ordinal)
         + $"\nsweep:\n  vaults.copy: {{from: 1, to: {Cells}, steps: {Cells}}}\n";
 
-    private static readonly CampaignSubmission Submission = new(Text, 64, IsPartitioned: true) { IsSweepOnly = true };
+    private static readonly CampaignSubmission Submission = new(Text, 64, IsPartitioned: true) { FollowUp = "none" };
 
     private static readonly string ExpectedHash =
         CellResult.Hash(CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(Text))));

@@ -190,7 +190,7 @@ public sealed class SplitRunTests : IDisposable
         CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(text)));
 
     private static CampaignSubmission Submit(string text, int blockPaths = 64) =>
-        new(text, blockPaths) { IsSweepOnly = true };
+        new(text, blockPaths) { FollowUp = "none" };
 
     private static T GetService<T>(InProcessSiloHandle silo)
         where T : notnull => silo.ServiceProvider.GetRequiredService<T>();

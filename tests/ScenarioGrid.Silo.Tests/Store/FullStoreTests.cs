@@ -94,6 +94,20 @@ public sealed class FullStoreTests : IAsyncLifetime
     }
 
     [SkippableFact]
+    public async Task A_running_campaign_keeps_room_for_its_decision()
+    {
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(_server.Address), "sg:test:");
+        var campaigns = new CampaignRepository(store, new AdmissionLimits());
+        var size = new CellSize(1, 1, 1000) { DecisionBytes = 4_000_000 };
+        await campaigns.AcceptAsync(Submission("a"), "a", 10, "ann", "1", size);
+
+        var rejection = await Assert.ThrowsAsync<GridException>(
+            () => campaigns.AcceptAsync(Submission("b"), "b", 10, "ann", "1", size));
+
+        Assert.Contains("with room for 0 of the 10 cells", rejection.Message, StringComparison.Ordinal);
+    }
+
+    [SkippableFact]
     public async Task An_interrupted_removal_can_be_repeated_in_a_full_store()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(_server.Address), "sg:test:");

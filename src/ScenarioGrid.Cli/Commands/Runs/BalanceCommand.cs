@@ -4,6 +4,8 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
@@ -46,14 +48,14 @@ internal static class BalanceCommand
                     MaxDegreeOfParallelism = parsed.GetValue(search.Workers),
                     CancellationToken = stop,
                 };
-                var found = await rounds.SearchAsync(
-                    runRound => RobustSearch.RunAsync(campaign, runRound, options), stop);
+                var found = await SearchAsync(rounds, campaign, options);
                 var results = found.Results;
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
                     found.Campaign.WithOnlyCells(results.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
+                rounds.CopyDecisionTo(folder);
                 terminal.ShowProgress(ProgressUpdate.Deciding);
                 await RunCompletion.DecideAsync(folder, parsed.GetValue(search.Workers), stop);
                 terminal.HideProgress();
@@ -74,5 +76,17 @@ internal static class BalanceCommand
             }, stop);
         });
         return command;
+    }
+
+    /// <summary>Runs the search. A cluster also decides among the cells found, before its rounds are audited.</summary>
+    private static Task<RobustSearchResult> SearchAsync(SearchRounds rounds, Campaign campaign, ParallelOptions options)
+    {
+        var stop = options.CancellationToken;
+        return rounds.SearchAsync(async runRound =>
+        {
+            var found = await RobustSearch.RunAsync(campaign, runRound, options, rounds.GetFollowUpRunner(stop));
+            await rounds.DecideOnClusterAsync(found.Campaign.WithOnlyCells(found.Results.Select(r => r.Cell)), stop);
+            return found;
+        }, stop);
     }
 }

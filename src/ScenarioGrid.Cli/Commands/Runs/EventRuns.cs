@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Backtesting;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
@@ -57,7 +58,7 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
 
     private async Task SubmitAsync(Campaign campaign, Queue<RunFolder> running)
     {
-        var submission = new CampaignSubmission(campaign.Text, blockPaths) { IsSweepOnly = true };
+        var submission = new CampaignSubmission(campaign.Text, blockPaths) { FollowUp = FollowUp.None };
         if (grid.Embedded is not null)
         {
             var local = RunFolder.Create(root, null, campaign, blockPaths, DateTime.UtcNow);

@@ -42,7 +42,8 @@ internal static class ReverseStressCommand
             {
                 var display = new ReverseStressDisplay(terminal, StressDirection.FromCampaign(campaign));
                 var found = await rounds.SearchAsync(
-                    runRound => ReverseStressTest.RunAndAssessAsync(campaign, number, runRound, display.Show), stop);
+                    runRound => ReverseStressTest.RunAndAssessAsync(
+                        campaign, number, runRound, display.Show, rounds.GetFollowUpRunner(stop)), stop);
                 CommonOptions.Require(found is not null,
                     "there is nothing to test: the campaign needs 'limits', and levels under 'uncertainties' such as "
                     + "'SHOCK.severity: [1.2]'; cases with judgedBy give no direction to search");

@@ -1,10 +1,12 @@
 using System.Text.Json;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -46,6 +48,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
             return campaign;
         };
         Front.OnRetry = campaign => Replace(campaign, Compute(campaign.Submission));
+        Front.OnGetDecision = id => GatherEvidence(Front.Campaigns[id]);
     }
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
@@ -64,6 +67,17 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         Assert.Null(manifest.Cluster);
         Assert.Equal([_runs["found"]], Directory.GetDirectories(_runs.Path));
         Assert.Empty(Front.Campaigns);
+    }
+
+    [Fact]
+    public async Task A_search_does_not_simulate_the_evidence_that_the_cluster_lacks()
+    {
+        Front.OnGetDecision = _ => [];
+
+        foreach (var ended in new[] { await BreakAsync(), await BalanceAsync() })
+        {
+            Assert.StartsWith("the evidence of round", ended.Expect(ExitCode.Failed).ErrorLines[^1]);
+        }
     }
 
     [Fact]
@@ -228,6 +242,16 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     {
         var campaign = CampaignLoader.Parse(submission.Text, BuiltInComponents.Catalog);
         return CellRunner.Run(new ScenarioPlan(campaign, submission.BlockPaths));
+    }
+
+    private static byte[] GatherEvidence(FakeCampaign round)
+    {
+        var campaign = CampaignLoader.Parse(round.Submission.Text, BuiltInComponents.Catalog);
+        var work = FollowUp.Begin(campaign, round.Submission.FollowUp)!;
+        PackedResults.Read(round.Entries(0)[^1]).ToList().ForEach(work.Add);
+        var options = new ParallelOptions();
+        var evidence = work.GatherEvidence(new LocalCaseRunner(campaign, options), options);
+        return DecisionFormat.Write(evidence, round.Status.ResultHash!);
     }
 
     /// <summary>Returns the results of a faulty silo, which reports every estimate as 1.</summary>
