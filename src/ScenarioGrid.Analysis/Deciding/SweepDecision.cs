@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -48,7 +49,11 @@ public sealed class SweepDecision
     }
 
     /// <summary>The work of a search that replaces the decision, or null. Only the search uses its evidence.</summary>
-    internal Func<IReadOnlyList<CellResult>, ICaseRunner, ParallelOptions, DecisionEvidence>? SearchWork { get; init; }
+    internal Func<IReadOnlyList<CellResult>, ICaseRunner, CancellationToken, DecisionEvidence>? SearchWork
+    {
+        get;
+        init;
+    }
 
     /// <summary>True if the shortlist has room for every cell.</summary>
     internal bool KeepsAllCells => _grid.Count <= _capacity;
@@ -86,9 +91,24 @@ public sealed class SweepDecision
 
     /// <summary>Runs the <see cref="DecisionProcess"/> on the shortlist. Every cell must have been added.</summary>
     /// <param name="runner">The executor of further cases of the campaign.</param>
-    /// <param name="options">The number of workers and the cancellation token.</param>
-    public DecisionEvidence GatherEvidence(ICaseRunner runner, ParallelOptions options) =>
-        SearchWork?.Invoke(Shortlist, runner, options) ?? DecisionProcess.Run(_campaign, Shortlist, runner, options);
+    /// <param name="forReport">True to add the <see cref="DiagnosticReruns"/>, unless the run is too large.</param>
+    /// <param name="stop">Cancels the process between its steps.</param>
+    public DecisionEvidence GatherEvidence(ICaseRunner runner, bool forReport, CancellationToken stop)
+    {
+        if (SearchWork is not null)
+        {
+            return SearchWork(Shortlist, runner, stop);
+        }
+
+        var evidence = DecisionProcess.Run(_campaign, Shortlist, runner, stop);
+        if (!forReport || _grid.Count > MaxRankedCells)
+        {
+            return evidence;
+        }
+
+        var state = GetState(evidence);
+        return evidence with { Reruns = DiagnosticReruns.Run(state.Campaign, state.Frontier, runner) };
+    }
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>
     public DecisionState GetState(DecisionEvidence evidence) =>

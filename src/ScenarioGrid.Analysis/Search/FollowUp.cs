@@ -49,8 +49,8 @@ public static class FollowUp
         {
             return new SweepDecision(campaign)
             {
-                SearchWork = (results, runner, options) =>
-                    ReverseStressTest.GatherEvidence(whole, Renumber(results[0]), runner, options),
+                SearchWork = (results, runner, stop) =>
+                    ReverseStressTest.GatherEvidence(whole, Renumber(results[0]), runner, stop),
             };
         }
 
@@ -58,10 +58,10 @@ public static class FollowUp
         var stages = ParseStages(followUp, cells.Count);
         return new SweepDecision(campaign)
         {
-            SearchWork = (results, runner, options) =>
+            SearchWork = (results, runner, stop) =>
             {
                 // Each challenge builds on the evidence and the budgets of the earlier ones.
-                var challenge = RobustSearch.CreateChallenge(open, runner, options.CancellationToken);
+                var challenge = RobustSearch.CreateChallenge(open, runner, stop);
                 var evidence = DecisionEvidence.None;
                 foreach (var stage in stages.Distinct().Order())
                 {

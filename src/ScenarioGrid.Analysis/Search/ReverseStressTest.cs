@@ -74,9 +74,8 @@ public sealed class ReverseStressTest
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithAllCells().WithoutRacing();
         var number = cell is { } position ? campaign.Sweep.Only?[(int)position] ?? position : 0;
         var results = await runRound(evaluated, [number], SearchPhase.RequiredStressCases);
-        var options = new ParallelOptions();
         var evidence = cluster is null
-            ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, options), options)
+            ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, new()), CancellationToken.None)
             : await cluster(evaluated, [number], FollowUp.Assessment);
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
         var state = new DecisionState(evaluated with { Current = number }, results, evidence with { TimeStep = null });
@@ -99,15 +98,15 @@ public sealed class ReverseStressTest
 
     /// <summary>Checks the time step of one configuration, and challenges the configuration if it passes.</summary>
     internal static DecisionEvidence GatherEvidence(
-        Campaign campaign, CellResult result, ICaseRunner runner, ParallelOptions options)
+        Campaign campaign, CellResult result, ICaseRunner runner, CancellationToken stop)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        var check = new TimeStepChecker(campaign, [result], Frontier.Recommend(campaign, grid, [result])).Run(options);
+        var check = new TimeStepChecker(campaign, [result], Frontier.Recommend(campaign, grid, [result])).Run(runner);
         var state = new DecisionState(campaign with { Current = result.Cell }, [result], DecisionEvidence.None);
         if (Assess(campaign, result).Status == RunStatus.Pass)
         {
             state = DecisionProcess.Apply(
-                [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, options.CancellationToken);
+                [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, stop);
         }
 
         return state.Evidence with { TimeStep = check };

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Client.Contracts;
 /// bits of the number and those of the prediction follows in another stream, because only the tags compress well.
 /// Predictions use basic arithmetic, which has the same result on every processor.
 /// </remarks>
-internal sealed class EstimateCoder
+/// <param name="resultBytes">The total size of the results.</param>
+internal sealed class EstimateCoder(int resultBytes)
 {
     /// <summary>The size of the numbers of one estimate, in bytes.</summary>
     public const int Bytes = Fields * sizeof(double);
@@ -18,6 +19,8 @@ internal sealed class EstimateCoder
     private const int LowField = 1;
     private const int HighField = 2;
     private const int ErrorField = 3;
+    private const int HashBits = 12;
+    private const ulong HashMultiplier = 0x9E3779B97F4A7C15;
     private const int RecentFactors = 4;
     private const int CommonPredictions = 4;
 
@@ -27,13 +30,19 @@ internal sealed class EstimateCoder
     /// <summary>The longest difference, in bytes, that is attributed to rounding.</summary>
     private const int RoundingBytes = 3;
 
+    /// <summary>The tag of a number that equals the second prediction: that of the previous result.</summary>
+    private const byte UnchangedTag = Lengths;
+
     private const byte RepeatTag = byte.MaxValue;
 
     /// <summary>The width of a normal 95 % interval, in standard errors.</summary>
     private const double NormalWidth = 2 * 1.959963984540054;
 
-    private readonly List<long> _history = [];
-    private readonly Dictionary<long, int> _positions = [];
+    private readonly List<long> _history = new(resultBytes / sizeof(long));
+
+    /// <summary>The latest position in the history for each hash of a number.</summary>
+    private readonly int[] _positions = new int[1 << HashBits];
+
     private readonly long[] _predictions = new long[CommonPredictions + RecentFactors];
 
     /// <summary>Recent distances from a value to its lower bound, in standard errors.</summary>
@@ -57,8 +66,16 @@ internal sealed class EstimateCoder
         for (var field = 0; field < Fields; field++)
         {
             var bits = BinaryPrimitives.ReadInt64LittleEndian(estimate[(field * sizeof(long))..]);
-            var (prediction, length) = bits == 0 ? (0, 0) : FindClosest(bits, Predict(field));
-            if (length > 0 && _positions.TryGetValue(bits, out var position))
+            if (bits == GetEarlierBits(_previousResultLength))
+            {
+                tags.Write(UnchangedTag);
+                _history.Add(bits);
+                continue;
+            }
+
+            var (prediction, length) = FindClosest(bits, Predict(field));
+            ref var position = ref _positions[unchecked((ulong)bits * HashMultiplier) >> (64 - HashBits)];
+            if (length > 0 && position < _history.Count && _history[position] == bits)
             {
                 tags.Write(RepeatTag);
                 tags.Write7BitEncodedInt(_history.Count - position);
@@ -71,7 +88,7 @@ internal sealed class EstimateCoder
                 differences.Write(buffer[..length]);
             }
 
-            _positions[bits] = _history.Count;
+            position = _history.Count;
             Remember(bits, field, length);
         }
     }

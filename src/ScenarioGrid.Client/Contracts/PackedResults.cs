@@ -27,13 +27,16 @@ public static class PackedResults
     /// <summary>The size of a serialised estimate, which ends with its number of paths.</summary>
     private const int EstimateBytes = EstimateCoder.Bytes + sizeof(int);
 
+    /// <summary>The fastest level that adapts its codes to the frequencies of the tags.</summary>
+    private static readonly ZLibCompressionOptions Compression = new() { CompressionLevel = 2 };
+
     /// <summary>Packs serialised results (<see cref="CellResult.ToBytes"/>), at most one per cell of a shard.</summary>
     public static byte[] Pack(IReadOnlyList<byte[]> results)
     {
         using var layouts = new BinaryWriter(new MemoryStream());
         using var tags = new BinaryWriter(new MemoryStream());
         using var differences = new MemoryStream();
-        var coder = new EstimateCoder();
+        var coder = new EstimateCoder(results.Sum(result => result.Length));
         var remainders = new byte[results.Count][];
         layouts.Write7BitEncodedInt(results.Count);
         for (var i = 0; i < results.Count; i++)
@@ -49,7 +52,7 @@ public static class PackedResults
         writer.Write(stackalloc byte[HeaderBytes]);
         writer.Write7BitEncodedInt((int)differences.Length);
         differences.WriteTo(packed);
-        using (var deflate = new DeflateStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+        using (var deflate = new DeflateStream(packed, Compression, leaveOpen: true))
         {
             ((MemoryStream)layouts.BaseStream).WriteTo(deflate);
             ((MemoryStream)tags.BaseStream).WriteTo(deflate);
@@ -123,7 +126,7 @@ public static class PackedResults
         int[] lengths = [.. layouts.Select(layout => layout.RemainderLength)];
         var transposed = new byte[lengths.Sum()];
         reader.BaseStream.ReadExactly(transposed);
-        var coder = new EstimateCoder();
+        var coder = new EstimateCoder(layouts.Sum(layout => layout.Length));
         return [.. Untranspose(transposed, lengths)
             .Zip(layouts, (remainder, layout) => Join(remainder, layout, coder, reader, differences))];
     }

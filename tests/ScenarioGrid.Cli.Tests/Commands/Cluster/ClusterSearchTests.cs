@@ -249,8 +249,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         var campaign = CampaignLoader.Parse(round.Submission.Text, BuiltInComponents.Catalog);
         var work = FollowUp.Begin(campaign, round.Submission.FollowUp)!;
         PackedResults.Read(round.Entries(0)[^1]).ToList().ForEach(work.Add);
-        var options = new ParallelOptions();
-        var evidence = work.GatherEvidence(new LocalCaseRunner(campaign, options), options);
+        var evidence = work.GatherEvidence(new LocalCaseRunner(campaign, new()), forReport: true, default);
         return DecisionFormat.Write(evidence, round.Status.ResultHash!);
     }
 

@@ -36,7 +36,7 @@ public sealed class FollowUpTests
     public async Task An_assessment_has_the_same_evidence_when_it_is_submitted()
     {
         var result = CellRunner.Run(new ScenarioPlan(_campaign), [5])[0];
-        var expected = ReverseStressTest.GatherEvidence(_campaign, result, CreateRunner(_campaign), new());
+        var expected = ReverseStressTest.GatherEvidence(_campaign, result, CreateRunner(_campaign), default);
 
         Assert.Equal(Write(expected), Write(await SubmitAsync(_campaign, [5], FollowUp.Assessment)));
     }
@@ -57,7 +57,7 @@ public sealed class FollowUpTests
         var round = campaign.WithOnlyCells(cells);
         var work = FollowUp.Begin(round, followUp)!;
         CellRunner.Run(new ScenarioPlan(round)).ToList().ForEach(work.Add);
-        var evidence = work.GatherEvidence(CreateRunner(round), new ParallelOptions());
+        var evidence = work.GatherEvidence(CreateRunner(round), forReport: true, CancellationToken.None);
         Assert.Equal(cells.Count, work.GetState(evidence).Results.Count);
         return Task.FromResult(DecisionFormat.Read(Write(evidence), "")!);
     }
