@@ -45,11 +45,16 @@ public sealed class PackedResultsTests
     [Fact]
     public void Estimates_keep_their_bits()
     {
-        var number = Gen.OneOf(Gen.Double, Gen.OneOfConst(0, -0.0, 1, double.NaN, double.PositiveInfinity));
-        var list = number.Array[4].Select(n => new Estimate(n[0], n[1], n[2], n[3], 8)).Array[0, 9];
-        var result = list.Array[1, 3].Select(l => new CellResult(1, l[0], null) { StressCases = l[1..] }.ToBytes());
+        double[] special = [0, -0.0, 1, double.NaN, double.PositiveInfinity, double.MinValue, double.Epsilon];
+        double ToNumber(byte code) => code % 2 == 0 ? special[code % special.Length] : Math.Tan(code);
+        Estimate ToEstimate(byte[] c) => new(ToNumber(c[0]), ToNumber(c[1]), ToNumber(c[2]), ToNumber(c[3]), c[0]);
 
-        result.Array[1, 4].Sample(results => Assert.Equal(results, PackedResults.Unpack(PackedResults.Pack(results))));
+        Gen.Byte.Array[4, 4].Array[1, 20].Array[1, 4].Sample(cells =>
+        {
+            byte[][] results = [.. cells.Select(codes => Array.ConvertAll(codes, ToEstimate))
+                .Select(list => new CellResult(1, list[1..], null) { StressCases = [[], list[..1]] }.ToBytes())];
+            Assert.Equal(results, PackedResults.Unpack(PackedResults.Pack(results)));
+        });
     }
 
     [Fact]
