@@ -4,6 +4,7 @@
 #        bench/cluster.sh million     measures speed and memory on a million tiny cells, then cancels a run halfway
 #        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
 #        bench/cluster.sh pages       measures the CPU cost of 100 open pages during a campaign (needs node)
+# Set TOOL to the folder of a ScenarioGrid.Silo.dll to measure another build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 mode=${1:?scaling, million, flood or pages}
@@ -15,8 +16,8 @@ end() {
   rm -rf "$work"
 }
 trap end EXIT
-dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
-silo=src/ScenarioGrid.Silo/bin/Release/net10.0/ScenarioGrid.Silo.dll
+[ -n "${TOOL:-}" ] || dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
+silo=${TOOL:-src/ScenarioGrid.Silo/bin/Release/net10.0}/ScenarioGrid.Silo.dll
 redis_port=$((20000 + RANDOM % 10000))
 redis-server --port "$redis_port" --bind 127.0.0.1 --dir "$work" --appendonly yes --appendfsync always --save '' \
   >"$work/redis.log" 2>&1 &
@@ -102,7 +103,7 @@ million)
     api cluster | grep -q "$id cell" || break
     sleep 0.1
   done
-  echo "cancel at half: no worker has a lease after $(awk -v a="$began" -v b="$(date +%s.%N)" 'BEGIN { printf "%.2f", b - a }') s"
+  echo "cancel at half: no worker is busy after $(awk -v a="$began" -v b="$(date +%s.%N)" 'BEGIN { printf "%.2f", b - a }') s"
   ;;
 flood)
   up 2 SCENARIOGRID_SUBMITS_PER_MINUTE=100000 SCENARIOGRID_REQUESTS_PER_SECOND=100000

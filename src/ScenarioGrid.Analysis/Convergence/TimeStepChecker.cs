@@ -76,17 +76,18 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     }
 
     /// <summary>Estimates the path-ticks of the check, given the paths of the sweep without racing.</summary>
-    internal static double EstimatePathTicks(Campaign campaign, double swept)
+    /// <returns>The path-ticks of all its tasks, and of the longest one.</returns>
+    internal static (double Total, double Longest) EstimatePathTicks(Campaign campaign, double swept)
     {
         if (campaign.CriterionStatistics().Count == 0 || FineGrids.IsOneBlock(campaign, campaign.Grid.LongestTick))
         {
-            return 0;
+            return (0, 0);
         }
 
         var cases = campaign.StressCases.All.Count > 0 ? 4 : 2;
         return ChooseSize(campaign, GetBudget(campaign, swept), cases) is var (grid, paths)
-            ? (double)cases * paths * (grid.Count + campaign.Ticks)
-            : 0;
+            ? ((double)cases * paths * (grid.Count + campaign.Ticks), (double)CoupledSimulation.BlockPaths * grid.Count)
+            : (0, 0);
     }
 
     private static double GetBudget(Campaign campaign, double swept) =>

@@ -9,18 +9,19 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Forecasting;
 
-/// <summary>The predicted CPU time of a whole run on this machine.</summary>
+/// <summary>The predicted time of a whole run on cores like those of this machine.</summary>
 /// <remarks>
 /// A <see cref="PilotRun"/> measures the time of a tick, the gain from sharing, and the share of the cells that fail.
 /// The work after the sweep follows from its budgets.
 /// </remarks>
-/// <param name="SecondsPerPathTick">The mean CPU seconds for one tick of one path in the sweep.</param>
-/// <param name="SweepPathTicks">The expected number of path-ticks in the sweep, including its stress cases.</param>
-/// <param name="CheckSeconds">The CPU seconds of the checks after the sweep and of the reruns for the report.</param>
-/// <param name="FixedSeconds">The CPU seconds for starting, compiling and writing the report.</param>
-public sealed record RunForecast(
-    double SecondsPerPathTick, double SweepPathTicks, double CheckSeconds, double FixedSeconds)
+public sealed class RunForecast
 {
+    /// <summary>The largest number of workers for which a time is predicted.</summary>
+    public const int MaxWorkers = 1_000_000;
+
+    /// <summary>The share of the duration that further workers must be able to save in order to be useful.</summary>
+    public const double MinSaving = 0.05;
+
     /// <summary>The CPU seconds of a run besides its simulations and their compilation (measured).</summary>
     private const double StartAndReportSeconds = 3;
 
@@ -31,32 +32,83 @@ public sealed record RunForecast(
     /// </summary>
     private const double RefinementShare = 0.1;
 
+    /// <summary>The batches in which that work is done (assumed).</summary>
+    private const int RefinementBatches = 3;
+
     /// <summary>The number of cells that the report simulates again for its fan charts and feedback loops.</summary>
     private const int RerunCells = 4;
+
+    /// <summary>The rounds of draws and bisections that test the assumed inputs (assumed).</summary>
+    private const int AssumptionBatches = 12;
+
+    /// <summary>The time of a draw or a tactic with few paths, in paths of a full block (assumed).</summary>
+    private const int SmallCasePaths = 16;
+
+    private readonly ForecastStage _sweep;
+    private readonly ForecastStage[] _checks;
+
+    /// <summary>Creates the forecast from the measurements of a pilot run.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="pilot">The results of some cells on their first paths.</param>
+    /// <param name="firstRate">The CPU seconds for a path-tick that shares no work.</param>
+    /// <param name="sweepRate">The mean CPU seconds for a path-tick of the sweep.</param>
+    internal RunForecast(Campaign campaign, IReadOnlyList<CellResult> pilot, double firstRate, double sweepRate)
+    {
+        var (swept, exhaustive) = CountPaths(campaign, pilot);
+        SecondsPerPathTick = sweepRate;
+        SweepPathTicks = swept * campaign.Ticks;
+        _sweep = new ForecastStage(SweepSeconds, sweepRate * campaign.Ticks * CountSerialPaths(campaign));
+
+        // The cases after the sweep differ from the cells in other inputs, so they share less work.
+        var checkRate = (firstRate + sweepRate) / 2;
+        var timeStep = TimeStepChecker.EstimatePathTicks(campaign, exhaustive);
+        _checks =
+        [
+            .. PredictDecision(campaign, exhaustive, checkRate * campaign.Ticks),
+            new(firstRate * timeStep.Total, firstRate * timeStep.Longest),
+            PredictReruns(campaign, firstRate * campaign.Ticks),
+        ];
+    }
+
+    /// <summary>The mean CPU seconds for one tick of one path in the sweep.</summary>
+    public double SecondsPerPathTick { get; }
+
+    /// <summary>The expected number of path-ticks in the sweep, including its stress cases.</summary>
+    public double SweepPathTicks { get; }
 
     /// <summary>The CPU seconds of the sweep.</summary>
     public double SweepSeconds => SecondsPerPathTick * SweepPathTicks;
 
+    /// <summary>The CPU seconds of the checks after the sweep and of the reruns for the report.</summary>
+    public double CheckSeconds => _checks.Sum(stage => stage.CpuSeconds);
+
+    /// <summary>The CPU seconds for starting, compiling and writing the report.</summary>
+    public double FixedSeconds { get; private init; }
+
     /// <summary>The CPU seconds of the whole run.</summary>
     public double CpuSeconds => SweepSeconds + CheckSeconds + FixedSeconds;
 
-    /// <summary>Returns the duration of the run in seconds, on a number of otherwise idle cores.</summary>
-    public double GetSeconds(int cores) => (SweepSeconds + CheckSeconds) / cores + FixedSeconds;
+    /// <summary>Returns the duration of the run in seconds, if each worker has an otherwise idle core.</summary>
+    public double GetSeconds(int workers) =>
+        _sweep.GetSeconds(workers) + _checks.Sum(stage => stage.GetSeconds(workers)) + FixedSeconds;
+
+    /// <summary>Returns the number of workers beyond which more save at most <see cref="MinSaving"/>.</summary>
+    public int CountUsefulWorkers()
+    {
+        var acceptable = GetSeconds(MaxWorkers) / (1 - MinSaving);
+        return Enumerable.Range(1, MaxWorkers).First(workers => GetSeconds(workers) <= acceptable);
+    }
 
     /// <summary>Predicts the time of a campaign. This takes a few seconds, and at most half a CPU minute.</summary>
     public static RunForecast Measure(Campaign campaign)
     {
         var pilot = new PilotRun(campaign);
-        var (swept, exhaustive) = CountPaths(campaign, pilot.Results);
-
-        // The cases after the sweep differ from the cells in other inputs, so they share less work.
-        var checkRate = (pilot.FirstRate + pilot.SweepRate) / 2;
-        var checkSeconds = campaign.Ticks * (checkRate * CountCheckPaths(campaign, exhaustive)
-            + pilot.FirstRate * CountUnsharedPaths(campaign, exhaustive));
         var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
         var silo = SingleThreadCellSource.IsSuitable(campaign, cells) ? 0 : SiloSeconds;
-        var fixedSeconds = StartAndReportSeconds + silo + pilot.CompilationSeconds;
-        return new RunForecast(pilot.SweepRate, swept * campaign.Ticks, checkSeconds, fixedSeconds);
+        return new RunForecast(campaign, pilot.Results, pilot.FirstRate, pilot.SweepRate)
+        {
+            FixedSeconds = StartAndReportSeconds + silo + pilot.CompilationSeconds,
+        };
     }
 
     /// <summary>Returns the expected number of paths in the sweep, as it will run and without racing.</summary>
@@ -99,24 +151,46 @@ public sealed record RunForecast(
         return (Scale(predicted.Average(cell => cell.Swept)), Scale(predicted.Average(cell => cell.Exhaustive)));
     }
 
-    /// <summary>Returns the expected paths of the tactic searches, the assumed inputs and the further paths.</summary>
-    private static double CountCheckPaths(Campaign campaign, double exhaustive)
+    private static int GetBlockPaths(Campaign campaign) => campaign.RareEvent is null
+        ? Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.InitialPaths)
+        : RareEventSpec.GroupSize;
+
+    /// <summary>Returns the paths of a cell that run in sequence: one block for each test of each case.</summary>
+    private static double CountSerialPaths(Campaign campaign)
     {
-        // Typically one configuration is confirmed, and another is refuted and gets its break-even value.
-        var assumptions = 2.0 * JointDraws.EstimatePaths(campaign.InitialPaths);
-        return campaign.Limits.Count == 0
-            ? 0
-            : assumptions + RefinementShare * exhaustive + TacticBudget.EstimatePaths(campaign, exhaustive);
+        var doublings = Racing.AppliesTo(campaign)
+            ? Math.Ceiling(Math.Log2((double)campaign.InitialPaths / Racing.GetFirstPaths(campaign)))
+            : 0;
+        return (1 + campaign.StressCases.All.Count) * (1 + doublings) * GetBlockPaths(campaign);
     }
 
-    /// <summary>Returns the work of the time-step check and the report, in paths of the campaign's grid.</summary>
-    private static double CountUnsharedPaths(Campaign campaign, double exhaustive)
+    /// <summary>Predicts the further paths, the tactic searches and the tests of the assumed inputs.</summary>
+    private static ForecastStage[] PredictDecision(Campaign campaign, double exhaustive, double secondsPerPath)
     {
-        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        var reported = Math.Min(grid.Count, 2);
-        var fullCases = campaign.Costs.Count > 0 ? 1 : 0;
-        return TimeStepChecker.EstimatePathTicks(campaign, exhaustive) / campaign.Ticks
-            + Math.Min(RerunCells, 2 * grid.Count) * DiagnosticReruns.GetPathCount(campaign)
-            + (double)reported * fullCases * campaign.InitialPaths;
+        if (campaign.Limits.Count == 0)
+        {
+            return [];
+        }
+
+        ForecastStage Create(double paths, double serial) => new(secondsPerPath * paths, secondsPerPath * serial);
+
+        // Typically one configuration is confirmed, and another is refuted and gets its break-even value.
+        var assumptionPaths = 2.0 * JointDraws.EstimatePaths(campaign.InitialPaths);
+        var tacticPaths = TacticBudget.EstimatePaths(campaign, exhaustive);
+        return
+        [
+            Create(RefinementShare * exhaustive, RefinementBatches * GetBlockPaths(campaign)),
+            Create(tacticPaths, TacticBudget.EstimateBatches(campaign) * SmallCasePaths),
+            Create(assumptionPaths, AssumptionBatches * SmallCasePaths),
+        ];
+    }
+
+    private static ForecastStage PredictReruns(Campaign campaign, double secondsPerPath)
+    {
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
+        var costCells = campaign.Costs.Count > 0 ? Math.Min(cells, 2) : 0;
+        var paths = Math.Min(RerunCells, 2 * cells) * DiagnosticReruns.GetPathCount(campaign)
+            + costCells * campaign.InitialPaths;
+        return new ForecastStage(secondsPerPath * paths, secondsPerPath * ScenarioPlan.DefaultBlockPaths);
     }
 }

@@ -17,6 +17,9 @@ internal sealed class TacticBudget(DecisionState state)
     /// <summary>A search tries at least one tactic per path of the cell, up to this number.</summary>
     private const int GuaranteedTactics = 96;
 
+    /// <summary>The typical batches of a search: its design, its pattern search and its confirmation.</summary>
+    private const int BatchesPerSearch = 12;
+
     private readonly long _total = (long)(ShareOfSweep * Racing.CountExhaustivePaths(state.Campaign, state.Results));
 
     /// <summary>True if enough is left for a search on which the recommendation does not depend.</summary>
@@ -43,6 +46,10 @@ internal sealed class TacticBudget(DecisionState state)
         var guaranteed = attacks * cases * (GetGuaranteedPaths(campaign.InitialPaths) + 2.0 * campaign.InitialPaths);
         return attacks == 0 ? 0 : Math.Max(ShareOfSweep * swept, guaranteed);
     }
+
+    /// <summary>Estimates the number of batches that the searches of a run simulate in sequence.</summary>
+    public static int EstimateBatches(Campaign campaign) =>
+        CountSearchedAttacks(campaign) * (1 + campaign.StressCases.All.Count) * BatchesPerSearch;
 
     /// <summary>Returns the effort of a search in a further stress case: half of the guaranteed one.</summary>
     public static SearchSize GetBriefSize(AttackTarget target, int cellPaths) =>

@@ -64,9 +64,9 @@ internal static class CommonOptions
     }
 
     /// <summary>Returns the number of workers if it is valid, and throws a usage error otherwise.</summary>
-    public static int CheckWorkers(int workers)
+    public static int CheckWorkers(int workers, int max = 1024)
     {
-        Require(workers is >= 1 and <= 1024, "--workers must be between 1 and 1024");
+        Require(workers >= 1 && workers <= max, $"--workers must be between 1 and {max}");
         return workers;
     }
 

@@ -68,7 +68,7 @@ public sealed class CellSplitter(ScenarioPlan plan, double verifiedShare = 0)
     public Task NextOffer => _offered.Next;
 
     /// <summary>The size of the current batch in time slices, or 0 if no ranges are offered.</summary>
-    public double BatchSlices => !Volatile.Read(ref _isClosed) && Volatile.Read(ref _batch) is { } batch
+    public double BatchSlices => !Volatile.Read(ref _isClosed) && Batch is { } batch
         ? (double)batch.CountPaths(plan) * plan.Campaign.Ticks / CellRunner.GetTimeSliceSize(plan)
         : 0;
 
@@ -80,6 +80,9 @@ public sealed class CellSplitter(ScenarioPlan plan, double verifiedShare = 0)
 
     /// <summary>The path-ticks of the complete blocks that the owner has skipped or will skip.</summary>
     internal long ReceivedPathTicks => Interlocked.Read(ref _receivedPathTicks);
+
+    /// <summary>The current batch, or null.</summary>
+    internal BlockRange? Batch => Volatile.Read(ref _batch);
 
     /// <summary>The signal of the queue that lists this splitter, or null.</summary>
     internal ChangeSignal? QueueSignal { get; set; }

@@ -22,6 +22,8 @@ internal static class PlanCommand
     {
         var input = new CampaignArguments();
         var workers = CommonOptions.Workers();
+        workers.Description =
+            "Number of workers, here or on a cluster, each with its own core (default: the cores here)";
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("plan",
@@ -33,7 +35,7 @@ internal static class PlanCommand
         {
             var campaign = await input.ReadAsync(parsed, stop);
             input.SuggestEnoughPaths(parsed, campaign);
-            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
+            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers), RunForecast.MaxWorkers);
             var plan = new ScenarioPlan(campaign);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var cost = terminal.ShowWhile("timing a sample of cells", () => RunForecast.Measure(campaign));
@@ -45,22 +47,21 @@ internal static class PlanCommand
 
     private static void Print(ScenarioPlan plan, RunForecast cost, int workers, string output, Terminal terminal)
     {
-        var usedCores = Math.Min(workers, Environment.ProcessorCount);
         if (output == "json")
         {
-            PrintJson(plan, cost, usedCores);
+            PrintJson(plan, cost, workers);
             return;
         }
 
         if (output == "table")
         {
-            PrintFacts(plan, cost, usedCores, terminal);
+            PrintFacts(plan, cost, workers, terminal);
         }
 
         PrintCells(plan, output, terminal);
     }
 
-    private static void PrintFacts(ScenarioPlan plan, RunForecast cost, int usedCores, Terminal terminal)
+    private static void PrintFacts(ScenarioPlan plan, RunForecast cost, int workers, Terminal terminal)
     {
         var campaign = plan.Campaign;
         var axisNames = string.Join(", ", plan.Cells.SweptAxes.Select(a => a.Name));
@@ -74,7 +75,9 @@ internal static class PlanCommand
             _ when axisNames.Length == 0 => "nothing is swept",
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
         } + string.Concat(presetNames.Take(MaxCellsShown)) + (presetNames.Count > MaxCellsShown ? ", ..." : "");
-        var cores = Text($"{usedCores} of {Environment.ProcessorCount} cores");
+        var cores = workers <= Environment.ProcessorCount
+            ? Text($"{workers} of {Environment.ProcessorCount} cores")
+            : Text($"a cluster of {workers:N0} cores like this machine's");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));
         terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
@@ -84,8 +87,16 @@ internal static class PlanCommand
             + $"and up to {FormatBytes(RecordingStore.Shared.Capacity)} for shared work "
             + $"({RecordingStore.EnvironmentVariable})");
         terminal.WriteItem("CPU time   ", DescribeCpuTime(cost));
-        terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(usedCores))} on {cores}");
+        terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(workers))} on {cores}");
+        terminal.WriteItem("workers    ", DescribeUsefulWorkers(cost));
         Terminal.WriteLine();
+    }
+
+    private static string DescribeUsefulWorkers(RunForecast cost)
+    {
+        var useful = cost.CountUsefulWorkers();
+        return Text($"up to {useful:N0} can be used, for about {Terminal.FormatDuration(cost.GetSeconds(useful))}; ")
+            + Text($"more would save at most {RunForecast.MinSaving:P0}");
     }
 
     private static string DescribeCpuTime(RunForecast cost) =>
@@ -94,7 +105,7 @@ internal static class PlanCommand
         + $"{Terminal.FormatDuration(cost.CheckSeconds)} for the checks, "
         + $"{Terminal.FormatDuration(cost.FixedSeconds)} for starting and reporting";
 
-    private static void PrintJson(ScenarioPlan plan, RunForecast cost, int usedCores) => JsonOutput.PrintValue(new
+    private static void PrintJson(ScenarioPlan plan, RunForecast cost, int workers) => JsonOutput.PrintValue(new
     {
         Campaign = plan.Campaign.Name,
         Cells = plan.Cells.Count,
@@ -104,8 +115,9 @@ internal static class PlanCommand
         Instances = plan.Campaign.Instances.Count,
         Shocks = plan.Campaign.Shocks.Count,
         MemoryBytesPerWorker = WorkerMemory.Estimate(plan),
-        Workers = usedCores,
-        SecondsEstimated = cost.GetSeconds(usedCores),
+        Workers = workers,
+        SecondsEstimated = cost.GetSeconds(workers),
+        UsefulWorkers = cost.CountUsefulWorkers(),
         CpuSecondsEstimated = cost.CpuSeconds,
         PathTicks = Math.Round(cost.SweepPathTicks),
         NanosecondsPerPathTick = cost.SecondsPerPathTick * 1e9,

@@ -23,8 +23,10 @@ public class AuthoringCommandTests(SmallRun run)
         Assert.Contains("cells      12  (twap.window 3 x pool.fee 4)", table.Out, StringComparison.Ordinal);
         Assert.Contains("showing 5 of 12 cells", table.Error, StringComparison.Ordinal);
 
-        using var json = JsonDocument.Parse(
-            (await ConsoleRun.RunAsync("plan", SmallRun.File, "-o", "json")).Expect(ExitCode.Ok).Out);
+        var onCluster = await ConsoleRun.RunAsync("plan", SmallRun.File, "--workers", "4096", "-o", "json");
+        using var json = JsonDocument.Parse(onCluster.Expect(ExitCode.Ok).Out);
+        Assert.Equal(4096, json.RootElement.GetProperty("workers").GetInt32());
+        Assert.InRange(json.RootElement.GetProperty("usefulWorkers").GetInt32(), 1, 64);
         Assert.Equal(12L * 64 * 240, json.RootElement.GetProperty("pathTicks").GetInt64());
         Assert.True(json.RootElement.GetProperty("secondsEstimated").GetDouble() > 0);
         Assert.InRange(json.RootElement.GetProperty("memoryBytesPerWorker").GetInt64(), 10_000, 10_000_000);
