@@ -30,6 +30,7 @@ class Cluster {
   folder = mkdtempSync(join(tmpdir(), 'scenariogrid-workers-'));
   port = 20000 + 20 * Math.floor(500 * Math.random());
   children = [];
+  silos = [];
 
   launch(name, command, options, environment) {
     const log = openSync(join(this.folder, `${name}.log`), 'w');
@@ -48,7 +49,8 @@ class Cluster {
       { port: this.port, bind: '127.0.0.1', appendonly: 'yes', appendfsync: 'always', save: '' });
     // The silos share their cores, so idle threads must not spin.
     const environment = { SCENARIOGRID_PLUGINS: plugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0' };
-    this.silos = range(siloCount).map(n => {
+    // Silos that start together on few cores can be slow enough to declare each other dead.
+    for (const n of range(siloCount)) {
       const port = this.port + 1 + n;
       const http = `http://127.0.0.1:${port + 10}`;
       const options = {
@@ -56,10 +58,8 @@ class Cluster {
         workers: workers / siloCount, 'verified-percent': 0,
       };
       const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Silo.dll')], options, environment);
-      return { port, http, child };
-    });
-    const deadline = Date.now() + 120_000;
-    for (const { http, child } of this.silos) {
+      this.silos.push({ port, http, child });
+      const deadline = Date.now() + 120_000;
       while (!await fetch(`${http}/health/ready`).then(response => response.ok, () => false)) {
         if (child.exitCode !== null || Date.now() > deadline) throw new Error(`A silo did not start: ${this.folder}`);
         await pause(250);

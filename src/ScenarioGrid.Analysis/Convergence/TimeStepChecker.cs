@@ -74,7 +74,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
 
         var cases = campaign.StressCases.All.Count > 0 ? 4 : 2;
         return ChooseSize(campaign, GetBudget(campaign, swept), cases) is var (grid, paths)
-            ? ((double)cases * paths * (grid.Count + campaign.Ticks), (double)CoupledSimulation.BlockPaths * grid.Count)
+            ? ((double)cases * paths * (grid.Count + campaign.Ticks), CoupledSimulation.BlockPaths * grid.Count)
             : (0, 0);
     }
 

@@ -38,11 +38,17 @@ public sealed class RunForecast
     /// <summary>The number of cells that the report simulates again for its fan charts and feedback loops.</summary>
     private const int RerunCells = 4;
 
-    /// <summary>The rounds of draws and bisections that test the assumed inputs (assumed).</summary>
+    /// <summary>The rounds of draws that test the assumed inputs (assumed).</summary>
     private const int AssumptionBatches = 12;
 
-    /// <summary>The time of a draw or a tactic with few paths, in paths of a full block (assumed).</summary>
-    private const int SmallCasePaths = 16;
+    /// <summary>The time of a draw or a tactic with few paths, in paths of a full block (measured).</summary>
+    private const int SmallCasePaths = 32;
+
+    /// <summary>The steps of the searches for conditions and break-even values, each a full case (assumed).</summary>
+    private const int BisectionBatches = 12;
+
+    /// <summary>The most work of those searches, as a share of an exhaustive sweep (assumed).</summary>
+    private const double BisectionShare = 0.25;
 
     private readonly ForecastStage _sweep;
     private readonly ForecastStage[] _checks;
@@ -57,7 +63,9 @@ public sealed class RunForecast
         var (swept, exhaustive) = CountPaths(campaign, pilot);
         SecondsPerPathTick = sweepRate;
         SweepPathTicks = swept * campaign.Ticks;
-        _sweep = new ForecastStage(SweepSeconds, sweepRate * campaign.Ticks * CountSerialPaths(campaign));
+
+        // Cells that start at the same time cannot share work.
+        _sweep = new ForecastStage(SweepSeconds, firstRate * campaign.Ticks * CountSerialPaths(campaign));
 
         // The cases after the sweep differ from the cells in other inputs, so they share less work.
         var checkRate = (firstRate + sweepRate) / 2;
@@ -164,7 +172,7 @@ public sealed class RunForecast
         return (1 + campaign.StressCases.All.Count) * (1 + doublings) * GetBlockPaths(campaign);
     }
 
-    /// <summary>Predicts the further paths, the tactic searches and the tests of the assumed inputs.</summary>
+    /// <summary>Predicts the further paths, the tactic searches, the assumed inputs and the bisections.</summary>
     private static ForecastStage[] PredictDecision(Campaign campaign, double exhaustive, double secondsPerPath)
     {
         if (campaign.Limits.Count == 0)
@@ -174,14 +182,16 @@ public sealed class RunForecast
 
         ForecastStage Create(double paths, double serial) => new(secondsPerPath * paths, secondsPerPath * serial);
 
-        // Typically one configuration is confirmed, and another is refuted and gets its break-even value.
+        // Typically one configuration is confirmed, and another is refuted.
         var assumptionPaths = 2.0 * JointDraws.EstimatePaths(campaign.InitialPaths);
         var tacticPaths = TacticBudget.EstimatePaths(campaign, exhaustive);
+        var bisectionPaths = Math.Min((double)BisectionBatches * campaign.InitialPaths, BisectionShare * exhaustive);
         return
         [
             Create(RefinementShare * exhaustive, RefinementBatches * GetBlockPaths(campaign)),
             Create(tacticPaths, TacticBudget.EstimateBatches(campaign) * SmallCasePaths),
             Create(assumptionPaths, AssumptionBatches * SmallCasePaths),
+            Create(bisectionPaths, BisectionBatches * GetBlockPaths(campaign)),
         ];
     }
 

@@ -26,7 +26,7 @@ public sealed record CoupledCase(CaseRequest Request, TimeGrid Grid, TimeGrid Fi
 public static class CoupledSimulation
 {
     /// <summary>Number of paths of a request. Smaller blocks occupy more workers, but cost more per path.</summary>
-    private const int BlockPaths = 16;
+    public const int BlockPaths = 16;
 
     /// <summary>Simulates some cases on both grids, in one batch.</summary>
     /// <param name="cases">The cases.</param>
