@@ -10,7 +10,7 @@ public enum CampaignState
     /// <summary>Cells are being computed or are queued.</summary>
     Running,
 
-    /// <summary>Every cell has a result, and the results are being verified against their recorded hashes.</summary>
+    /// <summary>Every cell has a result. The results are being audited, or the decision is being made.</summary>
     Auditing,
 
     Completed,
@@ -59,6 +59,10 @@ public sealed record CampaignStatus(
     [property: Id(13)] long? Passing = null, [property: Id(14)] long? Undecided = null,
     [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete, [property: Id(16)] string? Layout = null)
 {
+    /// <summary>The ready and running tasks, or null if the campaign has ended.</summary>
+    [Id(17)]
+    public TaskProgress? Tasks { get; init; }
+
     /// <summary>The verdict of the campaign.</summary>
     public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, DisputedCells);
 

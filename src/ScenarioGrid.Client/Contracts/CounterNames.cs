@@ -19,22 +19,31 @@ public static class CounterNames
     /// <summary>Cells computed more than once.</summary>
     public const string Repeated = "repeated";
 
-    /// <summary>Leases granted.</summary>
-    public const string Leases = "leases";
+    /// <summary>Cases after the sweep that have a result.</summary>
+    public const string Cases = "cases";
 
-    /// <summary>Hedged leases, which give the cells of a slow worker to a second worker as well.</summary>
+    /// <summary>Cases computed more than once.</summary>
+    public const string RepeatedCases = "repeatedCases";
+
+    /// <summary>Cases on which two silos have agreed.</summary>
+    public const string ConfirmedCases = "confirmedCases";
+
+    /// <summary>Assignments of tasks to workers.</summary>
+    public const string Assignments = "assignments";
+
+    /// <summary>Assignments that give a task of a slow worker to a second worker as well.</summary>
     public const string Hedges = "hedges";
 
-    /// <summary>Leases revoked because their silo died or was no longer working on them.</summary>
+    /// <summary>Assignments revoked because their silo was dead, faulty or unreachable.</summary>
     public const string Lost = "lost";
 
-    /// <summary>Results rejected because the worker's fencing token was stale.</summary>
+    /// <summary>Results rejected because their silo was evicted or faulty, or their task was quarantined.</summary>
     public const string StaleCommits = "staleCommits";
 
     /// <summary>Cells on which two silos have agreed.</summary>
     public const string Confirmed = "confirmed";
 
-    /// <summary>Cells on which silos disagree and which no further silo has settled.</summary>
+    /// <summary>Tasks on which silos disagree and which no further silo has settled.</summary>
     public const string Disputed = "disputed";
 
     /// <summary>Results that differ from a stored result. This is 0 in a healthy cluster.</summary>

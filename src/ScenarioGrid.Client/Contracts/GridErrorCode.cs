@@ -95,7 +95,7 @@ public enum GridErrorCode
     Stuck,
 
     /// <summary>A scenario grain was asked to advance but has no cells to run.</summary>
-    NoLease,
+    NoAssignment,
 
     /// <summary>A partition grain was reactivated and has lost its state.</summary>
     PartitionLost,

@@ -15,7 +15,7 @@ public static class GridErrorCodeText
         GridErrorCode.MethodNotAllowed => "METHOD",
         GridErrorCode.HostNotAllowed => "HOST",
         GridErrorCode.OriginNotAllowed => "ORIGIN",
-        GridErrorCode.NoLease => "NO_ORDER",
+        GridErrorCode.NoAssignment => "NO_ORDER",
         GridErrorCode.PartitionLost => "LOST_PART",
         _ => JsonNamingPolicy.SnakeCaseUpper.ConvertName(code.ToString()),
     };

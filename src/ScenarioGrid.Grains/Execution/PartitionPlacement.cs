@@ -1,14 +1,14 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
-/// The placement policy for partitions, cases and ranges of blocks. Eligible silos run the same engine version, send
-/// heartbeats and are neither draining nor fenced.
+/// The placement policy for partitions and ranges of blocks. Eligible silos run the same engine version, respond,
+/// and are neither draining nor fenced.
 /// </summary>
-internal sealed class PartitionPlacement(
-    ClusterView cluster, ISiloStatusOracle members, ILocalSiloDetails local, HeartbeatService heartbeat)
+internal sealed class PartitionPlacement(ClusterView cluster, ILocalSiloDetails local, LocalSilo host)
 {
     private static readonly TimeSpan BusyRefreshAge = TimeSpan.FromSeconds(3);
 
@@ -16,21 +16,10 @@ internal sealed class PartitionPlacement(
     public SiloAddress LocalSilo => local.SiloAddress;
 
     /// <summary>Returns the eligible silos in a stable order. This silo is always included.</summary>
-    /// <param name="maxAge">The age at which the view of the cluster is refreshed, or null for the default.</param>
-    public async Task<IReadOnlyList<SiloAddress>> GetEligibleSilosAsync(TimeSpan? maxAge = null)
+    public async Task<IReadOnlyList<SiloAddress>> GetEligibleSilosAsync()
     {
-        SiloSnapshot silos;
-        try
-        {
-            silos = (await cluster.GetAsync(maxAge ?? ClusterView.RefreshAge)).Silos;
-        }
-        catch (StoreException)
-        {
-            silos = cluster.Last.Silos;
-        }
-
-        return [.. members.GetActiveSilos().Append(LocalSilo).Distinct().Order().Where(s =>
-            s.Equals(LocalSilo) || silos.CanHostPartition(s.ToParsableString(), heartbeat.Engine))];
+        var view = await cluster.GetAsync(ClusterView.RefreshAge);
+        return [.. view.Where(IsEligiblePeer).Select(GetAddress).Append(LocalSilo).Order()];
     }
 
     /// <summary>
@@ -39,21 +28,20 @@ internal sealed class PartitionPlacement(
     /// </summary>
     public async Task<IReadOnlyList<SiloAddress>> FindSpareThreadsAsync()
     {
-        if (members.GetActiveSilos().Length < 2)
-        {
-            return [];
-        }
-
         // While all workers are busy the view is refreshed less often, because every silo with a large cell reads it.
-        var maxAge = cluster.Last.Silos.SpareThreads > 0 ? ClusterView.RefreshAge : BusyRefreshAge;
-        var eligible = await GetEligibleSilosAsync(maxAge);
-        var view = cluster.Last.Silos;
-        SiloAddress[] threads = [.. eligible.Where(silo => !silo.Equals(LocalSilo))
-            .SelectMany(silo => Enumerable.Repeat(silo, view.GetSpareThreads(silo.ToParsableString())))];
-        var owners = Math.Max(1, view.Workers - view.SpareThreads);
+        var maxAge = cluster.Last.Any(report => report.SpareThreads > 0) ? ClusterView.RefreshAge : BusyRefreshAge;
+        var view = await cluster.GetAsync(maxAge);
+        SiloAddress[] threads = [.. view.Where(IsEligiblePeer)
+            .SelectMany(report => Enumerable.Repeat(GetAddress(report), report.SpareThreads)).Order()];
+        var owners = Math.Max(1, view.Sum(report => report.Summary.Slots.Length - report.SpareThreads));
         var share = (2 * threads.Length + owners - 1) / owners;
 
         // Each silo starts with the silos after it, so that owners prefer different ones.
         return [.. threads.OrderBy(silo => silo.CompareTo(LocalSilo) < 0).Take(share)];
     }
+
+    private static SiloAddress GetAddress(SiloReport report) => SiloAddress.FromParsableString(report.Summary.Silo);
+
+    private bool IsEligiblePeer(SiloReport report) =>
+        report.Summary is { State: SiloSummary.Working } peer && peer.Engine == host.Engine && peer.Silo != host.Name;
 }

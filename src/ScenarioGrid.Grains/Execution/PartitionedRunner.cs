@@ -22,7 +22,8 @@ namespace ScenarioGrid.Grains.Execution;
 /// so that they are computed again if one of those silos proves to be faulty.
 /// </para>
 /// </remarks>
-internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string key, SplitServices services)
+internal sealed class PartitionedRunner(
+    ScenarioPlan plan, PlanReference reference, long[] cells, string key, SplitServices services)
 {
     /// <summary>
     /// Maximum number of consecutive restarts of one block after lost partitions. A further loss counts as a failure of
@@ -35,7 +36,7 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
 
     private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(0.5);
 
-    private readonly Queue<long> _cells = new(lease.Cells);
+    private readonly Queue<long> _cells = new(cells);
     private readonly double[][] _measureValues =
         [.. plan.Campaign.Measures.Select(_ => new double[plan.Campaign.Paths])];
 
@@ -100,7 +101,8 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
             {
                 // Another attempt might run on the faulty silo alone, so the cell ends with the error.
                 GridMeter.Conflicts.Add(1);
-                services.Log.LogCritical("{Campaign} cell {Cell}: {Problem}", lease.Campaign, _cell, dispute.Message);
+                services.Log.LogCritical(
+                    "{Campaign} cell {Cell}: {Problem}", reference.Campaign, _cell, dispute.Message);
                 AddUnverifiedHosts();
                 EndCell(new CellResult(_cell, [], dispute.Message));
             }
@@ -116,10 +118,10 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
             }
         }
 
-        var batch = new ResultBatch([.. _finished], donePathTicks) { PartitionHosts = _finishedHosts };
+        var report = new WorkReport([.. _finished], donePathTicks) { PartitionHosts = _finishedHosts };
         _finished.Clear();
         _finishedHosts = [];
-        return new WorkReport(batch, _cell, _cell < 0 && _cells.Count == 0);
+        return report;
     }
 
     private void BeginCell()
@@ -129,7 +131,7 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
         _tick = -1;
         _stressCases = new StressCaseSequence(plan, _cell, _measureValues);
         _unverifiedHosts.Clear();
-        var isSampled = ReplicaVerification.IsSampled(lease.ContentHash, _cell, services.Limits.VerifiedShare);
+        var isSampled = ReplicaVerification.IsSampled(reference.ContentHash, _cell, services.Limits.VerifiedShare);
         if (isSampled != _isSampled)
         {
             // The cell needs a different number of replicas.
@@ -166,7 +168,7 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
         {
             GridMeter.Conflicts.Add(1);
             services.Log.LogCritical(
-                "NONDETERMINISM: {Silo} was outvoted on a partition of {Campaign}", silo, lease.Campaign);
+                "NONDETERMINISM: {Silo} was outvoted on a partition of {Campaign}", silo, reference.Campaign);
             await services.MarkFaultyAsync(silo.ToParsableString());
             _failures.Outvoted.Remove(silo);
         }
@@ -229,7 +231,7 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
         {
             var number = p;
             await _partitions[p].StartAsync(grain => grain.Start(
-                lease.Campaign, lease.ContentHash, _stressCases.Settings, _stressCases.Paths, _block, number,
+                reference.Campaign, reference.ContentHash, _stressCases.Settings, _stressCases.Paths, _block, number,
                 _partitions.Length));
         }
 
@@ -243,7 +245,7 @@ internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string k
         var silos = eligibleSilos.Except(_failures.Excluded).DefaultIfEmpty(services.Placement.LocalSilo).ToList();
         var count = Math.Clamp(silos.Count, 2, Math.Max(2, plan.Campaign.Instances.Count));
         var replicaCount = _isSampled ? Math.Min(MaxReplicas, silos.Count) : 1;
-        var name = FormattableString.Invariant($"{key}/{lease.Token:x}.{_placements++}");
+        var name = FormattableString.Invariant($"{key}.{_placements++}");
 
         ReplicatedPartition CreatePartition(int partition)
         {

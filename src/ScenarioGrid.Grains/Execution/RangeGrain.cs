@@ -9,7 +9,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <remarks>The grain keeps only a plan between ranges, so the loss of an owner leaves nothing to clean up.</remarks>
 [GrainType("range")]
 [CollectionAgeLimit(Minutes = 2)]
-internal sealed class RangeGrain(PlanCache plans, SpareWorkers spare, HeartbeatService heartbeat, SiloFence fence)
+internal sealed class RangeGrain(PlanCache plans, SpareWorkers spare, LocalSilo silo)
     : Grain, IRangeGrain
 {
     /// <summary>The number of values in one message, which is 2 MiB.</summary>
@@ -24,7 +24,7 @@ internal sealed class RangeGrain(PlanCache plans, SpareWorkers spare, HeartbeatS
 
     public async Task<RangeResponse> Simulate(RangeRequest request, CancellationToken cancellation)
     {
-        if (request.Silo != heartbeat.Silo || heartbeat.Workers == 0 || heartbeat.IsDraining || fence.IsFenced
+        if (request.Silo != silo.Name || silo.Workers == 0 || silo.IsDraining || silo.Fence.IsFenced
             || !(request.IsUrgent || spare.TryBeginForeignRange()))
         {
             DeactivateOnIdle();
@@ -52,7 +52,7 @@ internal sealed class RangeGrain(PlanCache plans, SpareWorkers spare, HeartbeatS
         if (_reference != request.Plan)
         {
             _plan = await plans.GetAsync(request.Plan);
-            _fitsInMemory = WorkerMemory.EstimateRange(_plan) <= heartbeat.WorkerBytes;
+            _fitsInMemory = WorkerMemory.EstimateRange(_plan) <= silo.WorkerBytes;
             _reference = request.Plan;
         }
 

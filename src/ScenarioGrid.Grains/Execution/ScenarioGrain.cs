@@ -15,10 +15,11 @@ namespace ScenarioGrid.Grains.Execution;
 internal sealed class ScenarioGrain(
     PlanCache plans, SplitServices services, IPathValueCache? pathValues = null) : Grain, IScenarioGrain, IDisposable
 {
-    private Lease? _lease;
+    private Assignment? _assignment;
+    private PlanReference? _reference;
     private ScenarioPlan _plan = null!;
 
-    /// <summary>The simulated instances. They are kept between leases, so that their memory is reused.</summary>
+    /// <summary>The simulated instances. They are kept between assignments, so that their memory is reused.</summary>
     private Instance[]? _instances;
 
     private CellRunner? _runner;
@@ -27,22 +28,29 @@ internal sealed class ScenarioGrain(
     private int _reportedCells;
     private long _reportedPathTicks;
 
-    public async Task Begin(Lease lease)
+    public async Task Begin(PlanReference reference, Assignment assignment)
     {
-        _plan = await plans.GetAsync(lease.Campaign, lease.ContentHash);
         _partitioned?.End();
+        DropRunner();
+        if (reference != _reference)
+        {
+            _plan = await plans.GetAsync(reference);
+            _reference = reference;
+            _instances = null;
+        }
 
         // A verification uses no partitions, so that a silo that hosted one for the first result cannot influence it.
-        var isPartitioned = !lease.IsVerification && await plans.IsPartitionedAsync(lease.Campaign, lease.ContentHash);
-        _partitioned = isPartitioned ? new PartitionedRunner(_plan, lease, this.GetPrimaryKeyString(), services) : null;
-        _lease = lease;
-        DropRunner();
+        var isPartitioned = !assignment.IsVerification && reference.Case is null
+            && await plans.IsPartitionedAsync(reference.Campaign, reference.ContentHash);
+        var key = FormattableString.Invariant($"{this.GetPrimaryKeyString()}/{assignment.Id:x}");
+        _partitioned = isPartitioned ? new PartitionedRunner(_plan, reference, assignment.Cells, key, services) : null;
+        _assignment = assignment;
     }
 
     public Task End()
     {
         _partitioned?.End();
-        _lease = null;
+        _assignment = null;
         DropRunner();
         _partitioned = null;
         _instances = null;
@@ -53,18 +61,19 @@ internal sealed class ScenarioGrain(
     public async Task<WorkReport> Advance(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var lease = _lease
-            ?? throw new GridException(GridErrorCode.NoLease, $"{this.GetPrimaryKeyString()} has no cells to run");
+        var assignment = _assignment
+            ?? throw new GridException(GridErrorCode.NoAssignment, $"{this.GetPrimaryKeyString()} has no cells to run");
         if (_partitioned is not null)
         {
             return await _partitioned.AdvanceAsync(CellRunner.GetTimeSliceSize(_plan), cancellation);
         }
 
         _instances ??= ScenarioFactory.CreateInstances(_plan);
-        _run ??= new SplitRun(services, new PlanReference(lease.Campaign, lease.ContentHash), _plan);
-        var runner = _runner ??= new CellRunner(_plan, _instances, lease.Cells, pathValues)
+        _run ??= new SplitRun(services, _reference!, _plan);
+        var pathCache = _reference!.Case is null ? pathValues : null;
+        var runner = _runner ??= new CellRunner(_plan, _instances, assignment.Cells, pathCache)
         {
-            Recordings = lease.IsVerification ? null : RecordingStore.Shared,
+            Recordings = assignment.IsVerification ? null : RecordingStore.Shared,
             Splitter = _run.Splitter,
         };
         try
@@ -75,7 +84,7 @@ internal sealed class ScenarioGrain(
         {
             // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
             // either for a new attempt or for other cells of this worker.
-            _lease = null;
+            _assignment = null;
             DropRunner();
             _instances = null;
             throw new GridException(GridErrorCode.Stuck, e.Message, runner.Cell);
@@ -83,8 +92,8 @@ internal sealed class ScenarioGrain(
         catch (GridException e) when (e.Code == GridErrorCode.ResultsDiffer)
         {
             // Another attempt might run on the faulty silo alone, so the remaining cells end with the error.
-            var errors = lease.Cells.Skip(_reportedCells).Select(cell => new CellResult(cell, [], e.Message).ToBytes());
-            return new WorkReport(new ResultBatch([.. errors], PathTicks: 0), Cell: -1, IsDone: true);
+            var errors = assignment.Cells.Skip(_reportedCells).Select(cell => new CellResult(cell, [], e.Message));
+            return new WorkReport([.. errors.Select(error => error.ToBytes())], PathTicks: 0);
         }
 
         var results = runner.TakeResults().Select(r => r.ToBytes()).ToArray();
@@ -93,7 +102,7 @@ internal sealed class ScenarioGrain(
         // Spare workers also add path-ticks between time slices.
         var pathTicks = runner.PathTicks - _reportedPathTicks;
         _reportedPathTicks += pathTicks;
-        return new WorkReport(new ResultBatch(results, pathTicks), runner.Cell, runner.IsDone);
+        return new WorkReport(results, pathTicks);
     }
 
     public void Dispose() => DropRunner();

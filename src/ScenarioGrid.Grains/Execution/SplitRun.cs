@@ -10,6 +10,9 @@ namespace ScenarioGrid.Grains.Execution;
 /// <summary>The time slices of one <see cref="CellRunner"/> on a silo, with the cluster's spare workers.</summary>
 internal sealed class SplitRun : IDisposable
 {
+    /// <summary>The code that starts the error of a task on whose blocks silos disagree.</summary>
+    public const string Disagreement = "NONDETERMINISM";
+
     /// <summary>Time without a time slice after which the owner is presumed to have given up its cells.</summary>
     private static readonly TimeSpan AbandonedAfter = TimeSpan.FromSeconds(30);
 
@@ -89,7 +92,7 @@ internal sealed class SplitRun : IDisposable
         string[] silos = [.. votes.Select(GetSilo)];
         var path = dispute.Block.First * Splitter.Plan.BlockPaths;
         var message = FormattableString.Invariant(
-            $"NONDETERMINISM: {silos[0]} and {silos[1]} computed different values for the block at path {path}");
+            $"{Disagreement}: {silos[0]} and {silos[1]} computed different values for the block at path {path}");
         _services.Log.LogCritical("{Problem} of {Campaign}", message, _reference.Campaign);
         if (await SimulateOnThirdSiloAsync(dispute.Block, silos) is not { } third
             || votes.Where(vote => !vote.AgreesWith(third)).ToList() is not [var outvoted])
@@ -99,8 +102,8 @@ internal sealed class SplitRun : IDisposable
 
         await _services.MarkFaultyAsync(GetSilo(outvoted));
 
-        // The faulty silo fences itself at its next heartbeat. It must not take part in the next attempt.
-        await Task.Delay(2 * HeartbeatService.Interval, _services.Time);
+        // The faulty silo fences itself at its next check of the store. It must not take part in the next attempt.
+        await Task.Delay(2 * StoreMonitor.Interval, _services.Time);
         return new GridException(GridErrorCode.Internal, $"{message}, and {GetSilo(outvoted)} was outvoted");
     }
 

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </summary>
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
-    HeartbeatService heartbeat, SiloFence fence, IGrainFactory grains, ILogger<CampaignService> log) : ICampaignService
+    LocalSilo host, StoreMonitor monitor, IGrainFactory grains, ILogger<CampaignService> log) : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int MaxListedCampaigns = 1000;
@@ -25,7 +25,7 @@ internal sealed class CampaignService(
     private const int MaxTextLength = 256 * 1024;
 
     private readonly CampaignIds _ids = new(campaigns);
-    private readonly CheckService _checks = new(store, campaigns, grains, log, heartbeat.Engine);
+    private readonly CheckService _checks = new(store, campaigns, grains, log, host.Engine);
 
     public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
@@ -37,20 +37,23 @@ internal sealed class CampaignService(
         CheckName(submission.Id);
         var storedId = await GuardAsync(() => _ids.ToStoredIdAsync(submission.Id, caller));
         submission = submission with { Id = storedId };
-        var contentHash = CampaignRepository.ComputeContentHash(submission, caller.Name, heartbeat.Engine);
-        var response = await GuardAsync(() => campaigns.PrecheckAsync(contentHash, caller.Name, heartbeat.Engine));
+        var contentHash = CampaignRepository.ComputeContentHash(submission, caller.Name, host.Engine);
+        var response = await GuardAsync(() => campaigns.PrecheckAsync(contentHash, caller.Name, host.Engine));
         if (response is null)
         {
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
             Require(!submission.IsPartitioned || plan.Campaign.RareEvent is null,
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
-            var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
+            var problem = WorkerMemory.CheckBudget(plan, host.WorkerBytes);
             Require(problem is null, problem!);
             var layout = ResultLayout.ComputeHash(plan.Campaign);
             response = await GuardAsync(() => campaigns.AcceptAsync(
-                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, heartbeat.Engine, CellSize.From(plan),
+                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, CellSize.From(plan),
                 contentHash, layout));
             plans.Add(response.Campaign, contentHash, submission, plan);
+
+            // From here on, a store that loses the campaign is reported as having lost data.
+            await monitor.TryCheckAsync();
         }
 
         log.LogInformation("campaign {Campaign} of {Owner}: {Cells} cells, {State}",
@@ -91,7 +94,7 @@ internal sealed class CampaignService(
     public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
     {
         var id = (await GetRecordAsync(campaign, caller)).Id;
-        var submission = (await GuardAsync(() => campaigns.FindWithSubmissionAsync(id, heartbeat.Engine)))?.Submission
+        var submission = (await GuardAsync(() => campaigns.FindWithSubmissionAsync(id, host.Engine)))?.Submission
             ?? throw UnknownCampaign(campaign);
         return submission with { Id = submission.Id is null ? null : CampaignIds.ToVisibleId(id, caller) };
     }
@@ -111,12 +114,13 @@ internal sealed class CampaignService(
                 GridErrorCode.Invalid, $"campaign '{campaign}' has shards 0 to {Shard.CountShards(record.Cells) - 1}");
         }
 
-        var repository = new ShardRepository(store, record, shard);
+        var reader = new ShardReader(store, record);
 
         // The shard record is read first. If it is complete and no retry is pending, all its results are in the store
         // and none will be reopened.
-        var isComplete = (await GuardAsync(repository.LoadAsync)).IsComplete && !record.IsRetrying;
-        var entries = await GuardAsync(() => repository.ReadResultsAsync(from, PageSize));
+        var isComplete = (await GuardAsync(() => reader.ReadRecordsAsync(shard)))[0].IsComplete && !record.IsRetrying;
+        var entries = await GuardAsync(
+            () => store.GetEntriesAsync(StoreKeys.Results(record.Id, shard), from, PageSize));
         return new ShardPage(entries.Values, entries.Next, isComplete && entries.Values.Length < PageSize);
     }
 
@@ -144,7 +148,7 @@ internal sealed class CampaignService(
         {
             throw new GridException(
                 GridErrorCode.Conflict, $"campaign '{campaign}' needs engine {record.Engine}, which no silo is "
-                + $"running: submit it again for engine {heartbeat.Engine}");
+                + $"running: submit it again for engine {host.Engine}");
         }
 
         await GuardAsync(() => campaigns.RetryAsync(record.Id));
@@ -171,8 +175,9 @@ internal sealed class CampaignService(
         {
             var active = await campaigns.ListAsync(isActive: true);
             var now = await store.GetTimeAsync();
+            var silos = await cluster.GetAsync(TimeSpan.Zero);
             return new ClusterStatus(
-                new SiloSnapshot(await store.GetHeartbeatsAsync(), now).GetStatuses(), active.Count,
+                [.. silos.Select(report => report.Summary)], active.Count,
                 (await campaigns.GetBacklogAsync(active)).Cells, now);
         });
     }
@@ -181,7 +186,7 @@ internal sealed class CampaignService(
     {
         RequireRole(caller, Role.Operator);
         CheckStore();
-        if ((await GuardAsync(store.GetHeartbeatsAsync)).All(b => b.Silo != silo))
+        if ((await cluster.GetAsync(ClusterView.RefreshAge)).All(report => report.Summary.Silo != silo))
         {
             throw new GridException(GridErrorCode.UnknownSilo, $"there is no silo '{silo}'");
         }
@@ -250,6 +255,7 @@ internal sealed class CampaignService(
         var status = record.ToStatus(await campaigns.GetCountersAsync(record.Id)) with
         {
             Campaign = CampaignIds.ToVisibleId(record.Id, caller),
+            Tasks = record.IsActive ? await GetTasksAsync(record, caller) : null,
         };
         if (record.IsRemoving)
         {
@@ -264,13 +270,20 @@ internal sealed class CampaignService(
         return status with
         {
             Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress: submit it again "
-                + $"for engine {heartbeat.Engine}, or cancel it",
+                + $"for engine {host.Engine}, or cancel it",
         };
     }
 
+    /// <summary>Returns the tasks of a campaign. Only operators see the names of silos.</summary>
+    private async Task<TaskProgress> GetTasksAsync(CampaignRecord record, Caller caller)
+    {
+        var tasks = (await campaigns.GetProgressAsync([record]))[0];
+        return caller.Role == Role.Operator ? tasks : tasks with { Coordinator = null };
+    }
+
     /// <summary>Returns true if a live silo runs this engine version.</summary>
-    private async Task<bool> IsEngineAvailableAsync(string engine) => engine == heartbeat.Engine
-        || (await GuardAsync(() => cluster.GetAsync(ClusterView.RefreshAge))).Silos.HasEngine(engine);
+    private async Task<bool> IsEngineAvailableAsync(string engine) => engine == host.Engine
+        || (await cluster.GetAsync(ClusterView.RefreshAge)).Any(report => report.Summary.Engine == engine);
 
     private static GridException UnknownCampaign(string campaign) =>
         new(GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}'");
@@ -304,9 +317,8 @@ internal sealed class CampaignService(
         if (record is null)
         {
             // The campaign never existed, was removed, or was lost with the store's data. Check for data loss now
-            // instead of waiting for the next heartbeat.
-            await GuardAsync(heartbeat.DetectDataLossAsync);
-            await GuardAsync(heartbeat.ReadHeartbeatsAsync);
+            // instead of waiting for the next periodic check.
+            await GuardAsync(monitor.DetectDataLossAsync);
             CheckStore();
         }
 
@@ -323,7 +335,7 @@ internal sealed class CampaignService(
 
     private void CheckStore()
     {
-        if (fence.Has(SiloFence.StoreLost))
+        if (host.Fence.Has(SiloFence.StoreLost))
         {
             throw new GridException(
                 GridErrorCode.StoreLost, "the store lost its data, so no campaign is reported as successful; "

@@ -6,7 +6,6 @@ using Orleans.Configuration;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Kernel.Components;
 
@@ -40,8 +39,21 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         var store = _host.Services.GetRequiredService<IJobStore>();
         foreach (var shard in known.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {
-            await new ShardRepository(store, campaign, shard.Key, Shard.CountCells(shard.Key, cells))
-                .CommitAsync(token: 0, new ResultBatch([.. shard.Select(r => r.ToBytes())], PathTicks: 0));
+            var record = new ShardRecord(Shard.CountCells(shard.Key, cells));
+            foreach (var result in shard)
+            {
+                var index = ShardRecord.GetIndex(result.Cell);
+                record.Commit(index, ShardRecord.ComputeHash(result), isFailed: result.Error is not null);
+            }
+
+            var results = PackedResults.Pack([.. shard.Select(result => result.ToBytes())]);
+            StoreEffect[] effects =
+            [
+                new StoreEffect.Append(StoreKeys.Results(campaign, shard.Key), results),
+                new StoreEffect.Add(StoreKeys.Counters(campaign), CounterNames.Done, record.Done.Count),
+                new StoreEffect.Add(StoreKeys.Counters(campaign), CounterNames.Failed, record.Failed.Count),
+            ];
+            await store.ApplyAsync(new StoreChange(StoreKeys.Shard(campaign, shard.Key), 0, record.ToBytes(), effects));
         }
     }
 

@@ -1,10 +1,13 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
+using Orleans.Runtime.GrainDirectory;
 using Orleans.Runtime.Hosting;
+using Orleans.Storage;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
@@ -18,6 +21,9 @@ namespace ScenarioGrid.Grains.Hosting;
 /// <summary>The service registrations that every silo needs, whether embedded or in a cluster.</summary>
 public static class GridHosting
 {
+    /// <summary>The name of the grain directory that <see cref="AddDurableCampaigns"/> needs.</summary>
+    public const string CampaignDirectory = "campaigns";
+
     /// <summary>Time after which a time slice counts as stuck. A normal slice takes about 50 ms.</summary>
     public static readonly TimeSpan DefaultSliceTimeout = TimeSpan.FromSeconds(60);
 
@@ -38,13 +44,16 @@ public static class GridHosting
         var services = silo.Services;
         silo.AddIncomingGrainCallFilter<GridExceptionFilter>();
         silo.AddGrainDirectory(SiloDirectory.Name, (_, _) => new SiloDirectory());
+        silo.AddGrainService<SiloReportService>();
         silo.Configure<SiloMessagingOptions>(o => o.ResponseTimeout = TimeSpan.FromSeconds(10));
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<IJobStore, MemoryStore>();
         services.TryAddSingleton(new AdmissionLimits(int.MaxValue, long.MaxValue));
         services.AddSingleton(catalog);
         services.AddSingleton<PlanCache>();
-        services.AddSingleton<WorkSignal>();
+        services.AddSingleton<IClusterRuntime, OrleansRuntime>();
+        services.AddSingleton<StoreMonitor>();
+        services.AddSingleton<StoreIsolationCheck>();
         services.AddSingleton<SiloFence>();
         services.AddSingleton<CampaignRepository>();
         services.AddSingleton<ClusterView>();
@@ -55,12 +64,15 @@ public static class GridHosting
         services.AddSingleton<CheckRepository>();
         services.AddSingleton<CheckRunner>();
         services.AddSingleton<IDecisionService, DecisionService>();
+        services.AddSingleton<CompletionAudit>();
+        services.AddSingleton<CoordinatorServices>();
+        services.AddSingleton<WorkerServices>();
         services.AddSingleton<Dispatcher>();
         services.AddSingleton<CampaignService>();
         services.AddSingleton<ICampaignService>(s => s.GetRequiredService<CampaignService>());
         services.AddSingleton(s => new ComputePool(
             Math.Max(1, workers), sliceTimeout ?? DefaultSliceTimeout, s.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(s => CreateHeartbeatService(s, catalog, workers));
+        services.AddSingleton(s => CreateLocalSilo(s, catalog, workers));
         services.AddSingleton<ISiloHealth, SiloHealth>();
         services.AddSingleton<GridGauges>();
         services.AddSingleton<WorkerService>();
@@ -68,19 +80,25 @@ public static class GridHosting
         return silo;
     }
 
-    private static HeartbeatService CreateHeartbeatService(
-        IServiceProvider services, ComponentCatalog catalog, int workers)
+    /// <summary>Lets another silo continue the schedule of a campaign whose coordinator was lost.</summary>
+    /// <remarks>
+    /// The silo must have default grain storage, reminders, and a directory named <see cref="CampaignDirectory"/>.
+    /// </remarks>
+    public static ISiloBuilder AddDurableCampaigns(this ISiloBuilder silo)
     {
-        var store = services.GetRequiredService<IJobStore>();
+        silo.Services.AddSingleton(services => new CampaignStorage(services.GetRequiredService<IGrainStorage>()));
+        silo.Services.AddSingleton<IGrainDirectoryResolver, CampaignDirectoryResolver>();
+        return silo;
+    }
+
+    private static LocalSilo CreateLocalSilo(IServiceProvider services, ComponentCatalog catalog, int workers)
+    {
         var name = services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
         var time = services.GetRequiredService<TimeProvider>();
         var fence = services.GetRequiredService<SiloFence>();
-        var compute = services.GetRequiredService<ComputePool>();
-        var log = services.GetRequiredService<ILogger<HeartbeatService>>();
-        return new HeartbeatService(store, name, workers, ClusterVersion.Compute(catalog), time, fence, log)
+        return new LocalSilo(name, workers, ClusterVersion.Compute(catalog), fence, time)
         {
             WorkerBytes = services.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.GetBudget(workers),
-            CountSpareThreads = () => compute.SpareThreads,
         };
     }
 }

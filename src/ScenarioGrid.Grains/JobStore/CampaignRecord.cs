@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -19,7 +20,7 @@ public sealed record CampaignRecord(
 {
     public CampaignState State { get; init; }
 
-    /// <summary>Size of one cell. It is stored so that cells can be leased without parsing the campaign.</summary>
+    /// <summary>Size of one cell. It is stored so that cells can be assigned without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 
     /// <summary>Hash of the names and order of the values in each result.</summary>
@@ -51,8 +52,9 @@ public sealed record CampaignRecord(
     /// <summary>Time at which the campaign ended, or 0 if it has not ended.</summary>
     public long EndedMs { get; init; }
 
-    /// <summary>The silo that is auditing the results, or null if no audit is in progress.</summary>
-    public string? Auditor { get; init; }
+    /// <summary>True until the campaign is completed or cancelled.</summary>
+    [JsonIgnore]
+    public bool IsActive => State is CampaignState.Running or CampaignState.Auditing;
 
     /// <summary>True if a retry was requested and the quarantined cells have not been reopened yet.</summary>
     public bool IsRetrying { get; init; }
@@ -73,6 +75,9 @@ public sealed record CampaignRecord(
     /// </summary>
     public byte[] GetIncarnation() =>
         Encoding.UTF8.GetBytes(FormattableString.Invariant($"{ContentHash} {SubmittedMs}"));
+
+    /// <summary>Returns the key of the grain that coordinates this incarnation of the campaign.</summary>
+    public string GetCoordinatorKey() => FormattableString.Invariant($"{Id}/{SubmittedMs:x}.{ContentHash}");
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this);
 

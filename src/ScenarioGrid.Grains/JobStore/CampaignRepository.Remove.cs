@@ -10,11 +10,10 @@ public sealed partial class CampaignRepository
     /// <exception cref="GridException">NOT_ENDED.</exception>
     public async Task RemoveAsync(string id)
     {
-        // The incarnation key is deleted first, which prevents slow workers from changing any shard. The campaign
-        // record is deleted last, so that an interrupted removal can be resumed.
+        // The campaign record is deleted last, so that an interrupted removal can be resumed.
         var record = await UpdateAsync(id, (known, _) =>
             known.State is CampaignState.Completed or CampaignState.Cancelled
-                ? (known with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Incarnation(id))])
+                ? (known with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Head(id))])
                 : (known, []));
         if (record is null)
         {
@@ -35,6 +34,8 @@ public sealed partial class CampaignRepository
             }
         }
 
+        var deleteCases = await new ShardReader(store, record).PrepareDeletionOfCasesAsync();
+        await DeleteAsync(record, StoreKeys.Head(id), deleteCases);
         await Tables.ReleaseAsync(record, StillRemoving(record));
 
         // If the same content was submitted again in the meantime, the entry belongs to the new campaign and this
@@ -48,7 +49,7 @@ public sealed partial class CampaignRepository
 
         string[] otherKeys =
         [
-            StoreKeys.Submission(id), StoreKeys.Counters(id), StoreKeys.Cursor(id), StoreKeys.OpenShards(id),
+            StoreKeys.Submission(id), StoreKeys.Counters(id),
             StoreKeys.Log(id), StoreKeys.Conflicts(id), StoreKeys.Decision(id),
         ];
         await DeleteAsync(record, StoreKeys.Campaign(id),

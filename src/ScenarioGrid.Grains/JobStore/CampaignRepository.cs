@@ -161,6 +161,15 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         return (cells.Sum(), active.Zip(cells, (r, waiting) => waiting * r.Size.ResultBytes).Sum());
     }
 
+    /// <summary>Returns the ready and running tasks of active campaigns, as their coordinators stored them.</summary>
+    public async Task<TaskProgress[]> GetProgressAsync(IReadOnlyList<CampaignRecord> active)
+    {
+        var heads = await store.ReadAsync([.. active.Select(record => StoreKeys.Head(record.Id))]);
+        return [.. active.Zip(heads, (record, head) => head.Value is { } bytes
+            ? CampaignHead.Read(bytes).Tasks
+            : new TaskProgress(record.Cells, Running: 0, TaskProgress.Sweep, Coordinator: null))];
+    }
+
     /// <summary>Returns the counters of a campaign.</summary>
     public Task<Dictionary<string, long>> GetCountersAsync(string id) => store.GetCountersAsync(StoreKeys.Counters(id));
 
@@ -183,7 +192,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
         var cancelled = record with
         {
-            State = CampaignState.Cancelled, Reason = reason, EndedMs = now, Auditor = null, IsRetrying = false,
+            State = CampaignState.Cancelled, Reason = reason, EndedMs = now, IsRetrying = false,
         };
         var log = CreateLogEffect(id, now, $"cancelled: {reason}");
         return (cancelled, [new StoreEffect.Exclude(StoreKeys.Active, id), log]);
@@ -195,8 +204,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// </summary>
     /// <remarks>
     /// A retry passes the same admission control as a new campaign. The request is stored in the campaign record, so it
-    /// survives the loss of any silo. The next silo that audits the campaign reopens the cells
-    /// (<see cref="CompletionAudit"/>).
+    /// survives the loss of any silo. The coordinator reopens the cells when it starts.
     /// </remarks>
     /// <exception cref="GridException">NOT_ENDED, BUSY.</exception>
     public Task<CampaignRecord?> RetryAsync(string id) => UpdateAsync(id, async (record, now) =>
@@ -343,7 +351,6 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             .. references,
             lastAdmission, new StoreEffect.Put(StoreKeys.Admission, record.GetIncarnation()),
             new StoreEffect.Put(StoreKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
-            new StoreEffect.Put(StoreKeys.Incarnation(id), record.GetIncarnation()),
             new StoreEffect.Include(StoreKeys.Campaigns, id), new StoreEffect.Include(StoreKeys.Active, id),
             CreateLogEffect(id, record.SubmittedMs,
                 $"accepted: {record.Cells} cells from {record.Owner}, engine {record.Engine}"),

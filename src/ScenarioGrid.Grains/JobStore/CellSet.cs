@@ -35,14 +35,26 @@ public sealed class CellSet
     {
         get
         {
-            for (var index = 0; index < Shard.Capacity; index++)
+            for (var w = 0; w < WordCount; w++)
             {
-                if (Contains(index))
+                for (var bits = _words[w]; bits != 0; bits &= bits - 1)
                 {
-                    yield return index;
+                    yield return 64 * w + BitOperations.TrailingZeroCount(bits);
                 }
             }
         }
+    }
+
+    /// <summary>Creates the set of the indices from 0 up to, but excluding, a count.</summary>
+    public static CellSet CreateRange(int count)
+    {
+        var set = new CellSet();
+        for (var w = 0; 64 * w < count; w++)
+        {
+            set._words[w] = ulong.MaxValue >> Math.Max(0, 64 * (w + 1) - count);
+        }
+
+        return set;
     }
 
     public bool Contains(int index) => (_words[index >> 6] >> (index & 63) & 1) != 0;

@@ -15,7 +15,7 @@ public enum CommitOutcome
     /// <summary>The result replaced a different stored result, because two silos agree on the new one.</summary>
     Corrected,
 
-    /// <summary>The worker no longer holds a lease on the cell, so the result was ignored.</summary>
+    /// <summary>The task is quarantined, so the result was ignored.</summary>
     Stale,
 
     /// <summary>

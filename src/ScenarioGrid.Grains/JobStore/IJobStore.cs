@@ -24,15 +24,6 @@ public interface IJobStore
     /// <exception cref="StoreException">The store is unavailable. The change may have been applied.</exception>
     Task<bool> ApplyAsync(StoreChange change);
 
-    /// <summary>Atomically takes the next number from a counter and adds it to a set.</summary>
-    /// <param name="counter">The counter's key.</param>
-    /// <param name="limit">The exclusive upper bound of the numbers.</param>
-    /// <param name="set">The set's key.</param>
-    /// <param name="require">A precondition, or null.</param>
-    /// <returns>The number, starting at 0, or -1 if the limit is reached or the precondition does not hold.</returns>
-    /// <exception cref="StoreException">The store is unavailable. A number may have been taken.</exception>
-    Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null);
-
     /// <summary>Returns the counters stored under a key.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<Dictionary<string, long>> GetCountersAsync(string key);
@@ -50,21 +41,6 @@ public interface IJobStore
     /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<StoreEntries> GetEntriesAsync(string key, long from, int maxCount);
 
-    /// <summary>Stores a silo's heartbeat, stamped with the store's clock.</summary>
-    /// <returns>
-    /// The timestamp of the silo's previous heartbeat, or null if there is none, and the timestamp of this one.
-    /// </returns>
-    /// <exception cref="StoreException">The store is unavailable.</exception>
-    Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload);
-
-    /// <summary>Returns the latest heartbeat of every silo, with its age.</summary>
-    /// <exception cref="StoreException">The store is unavailable.</exception>
-    Task<HeartbeatRecord[]> GetHeartbeatsAsync();
-
-    /// <summary>Deletes the heartbeat of a silo that has left the cluster.</summary>
-    /// <exception cref="StoreException">The store is unavailable.</exception>
-    Task RemoveHeartbeatAsync(string silo);
-
     /// <summary>
     /// Returns the store's epoch, which is the first value that was proposed. The epoch changes when the store loses
     /// its data.
@@ -75,7 +51,7 @@ public interface IJobStore
     Task<string?> GetOrSetEpochAsync(string? proposed);
 
     /// <summary>
-    /// Returns the store's clock, in milliseconds since 1970. The age of a lease is measured only by this clock.
+    /// Returns the store's clock, in milliseconds since 1970.
     /// </summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<long> GetTimeAsync();
@@ -108,13 +84,6 @@ public readonly record struct StoreEntries(byte[][] Values, long Next);
 /// The version, which increases by one with every change. It is 0 if the record does not exist.
 /// </param>
 public readonly record struct StoreRecord(byte[]? Value, long Version);
-
-/// <summary>The latest heartbeat of a silo.</summary>
-/// <param name="Silo">The silo's name.</param>
-/// <param name="Payload">The serialised payload.</param>
-/// <param name="AgeMs">Age of the heartbeat in milliseconds, by the store's clock.</param>
-/// <param name="LastHeartbeatMs">Time of the heartbeat, by the store's clock.</param>
-public sealed record HeartbeatRecord(string Silo, byte[] Payload, long AgeMs, long LastHeartbeatMs = 0);
 
 /// <summary>A conditional write of one record, with effects that are applied in the same transaction.</summary>
 /// <param name="Key">The record's key.</param>

@@ -13,7 +13,6 @@ public sealed class MemoryStore(TimeProvider time) : IJobStore
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (byte[] Payload, long At)> _heartbeats = new(StringComparer.Ordinal);
     private string? _epoch;
 
     /// <inheritdoc/>
@@ -62,23 +61,6 @@ public sealed class MemoryStore(TimeProvider time) : IJobStore
     }
 
     /// <inheritdoc/>
-    public Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null)
-    {
-        lock (_lock)
-        {
-            if ((require is not null && !IsSatisfied(require)) || (Find<Counter>(counter)?.Next ?? 0) >= limit)
-            {
-                return Task.FromResult(-1L);
-            }
-
-            var taken = GetOrCreate<Counter>(counter);
-
-            GetOrCreate<HashSet<string>>(set).Add(taken.Next.ToString());
-            return Task.FromResult(taken.Next++);
-        }
-    }
-
-    /// <inheritdoc/>
     public Task<Dictionary<string, long>> GetCountersAsync(string key)
     {
         lock (_lock)
@@ -104,40 +86,6 @@ public sealed class MemoryStore(TimeProvider time) : IJobStore
         {
             return Task.FromResult(Find<MemoryList>(key)?.GetEntries(from, maxCount) ?? new([], from));
         }
-    }
-
-    /// <inheritdoc/>
-    public Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload)
-    {
-        lock (_lock)
-        {
-            long? last = _heartbeats.TryGetValue(silo, out var before) ? before.At : null;
-            _heartbeats[silo] = (payload, ReadClock());
-            return Task.FromResult((last, _heartbeats[silo].At));
-        }
-    }
-
-    /// <inheritdoc/>
-    public Task<HeartbeatRecord[]> GetHeartbeatsAsync()
-    {
-        lock (_lock)
-        {
-            var now = ReadClock();
-            return Task.FromResult(
-                _heartbeats.Select(b => new HeartbeatRecord(b.Key, b.Value.Payload, now - b.Value.At, b.Value.At))
-                    .ToArray());
-        }
-    }
-
-    /// <inheritdoc/>
-    public Task RemoveHeartbeatAsync(string silo)
-    {
-        lock (_lock)
-        {
-            _heartbeats.Remove(silo);
-        }
-
-        return Task.CompletedTask;
     }
 
     /// <inheritdoc/>
@@ -211,10 +159,5 @@ public sealed class MemoryStore(TimeProvider time) : IJobStore
     private sealed class Record
     {
         public StoreRecord Current { get; set; }
-    }
-
-    private sealed class Counter
-    {
-        public long Next { get; set; }
     }
 }

@@ -46,18 +46,8 @@ internal sealed class ReplicaVerification
     /// <summary>Number of cells on which silos disagree and which no further silo has settled.</summary>
     public int Disputed => _votes.Values.Count(IsDisputed);
 
-    /// <summary>True if no author or vote is recorded and no verification is pending.</summary>
-    public bool IsEmpty => _silos.Count == 0 && _votes.Count == 0 && Pending.Count == 0;
-
     /// <summary>The silos that comparisons have shown to be faulty since this record was read.</summary>
     public IReadOnlyCollection<string> FaultySilos { get; private set; } = [];
-
-    /// <summary>
-    /// Selects the cells of a shard that a second silo must verify. Every silo computes the same sample.
-    /// </summary>
-    public static IEnumerable<int> SelectSample(CampaignRecord campaign, int shard) =>
-        Enumerable.Range(0, Shard.CountCells(shard, campaign.Cells))
-            .Where(index => IsSampled(campaign.ContentHash, Shard.FirstCell(shard) + index, campaign.VerifiedShare));
 
     /// <summary>Returns true if a cell belongs to the sample that is verified.</summary>
     /// <param name="contentHash">Hash of the campaign's submission.</param>
@@ -91,6 +81,9 @@ internal sealed class ReplicaVerification
         (GetAuthor(index) is { } author && ResultAuthor.IncludesAny(author, silos))
         || (_votes.TryGetValue(index, out var votes) && votes.Exists(v => ResultAuthor.IncludesAny(v.Silo, silos)));
 
+    /// <summary>Returns true if silos disagree on a cell.</summary>
+    public bool IsDisputed(int index) => _votes.TryGetValue(index, out var votes) && IsDisputed(votes);
+
     /// <summary>Records the silo that computed a cell's first result.</summary>
     public void RecordAuthor(int index, string silo)
     {
@@ -112,7 +105,7 @@ internal sealed class ReplicaVerification
     /// <returns>True if the new result is confirmed and must replace the stored one.</returns>
     public bool Compare(int index, string silo, ulong stored, ulong hash)
     {
-        if (!Pending.Contains(index) && _votes.TryGetValue(index, out var known) && IsDisputed(known))
+        if (!Pending.Contains(index) && IsDisputed(index))
         {
             // Verification was waived, and the campaign may already have been reported with this cell as disputed.
             return false;
@@ -159,10 +152,6 @@ internal sealed class ReplicaVerification
 
     /// <summary>Waives the verification of cells that no silo can verify. Disputed cells remain disputed.</summary>
     public void Waive(IEnumerable<int> indices) => Pending = Pending.Except(new CellSet(indices));
-
-    /// <summary>Waives the verification of all cells that are not disputed.</summary>
-    public void WaiveUndisputed() =>
-        Waive(Pending.Indices.Where(p => !_votes.TryGetValue(p, out var votes) || !IsDisputed(votes)));
 
     /// <summary>Requests verification of the disputed cells again.</summary>
     public void ReopenDisputes()

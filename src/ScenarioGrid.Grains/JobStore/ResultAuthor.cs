@@ -10,7 +10,7 @@ internal static class ResultAuthor
     private const char Separator = '+';
 
     /// <summary>Returns the author of a result.</summary>
-    /// <param name="silo">The silo that held the lease.</param>
+    /// <param name="silo">The silo that held the task.</param>
     /// <param name="partitionHosts">The other silos that hosted unverified partitions.</param>
     public static string Create(string silo, IEnumerable<string> partitionHosts) =>
         string.Join(Separator, partitionHosts.Order(StringComparer.Ordinal).Prepend(silo));

@@ -20,6 +20,9 @@ public static class StoreKeys
     /// <summary>Time at which the store last lost data. The key is absent if it never has.</summary>
     public const string DataLoss = "loss";
 
+    /// <summary>A record whose version all silos keep advancing. A lower version reveals a rollback.</summary>
+    public const string Watermark = "watermark";
+
     /// <summary>The key with which all silos sign login cookies.</summary>
     public const string LoginKey = "login-key";
 
@@ -62,12 +65,6 @@ public static class StoreKeys
 
     public static string Campaign(string id) => $"c/{id}";
 
-    /// <summary>
-    /// Incarnation of a campaign, which distinguishes it from other campaigns with the same id. This key is deleted
-    /// first when the campaign is removed.
-    /// </summary>
-    public static string Incarnation(string id) => $"c/{id}/life";
-
     /// <summary>The submission of a campaign.</summary>
     public static string Submission(string id) => $"c/{id}/submission";
 
@@ -76,18 +73,19 @@ public static class StoreKeys
 
     public static string Counters(string id) => $"c/{id}/counters";
 
-    /// <summary>Number of the next shard that no worker has started.</summary>
-    public static string Cursor(string id) => $"c/{id}/cursor";
+    /// <summary>The record that fences the coordinators of a campaign.</summary>
+    public static string Head(string id) => $"c/{id}/head";
 
-    /// <summary>Set of shards that have been started and are not complete.</summary>
-    public static string OpenShards(string id) => $"c/{id}/open";
+    /// <summary>Set of the keys of a campaign's stored cases.</summary>
+    public static string Cases(string id) => $"c/{id}/cases";
 
     public static string Log(string id) => $"c/{id}/log";
 
     /// <summary>Results that differ from stored ones.</summary>
     public static string Conflicts(string id) => $"c/{id}/conflicts";
 
-    public static string Shard(string id, int shard) => $"c/{id}/s/" + shard.ToString(CultureInfo.InvariantCulture);
+    public static string Shard(string id, long shard) => $"c/{id}/s/" + shard.ToString(CultureInfo.InvariantCulture);
 
-    public static string Results(string id, int shard) => $"c/{id}/r/" + shard.ToString(CultureInfo.InvariantCulture);
+    public static string Results(string id, long shard) =>
+        $"c/{id}/r/" + shard.ToString(CultureInfo.InvariantCulture);
 }

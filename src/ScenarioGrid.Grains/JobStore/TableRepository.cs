@@ -187,7 +187,7 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
             }
 
             // A full store accepts only changes that delete something. This key was deleted when the removal began.
-            index.Effects.Add(new StoreEffect.Delete(StoreKeys.Incarnation(removed.Id)));
+            index.Effects.Add(new StoreEffect.Delete(StoreKeys.Head(removed.Id)));
             index.Effects.Add(stillRemoving);
             if (await store.ApplyAsync(index.ToChange()))
             {

@@ -1,56 +1,62 @@
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Contracts;
 
 namespace ScenarioGrid.Grains.Liveness;
 
-/// <summary>This silo's cached view of all silos, built from their heartbeats.</summary>
-/// <remarks>
-/// A refresh reads the heartbeat of every silo, which would overload the store if all silos did so continuously. The
-/// view is therefore refreshed only on demand.
-/// </remarks>
-public sealed class ClusterView(HeartbeatService heartbeat, TimeProvider time)
+/// <summary>This silo's cached view of the cluster's members, which it asks for their state on demand.</summary>
+internal sealed class ClusterView(IClusterRuntime runtime, TimeProvider time)
 {
-    /// <summary>Age at which a view is refreshed before it is used to assess other silos.</summary>
+    /// <summary>The age at which a view is normally refreshed.</summary>
     public static readonly TimeSpan RefreshAge = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan MaxReliableAge = TimeSpan.FromSeconds(3);
+    private readonly Lock _lock = new();
+    private Task<IReadOnlyList<SiloReport>>? _refresh;
+    private IReadOnlyList<string> _members = [];
+    private long _refreshedAt;
 
-    private long _requestedAt = long.MinValue;
+    /// <summary>The most recent view, ordered by the names of the silos.</summary>
+    public IReadOnlyList<SiloReport> Last { get; private set; } = [];
 
-    /// <summary>A snapshot of the silos and the timestamp at which it was requested.</summary>
-    public sealed record Snapshot(SiloSnapshot Silos, long RequestedAt);
-
-    /// <summary>The most recent view.</summary>
-    public Snapshot Last { get; private set; } = new(new SiloSnapshot([], 0), long.MinValue);
-
-    /// <summary>Returns the view, refreshing it first if it is older than the given age.</summary>
-    /// <exception cref="StoreException">The store is unavailable.</exception>
-    public async Task<Snapshot> GetAsync(TimeSpan maxAge)
+    /// <summary>Returns the view, refreshed if it is too old. Concurrent callers share one refresh.</summary>
+    public Task<IReadOnlyList<SiloReport>> GetAsync(TimeSpan maxAge)
     {
-        if (IsOlderThan(Volatile.Read(ref _requestedAt), maxAge))
+        lock (_lock)
         {
-            Volatile.Write(ref _requestedAt, time.GetTimestamp());
-            var requestedAt = time.GetTimestamp();
-            var storeMs = heartbeat.StoreNowMs;
-            var heartbeats = await heartbeat.ReadHeartbeatsAsync();
-            Last = new Snapshot(new SiloSnapshot(heartbeats, storeMs, heartbeat.DataLossMs), requestedAt);
-        }
+            var members = runtime.ActiveSilos;
+            var isStale = time.GetElapsedTime(_refreshedAt) >= maxAge || !members.SequenceEqual(_members);
+            if (_refresh is null || (_refresh.IsCompleted && isStale))
+            {
+                _members = members;
+                _refresh = runtime.RunOutsideGrainAsync(RefreshAsync);
+            }
 
+            return _refresh;
+        }
+    }
+
+    private async Task<IReadOnlyList<SiloReport>> RefreshAsync()
+    {
+        Last = await Task.WhenAll(_members.Order(StringComparer.Ordinal).Select(AskAsync));
+        _refreshedAt = time.GetTimestamp();
         return Last;
     }
 
-    /// <summary>
-    /// Returns true if a view can be trusted to declare other silos dead. It must be recent, and this silo's own
-    /// connection to the store must be stable.
-    /// </summary>
-    public bool IsReliable(Snapshot view) =>
-        heartbeat.IsConnectionStable && !IsOlderThan(view.RequestedAt, MaxReliableAge);
+    private async Task<SiloReport> AskAsync(string silo)
+    {
+        try
+        {
+            return await runtime.GetReportAsync(silo);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            var summary = new SiloSummary(silo, Engine: "", 0, 0, SiloSummary.Unresponsive, 0, 0, [], Host: "");
+            if (Last.FirstOrDefault(report => report.Summary.Silo == silo)?.Summary is { } earlier)
+            {
+                var ageMs = earlier.ReportAgeMs + (long)time.GetElapsedTime(_refreshedAt).TotalMilliseconds;
+                summary = earlier with { State = SiloSummary.Unresponsive, ReportAgeMs = ageMs };
+            }
 
-    /// <summary>Returns the other silos that could compute a campaign, or null if the view cannot be trusted.</summary>
-    public IReadOnlyList<string>? FindCapableSilos(CampaignRecord campaign, Snapshot view) =>
-        IsReliable(view)
-            ? view.Silos.FindCapableSilos(heartbeat.Silo, campaign.Engine, campaign.Size.WorkerBytes)
-            : null;
-
-    private bool IsOlderThan(long at, TimeSpan maxAge) => at == long.MinValue || time.GetElapsedTime(at) > maxAge;
+            return new SiloReport(summary, SpareThreads: 0, StoreUptime: TimeSpan.Zero);
+        }
+    }
 }

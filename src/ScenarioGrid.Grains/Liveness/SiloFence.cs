@@ -14,6 +14,9 @@ public sealed class SiloFence
     /// <summary>The reason that is recorded when the job store has lost its data.</summary>
     public static readonly string StoreLost = GridErrorCode.StoreLost.ToText();
 
+    /// <summary>The reason that is recorded when verification has shown that the silo is faulty.</summary>
+    public const string WrongResults = "WRONG_RESULTS";
+
     private readonly Lock _lock = new();
     private readonly List<string> _reasons = [];
 

@@ -13,12 +13,12 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="placement">The policy that chooses the silos among which the explored states are divided.</param>
 /// <param name="compute">This silo's compute threads.</param>
 /// <param name="budget">The memory budget of this silo's checks.</param>
-/// <param name="heartbeat">The heartbeat service, which knows the version of this silo.</param>
+/// <param name="host">This silo.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 internal sealed class CheckRunner(
     CheckRepository checks, IGrainFactory grains, PartitionPlacement placement, ComputePool compute,
-    CheckMemoryBudget budget, HeartbeatService heartbeat, TimeProvider time, ILogger<CheckRunner> log)
+    CheckMemoryBudget budget, LocalSilo host, TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
 
@@ -36,7 +36,7 @@ internal sealed class CheckRunner(
             return;
         }
 
-        var job = record.Job with { Engine = heartbeat.Engine };
+        var job = record.Job with { Engine = host.Engine };
         try
         {
             var result = await ExploreAsync(request, job.Owner, progress, stop);

@@ -34,15 +34,15 @@ internal sealed class FairShare
             .ThenBy(c => c.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Charges a campaign for work that was leased from it.</summary>
+    /// <summary>Charges a campaign for a worker that it has received.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="pathTicks">The amount of work, in path-ticks.</param>
-    public void Charge(CampaignRecord campaign, double pathTicks)
+    /// <param name="seconds">The time for which it is expected to use the worker.</param>
+    public void Charge(CampaignRecord campaign, double seconds)
     {
         if (_passes.TryGetValue(campaign.Id, out var pass))
         {
             _lastServedPass = Math.Max(_lastServedPass, pass);
-            _passes[campaign.Id] = _lastServedPass + pathTicks / GetWeight(campaign.Priority);
+            _passes[campaign.Id] = _lastServedPass + seconds / GetWeight(campaign.Priority);
         }
     }
 

@@ -10,19 +10,20 @@ internal sealed class GridGauges : IDisposable
 {
     private readonly Meter _meter = new(GridMeter.Name);
 
-    public GridGauges(HeartbeatService heartbeat, Dispatcher dispatcher, SiloFence fence, ComputePool compute)
+    public GridGauges(LocalSilo silo, Dispatcher dispatcher, ComputePool compute)
     {
-        _meter.CreateObservableGauge("scenariogrid.workers", () => heartbeat.Workers, null, "Workers of this silo.");
-        _meter.CreateObservableGauge("scenariogrid.workers_busy", () => heartbeat.BusySlots, null,
-            "Workers with a lease.");
-        _meter.CreateObservableGauge("scenariogrid.fenced", () => fence.IsFenced ? 1 : 0, null,
+        _meter.CreateObservableGauge("scenariogrid.workers", () => silo.Workers, null, "Workers of this silo.");
+        _meter.CreateObservableGauge("scenariogrid.workers_busy", () => silo.BusyWorkers, null, "Workers with a task.");
+        _meter.CreateObservableGauge("scenariogrid.fenced", () => silo.Fence.IsFenced ? 1 : 0, null,
             "1 while this silo is fenced and takes no work, such as after losing its store or cluster membership.");
         _meter.CreateObservableGauge("scenariogrid.stuck_threads", () => compute.AbandonedThreads, null,
             "Compute threads abandoned because their work did not finish.");
-        _meter.CreateObservableGauge("scenariogrid.campaigns_running", () => dispatcher.Backlog.Campaigns, null,
+        _meter.CreateObservableGauge("scenariogrid.campaigns_running", () => dispatcher.Backlog.Count, null,
             "Active campaigns in the cluster.");
-        _meter.CreateObservableGauge("scenariogrid.queue_cells", () => dispatcher.Backlog.Cells, null,
-            "Cells without a result in the cluster.");
+        _meter.CreateObservableGauge("scenariogrid.tasks_ready", () => dispatcher.Backlog.Sum(tasks => tasks.Ready),
+            null, "Tasks that wait for a worker in the cluster.");
+        _meter.CreateObservableGauge("scenariogrid.tasks_running", () => dispatcher.Backlog.Sum(tasks => tasks.Running),
+            null, "Tasks that workers are computing in the cluster.");
     }
 
     public void Dispose() => _meter.Dispose();

@@ -10,26 +10,26 @@ public static class GridMeter
 
     private static readonly Meter Meter = new(Name);
 
-    public static readonly Counter<long> Cells =
-        Meter.CreateCounter<long>("scenariogrid.cells", null, "Cells finished by this silo and stored.");
+    public static readonly Counter<long> Tasks =
+        Meter.CreateCounter<long>("scenariogrid.tasks", null, "Tasks finished by this silo and stored.");
 
     public static readonly Counter<long> PathTicks =
         Meter.CreateCounter<long>("scenariogrid.path_ticks", null, "Path-ticks computed by this silo.");
 
-    public static readonly Counter<long> Leases =
-        Meter.CreateCounter<long>("scenariogrid.leases", null, "Leases taken by this silo.");
+    public static readonly Counter<long> Assignments =
+        Meter.CreateCounter<long>("scenariogrid.assignments", null, "Assignments taken by this silo.");
 
     public static readonly Counter<long> Hedges =
-        Meter.CreateCounter<long>("scenariogrid.hedges", null, "Leases that duplicate the cells of a slow worker.");
+        Meter.CreateCounter<long>("scenariogrid.hedges", null, "Tasks given to a second worker.");
 
     public static readonly Counter<long> Reexecutions =
-        Meter.CreateCounter<long>("scenariogrid.reexecutions", null, "Computed cells that already had a result.");
+        Meter.CreateCounter<long>("scenariogrid.reexecutions", null, "Computed tasks that already had a result.");
 
     public static readonly Counter<long> Quarantined =
         Meter.CreateCounter<long>("scenariogrid.quarantined", null, "Cells that ended with an error.");
 
     public static readonly Counter<long> StaleCommits =
-        Meter.CreateCounter<long>("scenariogrid.stale_commits", null, "Results rejected because of a revoked lease.");
+        Meter.CreateCounter<long>("scenariogrid.stale_commits", null, "Results rejected from an excluded silo.");
 
     public static readonly Counter<long> Conflicts =
         Meter.CreateCounter<long>("scenariogrid.conflicts", null, "Results that differ from stored ones: must stay 0.");
@@ -40,6 +40,6 @@ public static class GridMeter
     public static readonly Histogram<double> StoreMilliseconds =
         Meter.CreateHistogram<double>("scenariogrid.store", "ms", "Duration of a store operation.");
 
-    public static readonly Histogram<double> CellSeconds =
-        Meter.CreateHistogram<double>("scenariogrid.cell", "s", "Time to compute a cell.");
+    public static readonly Histogram<double> TaskSeconds =
+        Meter.CreateHistogram<double>("scenariogrid.task", "s", "Time to compute a task.");
 }

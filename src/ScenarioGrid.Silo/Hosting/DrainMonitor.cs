@@ -10,24 +10,29 @@ namespace ScenarioGrid.Silo.Hosting;
 /// The service that shuts the silo down gracefully when an operator has requested a drain through any silo.
 /// </summary>
 internal sealed class DrainMonitor(
-    IJobStore store, HeartbeatService heartbeat, IHostApplicationLifetime lifetime, TimeProvider time,
+    IJobStore store, LocalSilo silo, IHostApplicationLifetime lifetime, TimeProvider time,
     ILogger<DrainMonitor> log) : BackgroundService
 {
-    private readonly string _key = StoreKeys.Drain(heartbeat.Silo);
+    private readonly string _key = StoreKeys.Drain(silo.Name);
 
-    /// <summary>Checks once for a drain request, and stops the silo if there is one.</summary>
+    /// <summary>Checks once for a drain request, and stops a draining silo whose tasks have finished.</summary>
     public async Task CheckAsync()
     {
         if (await TakeRequestAsync())
         {
-            log.LogInformation("an operator requested a drain; the silo is stopping");
+            log.LogInformation("an operator requested a drain; the silo stops when its tasks have finished");
+            silo.Drain();
+        }
+
+        if (silo is { IsDraining: true, BusyWorkers: 0 })
+        {
             lifetime.StopApplication();
         }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(HeartbeatService.Interval, time);
+        using var timer = new PeriodicTimer(StoreMonitor.Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             await CheckAsync();
@@ -49,7 +54,7 @@ internal sealed class DrainMonitor(
         }
         catch (StoreException)
         {
-            // The heartbeat service logs the outage. A request that was read still applies, because its deletion may
+            // The store monitor logs the outage. A request that was read still applies, because its deletion may
             // have succeeded even though the response was lost.
         }
 

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// The handler for fatal Orleans errors, such as the silo being declared dead. It logs one line and stops the silo with
 /// an exit code, instead of aborting with a core dump.
 /// </summary>
-/// <remarks>The job store rejects any late results for cells that other silos have taken over.</remarks>
+/// <remarks>Coordinators reject any late results of a silo that was declared dead.</remarks>
 internal sealed class FatalErrorHandler(SiloShutdown shutdown) : IFatalErrorHandler
 {
     public bool IsUnexpected(Exception exception) => exception is not OperationCanceledException;

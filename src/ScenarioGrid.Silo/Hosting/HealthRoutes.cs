@@ -14,8 +14,8 @@ namespace ScenarioGrid.Silo.Hosting;
 /// </remarks>
 internal static class HealthRoutes
 {
-    /// <summary>The longest time without a heartbeat attempt for which a silo is still live.</summary>
-    public static readonly TimeSpan MaxHeartbeatGap = TimeSpan.FromSeconds(30);
+    /// <summary>The longest time without a check of the job store for which a silo is still live.</summary>
+    public static readonly TimeSpan MaxCheckGap = TimeSpan.FromSeconds(30);
 
     /// <summary>The longest time without a response from the job store for which a silo is still ready.</summary>
     public static readonly TimeSpan MaxStoreGap = TimeSpan.FromSeconds(10);
@@ -34,16 +34,16 @@ internal static class HealthRoutes
     /// hung.
     /// </remarks>
     private static IResult CheckLiveness(ISiloHealth health, SiloSettings settings) => CreateResponse(
-        (health.SinceHeartbeatAttempt > MaxHeartbeatGap,
-            $"no heartbeat for {health.SinceHeartbeatAttempt.TotalSeconds:0} s"),
+        (health.SinceStoreCheck > MaxCheckGap,
+            $"no check of the job store for {health.SinceStoreCheck.TotalSeconds:0} s"),
         (health.SinceProgress > 2 * settings.TimeSliceTimeout,
             $"no time slice finished for {health.SinceProgress.TotalSeconds:0} s"));
 
-    private static IResult CheckReadiness(ISiloHealth health, SiloFence fence, StoreProbe store) => CreateResponse(
+    private static IResult CheckReadiness(ISiloHealth health, SiloFence fence) => CreateResponse(
         (fence.IsFenced, "fenced"),
         (health.IsDraining, "draining"),
         (!health.IsWarm, "warming up"),
-        (store.SinceResponse > MaxStoreGap, "the job store does not respond"));
+        (health.SinceStoreResponse > MaxStoreGap, "the job store does not respond"));
 
     private static IResult CreateResponse(params (bool IsTrue, string Text)[] problems)
     {

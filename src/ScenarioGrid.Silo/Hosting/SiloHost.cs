@@ -78,14 +78,14 @@ internal static class SiloHost
         builder.Services.AddHostedService<WarmUpService>();
         builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options)
             .AddScenarioGrid(catalog, settings.Workers, settings.TimeSliceTimeout)
+            .AddDurableCampaigns()
             .AddMonitoring(settings.Monitoring));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
             s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));
         builder.Services.AddHostedService<DrainMonitor>();
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<RedisSafetyMonitor>(s, redis));
         builder.Services.AddSingleton<IFatalErrorHandler, FatalErrorHandler>();
-        builder.Services.AddSingleton<StoreProbe>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<StoreProbe>());
+        builder.Services.AddHostedService<StoreGuard>();
         AddTelemetry(builder.Services, settings);
     }
 
@@ -106,6 +106,7 @@ internal static class SiloHost
             // By default, every removed snapshot and table would leave a key behind.
             o.DeleteStateOnClear = true;
         });
+        silo.AddRedisGrainDirectory(GridHosting.CampaignDirectory, o => o.ConfigurationOptions = options.Clone());
         silo.UseRedisReminderService(o => o.ConfigurationOptions = options.Clone());
 
         // If Redis is unreachable when a silo takes over the reminders of another, it finds them only at its next read

@@ -11,7 +11,7 @@ internal sealed class SiloShutdown
     private static readonly TimeSpan GracefulTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The time allowed after a fatal error. The silo's leases are void by then, so a quick restart matters more than a
+    /// The time allowed after a fatal error. The silo's tasks are void by then, so a quick restart matters more than a
     /// graceful shutdown.
     /// </summary>
     private static readonly TimeSpan FatalErrorTimeout = TimeSpan.FromSeconds(5);
@@ -53,6 +53,20 @@ internal sealed class SiloShutdown
         }
     }
 
+    /// <summary>Ends the process at once, because of an error that also prevents a graceful shutdown.</summary>
+    public void Exit(int code, string reason)
+    {
+        _log.LogCritical("the silo is stopping with exit code {Code}: {Reason}", code, reason);
+
+        // The console logger writes from a background queue. Disposing of its provider flushes the queue.
+        foreach (var provider in _logProviders)
+        {
+            provider.Dispose();
+        }
+
+        Environment.Exit(code);
+    }
+
     private async Task ForceExitAsync()
     {
         await Task.Delay(
@@ -63,15 +77,6 @@ internal sealed class SiloShutdown
             return;
         }
 
-        var code = _code == SiloExitCode.Ok ? SiloExitCode.LostMembership : _code;
-        _log.LogCritical("graceful shutdown timed out; exiting with code {Code}", code);
-
-        // The console logger writes from a background queue. Disposing of its provider flushes the queue.
-        foreach (var provider in _logProviders)
-        {
-            provider.Dispose();
-        }
-
-        Environment.Exit(code);
+        Exit(_code == SiloExitCode.Ok ? SiloExitCode.LostMembership : _code, "graceful shutdown timed out");
     }
 }

@@ -5,8 +5,8 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The service that runs the JIT warm-up on a compute thread while the silo joins its cluster.</summary>
-internal sealed class WarmUpService(WarmUp warmUp, ComputePool compute, HeartbeatService heartbeat) : BackgroundService
+internal sealed class WarmUpService(WarmUp warmUp, ComputePool compute, LocalSilo silo) : BackgroundService
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        warmUp.RunAsync(compute.RunAsync, () => heartbeat.BusySlots > 0 || stoppingToken.IsCancellationRequested);
+        warmUp.RunAsync(compute.RunAsync, () => silo.BusyWorkers > 0 || stoppingToken.IsCancellationRequested);
 }

@@ -5,8 +5,7 @@ namespace ScenarioGrid.Silo.Store;
 /// <para>
 /// A record is a Redis string: a 16-digit version followed by the record's bytes. Counters are stored in a hash, and
 /// sets in a set. A list is a hash from position to entry, so positions do not change when the list is trimmed. Its
-/// field <c>n</c> counts all entries ever appended, and <c>b</c> is the position of the oldest remaining entry. All
-/// heartbeats share one hash, whose values are a 15-digit time followed by the payload.
+/// field <c>n</c> counts all entries ever appended, and <c>b</c> is the position of the oldest remaining entry.
 /// </para>
 /// <para>
 /// Every key is passed in KEYS, so that an ACL can restrict keys by prefix. Numbers are formatted with <c>%d</c>, which
@@ -17,9 +16,6 @@ internal static class RedisScripts
 {
     /// <summary>The length of the version that precedes a record's bytes.</summary>
     public const int VersionDigits = 16;
-
-    /// <summary>The length of the time that precedes a heartbeat's payload.</summary>
-    public const int TimeDigits = 15;
 
     /// <summary>
     /// Changes a record by compare-and-set, together with the effects of the change: preconditions and writes on other
@@ -87,24 +83,6 @@ internal static class RedisScripts
         return 1
         """;
 
-    /// <summary>Takes the next number from a counter and adds it to a set.</summary>
-    /// <remarks>
-    /// The keys are the counter, the set and, optionally, a record that must have given bytes. The arguments are the
-    /// limit and those bytes. The script returns the number, or -1 if none was taken.
-    /// </remarks>
-    public const string Take =
-        """
-        if KEYS[3] then
-          local stored = redis.call('GET', KEYS[3])
-          if not stored or string.sub(stored, 17) ~= ARGV[2] then return -1 end
-        end
-        local next = tonumber(redis.call('GET', KEYS[1]) or '0')
-        if next >= tonumber(ARGV[1]) then return -1 end
-        redis.call('INCR', KEYS[1])
-        redis.call('SADD', KEYS[2], string.format('%d', next))
-        return next
-        """;
-
     /// <summary>Reads a range of a list.</summary>
     /// <remarks>
     /// The key is the list. The arguments are the first position and the maximum number of entries. The script returns
@@ -130,28 +108,6 @@ internal static class RedisScripts
         local info = redis.call('INFO', 'memory')
         return { tonumber(string.match(info, 'used_memory:(%d+)') or '0'),
           tonumber(string.match(info, 'maxmemory:(%d+)') or '0') }
-        """;
-
-    /// <summary>Stores a heartbeat.</summary>
-    /// <remarks>
-    /// The key is the heartbeat hash. The arguments are the silo and the payload. The script returns the current time
-    /// and the time of the silo's previous heartbeat, if any, in milliseconds.
-    /// </remarks>
-    public const string WriteHeartbeat =
-        """
-        local now = redis.call('TIME')
-        local ms = tonumber(now[1]) * 1000 + math.floor(tonumber(now[2]) / 1000)
-        local last = redis.call('HGET', KEYS[1], ARGV[1])
-        redis.call('HSET', KEYS[1], ARGV[1], string.format('%015d', ms) .. ARGV[2])
-        return { string.format('%d', ms), last and string.sub(last, 1, 15) }
-        """;
-
-    /// <summary>Returns the time in milliseconds and the heartbeat hash as alternating silos and values.</summary>
-    public const string ReadHeartbeats =
-        """
-        local now = redis.call('TIME')
-        local ms = tonumber(now[1]) * 1000 + math.floor(tonumber(now[2]) / 1000)
-        return { string.format('%d', ms), redis.call('HGETALL', KEYS[1]) }
         """;
 
     /// <summary>Returns the store epoch. If the key has no value, the argument is stored as the epoch first.</summary>

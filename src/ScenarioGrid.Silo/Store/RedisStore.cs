@@ -21,7 +21,6 @@ namespace ScenarioGrid.Silo.Store;
 /// </remarks>
 internal sealed class RedisStore : IJobStore, IAsyncDisposable
 {
-    private const string HeartbeatsKey = "beats";
     private const string EpochKey = "epoch";
 
     private readonly IConnectionMultiplexer _redis;
@@ -81,13 +80,6 @@ internal sealed class RedisStore : IJobStore, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public async Task<long> TakeNextAsync(
-        string counter, long limit, string set, StoreEffect.Require? require = null) =>
-        (long)await (require is null
-            ? RunAsync(RedisScripts.Take, [counter, set], [limit])
-            : RunAsync(RedisScripts.Take, [counter, set, require.Key], [limit, require.Value]));
-
-    /// <inheritdoc/>
     public async Task<Dictionary<string, long>> GetCountersAsync(string key) =>
         (await ExecuteAsync(db => db.HashGetAllAsync(key))).ToDictionary(e => (string)e.Name!, e => (long)e.Value);
 
@@ -101,33 +93,6 @@ internal sealed class RedisStore : IJobStore, IAsyncDisposable
         var reply = await RunAsync(RedisScripts.Entries, [key], [Math.Max(0, from), maxCount]);
         return new((byte[][])reply[1]!, (long)reply[0]);
     }
-
-    /// <inheritdoc/>
-    public async Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload)
-    {
-        var reply = (RedisValue[])(await RunAsync(RedisScripts.WriteHeartbeat, [HeartbeatsKey], [silo, payload]))!;
-        return (reply[1].IsNull ? null : (long)reply[1], (long)reply[0]);
-    }
-
-    /// <inheritdoc/>
-    public async Task<HeartbeatRecord[]> GetHeartbeatsAsync()
-    {
-        var reply = await RunAsync(RedisScripts.ReadHeartbeats, [HeartbeatsKey], []);
-        var now = (long)reply[0];
-        var fields = (RedisValue[])reply[1]!;
-        var heartbeats = new HeartbeatRecord[fields.Length / 2];
-        for (var i = 0; i < heartbeats.Length; i++)
-        {
-            var (at, payload) = Split(fields[2 * i + 1], RedisScripts.TimeDigits);
-            heartbeats[i] = new(fields[2 * i]!, payload, now - at, at);
-        }
-
-        return heartbeats;
-    }
-
-    /// <inheritdoc/>
-    public async Task RemoveHeartbeatAsync(string silo) =>
-        await ExecuteAsync(db => db.HashDeleteAsync(HeartbeatsKey, silo));
 
     /// <inheritdoc/>
     public async Task<string?> GetOrSetEpochAsync(string? proposed) => proposed is null

@@ -56,7 +56,7 @@ public sealed class ClusterView(
         Workers = $"{silo.Slots.Count(worker => worker != IdleWorker)} of {silo.Slots.Length}",
         Throughput = FormatRate(silo.PathTicksPerSecond),
         CellsDone = FormattableString.Invariant($"{silo.Cells:N0}"),
-        HeartbeatAge = RunStatusView.FormatDuration(silo.HeartbeatAgeMs / 1000.0),
+        HeartbeatAge = RunStatusView.FormatDuration(silo.ReportAgeMs / 1000.0),
         Uptime = RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.StartedMs) / 1000.0),
     };
 

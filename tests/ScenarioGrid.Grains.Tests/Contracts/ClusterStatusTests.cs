@@ -25,5 +25,5 @@ public class ClusterStatusTests
         new(silos, Running: 0, CellsWaiting: 0, StoreMs: 0);
 
     private static SiloSummary Silo(string state, double throughput) =>
-        new("silo", "engine", StartedMs: 0, HeartbeatAgeMs: 0, state, Cells: 0, throughput, Slots: [], "host");
+        new("silo", "engine", StartedMs: 0, ReportAgeMs: 0, state, Cells: 0, throughput, Slots: [], "host");
 }

@@ -24,16 +24,16 @@ public sealed class SiloSnapshotTests
     [InlineData(-1, false, 10_500, double.MaxValue, LeaseHolderState.Idle)]
     [InlineData(500, false, -20_000, double.MaxValue, LeaseHolderState.Alive)]
     public void The_state_of_a_lease_holder_follows_from_its_heartbeat_and_the_age_of_the_lease(
-        long heartbeatAgeMs, bool isWorking, long leaseAgeMs, double deadlineMs, LeaseHolderState expected) =>
-        Assert.Equal(expected, CreateSnapshot(heartbeatAgeMs, isWorking ? "job" : "other")
+        long reportAgeMs, bool isWorking, long leaseAgeMs, double deadlineMs, LeaseHolderState expected) =>
+        Assert.Equal(expected, CreateSnapshot(reportAgeMs, isWorking ? "job" : "other")
             .GetHolderState(Lease with { TakenMs = RequestedMs - leaseAgeMs }, "job", shard: 3, deadlineMs));
 
     [Fact]
     public void The_current_cell_is_matched_by_campaign_shard_and_token()
     {
-        Assert.Equal(1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(Lease, "job", shard: 3));
-        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(Lease, "job", shard: 4));
-        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "other").GetCurrentCell(Lease, "job", shard: 3));
+        Assert.Equal(1, CreateSnapshot(reportAgeMs: 0, "job").GetCurrentCell(Lease, "job", shard: 3));
+        Assert.Equal(-1, CreateSnapshot(reportAgeMs: 0, "job").GetCurrentCell(Lease, "job", shard: 4));
+        Assert.Equal(-1, CreateSnapshot(reportAgeMs: 0, "other").GetCurrentCell(Lease, "job", shard: 3));
         Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(Lease with { Token = 8 }, "job", shard: 3));
     }
 
@@ -43,19 +43,19 @@ public sealed class SiloSnapshotTests
     [InlineData("other", 0, 1)]
     public void Only_the_cells_that_a_holder_has_started_are_counted(string campaign, int firstCell, int started) =>
         Assert.Equal(started,
-            CreateSnapshot(heartbeatAgeMs: 0, campaign).CountStartedCells(
+            CreateSnapshot(reportAgeMs: 0, campaign).CountStartedCells(
                 Lease with { Cells = new CellSet(Enumerable.Range(firstCell, 16)) }, "job", shard: 3));
 
     [Fact]
     public void A_silo_that_shut_down_cleanly_is_removed_but_not_dead()
     {
-        Assert.Equal((true, false), GetState(heartbeatAgeMs: -1));
-        Assert.Equal((true, true), GetState(heartbeatAgeMs: 10_001));
-        Assert.Equal((false, false), GetState(heartbeatAgeMs: 9_999));
+        Assert.Equal((true, false), GetState(reportAgeMs: -1));
+        Assert.Equal((true, true), GetState(reportAgeMs: 10_001));
+        Assert.Equal((false, false), GetState(reportAgeMs: 9_999));
 
-        static (bool IsDeadOrRemoved, bool IsDead) GetState(long heartbeatAgeMs)
+        static (bool IsDeadOrRemoved, bool IsDead) GetState(long reportAgeMs)
         {
-            var silos = CreateSnapshot(heartbeatAgeMs, "job");
+            var silos = CreateSnapshot(reportAgeMs, "job");
             return (silos.IsDeadOrRemoved("ann"), silos.IsDead("ann"));
         }
     }
@@ -64,12 +64,12 @@ public sealed class SiloSnapshotTests
     /// Creates a snapshot in which the silo "ann" computes cell 1 of shard 3. A negative heartbeat age leaves the silo
     /// out.
     /// </summary>
-    private static SiloSnapshot CreateSnapshot(long heartbeatAgeMs, string campaign)
+    private static SiloSnapshot CreateSnapshot(long reportAgeMs, string campaign)
     {
         var worker = new HeartbeatService.WorkerActivity(campaign, Shard: 3, Lease.Token, Shard.FirstCell(3) + 1);
         var payload = new HeartbeatService.HeartbeatPayload(
             Engine: "1", StartedMs: 0, "working", Cells: 0, PathTicksPerSecond: 0, [worker], "host");
-        var heartbeat = new HeartbeatRecord("ann", JsonSerializer.SerializeToUtf8Bytes(payload), heartbeatAgeMs);
-        return new SiloSnapshot(heartbeatAgeMs < 0 ? [] : [heartbeat], RequestedMs);
+        var heartbeat = new HeartbeatRecord("ann", JsonSerializer.SerializeToUtf8Bytes(payload), reportAgeMs);
+        return new SiloSnapshot(reportAgeMs < 0 ? [] : [heartbeat], RequestedMs);
     }
 }

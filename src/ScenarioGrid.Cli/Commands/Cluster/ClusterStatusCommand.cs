@@ -16,7 +16,7 @@ internal static class ClusterStatusCommand
 {
     private static readonly string[] Columns =
         [
-            "silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "heartbeatAgeMs", "engine",
+            "silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "reportAgeMs", "engine",
             "started",
         ];
 
@@ -101,7 +101,7 @@ internal static class ClusterStatusCommand
         [
             silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != "idle"), silo.Slots.Length, silo.Cells,
             new FormattedValue(silo.PathTicksPerSecond, Terminal.FormatCount(silo.PathTicksPerSecond)),
-            silo.HeartbeatAgeMs, silo.Engine,
+            silo.ReportAgeMs, silo.Engine,
             new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
                 Terminal.FormatDuration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
         ];

@@ -1,0 +1,26 @@
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Contracts;
+
+/// <summary>The tasks that one worker computes in sequence: some cells of one shard, or one case.</summary>
+/// <param name="Id">A number that is unique on the worker's silo.</param>
+/// <param name="Shard">The number of the shard, or the negative key of the case.</param>
+/// <param name="Cells">The cell numbers in ascending order. A case has the single cell 0.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.Assignment")]
+[Immutable]
+internal sealed record Assignment(
+    [property: Id(0)] long Id, [property: Id(1)] long Shard, [property: Id(2)] long[] Cells)
+{
+    /// <summary>The request of a case as JSON. Only the message that grants the assignment carries it.</summary>
+    [Id(3)]
+    public string? Case { get; init; }
+
+    /// <summary>True if the tasks already have results, which an independent computation must confirm.</summary>
+    [Id(4)]
+    public bool IsVerification { get; init; }
+
+    /// <summary>True if the silo that held these tasks before had stopped responding.</summary>
+    [Id(5)]
+    public bool IsTakeover { get; init; }
+}

@@ -1,0 +1,36 @@
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Contracts;
+
+/// <summary>The result of one task, or the failure of an attempt to compute it.</summary>
+/// <param name="Assignment">The id of the assignment.</param>
+/// <param name="Shard">The number of the shard, or the negative key of the case.</param>
+/// <param name="Cell">The cell number.</param>
+/// <param name="Result">The serialised result. It is empty after a failure or an upload.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.TaskOutcome")]
+[Immutable]
+internal sealed record TaskOutcome(
+    [property: Id(0)] long Assignment, [property: Id(1)] long Shard, [property: Id(2)] long Cell,
+    [property: Id(3)] byte[] Result)
+{
+    /// <summary>The time that the task took, in seconds.</summary>
+    [Id(4)]
+    public double Seconds { get; init; }
+
+    /// <summary>The number of path-ticks computed since the worker's previous outcome.</summary>
+    [Id(5)]
+    public long PathTicks { get; init; }
+
+    /// <summary>The error of the engine, which ends the assignment, or null if there is a result.</summary>
+    [Id(6)]
+    public string? Failure { get; init; }
+
+    /// <summary>The other silos whose partitions entered the result without verification, or null.</summary>
+    [Id(7)]
+    public string[]? PartitionHosts { get; init; }
+
+    /// <summary>The hash of the result if it was sent with <see cref="ICampaignGrain.Upload"/>.</summary>
+    [Id(8)]
+    public ulong? UploadHash { get; init; }
+}

@@ -1,0 +1,29 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>An assignment that a silo holds, as its coordinator tracks it.</summary>
+internal sealed class ActiveAssignment(Assignment granted, SiloSession holder, OpenShard shard)
+{
+    public Assignment Granted => granted;
+
+    public SiloSession Holder => holder;
+
+    public OpenShard Shard => shard;
+
+    /// <summary>The indices of the tasks that still need this silo's result.</summary>
+    public CellSet Remaining { get; set; } = new(granted.Cells.Select(ShardRecord.GetIndex));
+
+    /// <summary>The timestamp of the grant or of the latest result.</summary>
+    public long LastProgress { get; set; }
+
+    /// <summary>True if the assignment is saved, because the coordinator might not survive to count its crash.
+    /// </summary>
+    public bool IsSaved { get; set; }
+
+    /// <summary>True if a silo has died before while it held one of these tasks.</summary>
+    public bool IsSuspect =>
+        shard.Failures.Count > 0 && Remaining.Indices.Any(index => shard.GetFailures(index).Deaths > 0);
+}

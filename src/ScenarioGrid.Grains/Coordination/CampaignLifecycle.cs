@@ -1,0 +1,194 @@
+using System.Collections.Concurrent;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>The phases of a campaign around its sweep: a retry, the audit with the decision, and completion.</summary>
+/// <remarks>
+/// The decision is deterministic and its cases are stored by key. A new coordinator therefore starts it from the
+/// beginning, and computes only the cases that are missing.
+/// </remarks>
+internal sealed class CampaignLifecycle(
+    ResultLedger ledger, FencedWriter writer, CoordinatorServices services, WakeSignal wake, CancellationToken stop)
+    : ICaseQueue
+{
+    private readonly ConcurrentQueue<CaseTask[]> _requested = new();
+    private readonly List<(CaseTask Task, OpenShard Shard)> _awaited = [];
+    private Task<AuditOutcome>? _audit;
+    private int _auditedRevision;
+
+    public string Step { get; set; } = TaskProgress.Sweep;
+
+    private CampaignRecord Campaign => writer.Campaign;
+
+    public void Enqueue(CaseTask[] cases)
+    {
+        _requested.Enqueue(cases);
+        wake.Set();
+    }
+
+    /// <summary>Returns the state of the queue.</summary>
+    /// <param name="running">The number of tasks that workers are computing.</param>
+    public TaskProgress GetProgress(int running = 0)
+    {
+        var others = ledger.ShardsWithWork.Sum(shard => shard.IsCase ? 1 : shard.Record.Unverified.Count);
+        return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, Step, services.Silo.Name);
+    }
+
+    /// <summary>Reopens the failed cells, and requests further verification of the disputed ones.</summary>
+    public async Task BeginRetryAsync()
+    {
+        var failed = writer.GetCounter(CounterNames.Failed);
+        var disputed = 0;
+
+        void Reopen(OpenShard shard)
+        {
+            shard.Record.Verification.ReopenDisputes();
+            shard.Record.Reopen([.. shard.Record.Failed.Indices]);
+            disputed += shard.Record.Verification.Disputed;
+        }
+
+        var shards = Enumerable.Range(0, Shard.CountShards(Campaign.Cells)).Select(shard => (long)shard);
+        await ledger.RewriteAsync(shards, Reopen, GetProgress());
+
+        // The cases were deleted when the campaign completed, together with their disputes.
+        writer.SetCounter(CounterNames.Disputed, disputed);
+        writer.SetCounter(CounterNames.Cases, 0);
+        writer.Update(Campaign with { IsRetrying = false });
+        writer.Log($"{failed} failed cells are computed again");
+    }
+
+    /// <summary>Makes tasks of the cases that the decision has asked for.</summary>
+    public async Task OpenCasesAsync()
+    {
+        while (_requested.TryDequeue(out var cases))
+        {
+            await ledger.OpenAsync(cases.Select(task => task.Key));
+            foreach (var task in cases)
+            {
+                _awaited.Add((task, await ledger.OpenCaseAsync(task)));
+            }
+        }
+    }
+
+    /// <summary>Hands results to the decision, and starts or ends the audit. All changes must be stored.</summary>
+    public async Task AdvanceAsync()
+    {
+        _awaited.RemoveAll(entry => TryComplete(entry.Task, entry.Shard));
+        if (_audit is { IsFaulted: true })
+        {
+            await HandleFailureAsync(_audit.Exception.GetBaseException());
+            _audit = null;
+        }
+        else if (_audit is { IsCompleted: true } && ledger.IsComplete)
+        {
+            await FinishAuditAsync(await _audit);
+            _audit = null;
+            wake.Set();
+        }
+        else if (_audit is null && ledger.IsComplete)
+        {
+            Step = "audit";
+            writer.Update(Campaign with { State = CampaignState.Auditing });
+            await ledger.WriteAsync(GetProgress());
+            _auditedRevision = ledger.Revision;
+            var faultySilos = ledger.FaultySilos.ToHashSet();
+            _audit = services.Runtime.RunOutsideGrainAsync(
+                () => services.Audit.RunAsync(Campaign, faultySilos, this, stop));
+            _ = _audit.ContinueWith(
+                _ => wake.Set(), stop, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        }
+    }
+
+    private static bool TryComplete(CaseTask task, OpenShard shard)
+    {
+        if (shard.CaseResult is not { } result)
+        {
+            return false;
+        }
+
+        // A decision must not depend on faults of the cluster, so it cannot continue without this case.
+        var isDisputed = result.Error?.StartsWith(SplitRun.Disagreement, StringComparison.Ordinal) == true;
+        if (isDisputed || shard.Record.Quarantined.Count > 0)
+        {
+            task.Result.SetException(new InvalidOperationException($"{shard.Describe(0)}: {result.Error}"));
+        }
+        else
+        {
+            task.Result.SetResult(result);
+        }
+
+        return true;
+    }
+
+    /// <summary>Cancels the campaign, unless the audit could succeed when it is repeated.</summary>
+    private async Task HandleFailureAsync(Exception error)
+    {
+        if (error is StoreException or GridException { Code: GridErrorCode.StoreDown })
+        {
+            return;
+        }
+
+        // The failure may only mean that this coordinator was replaced, or that the campaign was removed.
+        await ledger.WriteAsync(GetProgress());
+        stop.ThrowIfCancellationRequested();
+        var reason = error is GridException
+            ? error.Message
+            : $"the simulations after the sweep failed: {error.Message}";
+        services.Log.LogError("campaign {Campaign} is cancelled: {Problem}", Campaign.Id, error.ToString());
+        writer.Log($"cancelled: {reason}");
+        await EndAsync(Campaign with { State = CampaignState.Cancelled, Reason = reason });
+    }
+
+    private async Task FinishAuditAsync(AuditOutcome audit)
+    {
+        await ledger.RefreshFaultySilosAsync();
+        if (ledger.Revision != _auditedRevision)
+        {
+            writer.Log("audit: a faulty silo was detected during the audit, so the audit is repeated");
+            return;
+        }
+
+        writer.SetCounter(CounterNames.Done, audit.Done);
+        writer.SetCounter(CounterNames.Failed, audit.Failed);
+        if (audit.Invalid.Count > 0)
+        {
+            var cells = audit.Invalid.Values.Sum(invalid => invalid.Count);
+            Step = TaskProgress.Sweep;
+            writer.Count(CounterNames.Reopened, cells);
+            writer.Log($"audit: {cells} cells have no valid result and are computed again");
+            await ledger.RewriteAsync(
+                audit.Invalid.Keys, shard => shard.Record.Reopen(audit.Invalid[shard.Number].Indices), GetProgress());
+            writer.Update(Campaign with { State = CampaignState.Running });
+            return;
+        }
+
+        if (audit.Evidence is { } evidence)
+        {
+            writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
+        }
+
+        writer.Log($"completed: {audit.Done} cells, {audit.Failed} failed, sha256 {audit.Hash}");
+        await EndAsync(Campaign with
+        {
+            State = CampaignState.Completed,
+            ResultHash = audit.Hash,
+            AuditedStatus = audit.Assessment.Status,
+            Passing = audit.HasLimits ? audit.Assessment.Counts.Passing : null,
+            Undecided = audit.HasLimits ? audit.Assessment.Counts.Undecided : null,
+        });
+        services.Log.LogInformation(
+            "campaign {Campaign} is completed: {Cells} cells, sha256 {Hash}", Campaign.Id, audit.Done, audit.Hash);
+    }
+
+    private async Task EndAsync(CampaignRecord ended)
+    {
+        writer.Add(await writer.RetryAsync(new ShardReader(services.Store, ended).PrepareDeletionOfCasesAsync));
+        writer.Add(new StoreEffect.Exclude(StoreKeys.Active, ended.Id));
+        writer.Update(ended with { EndedMs = await writer.RetryAsync(services.Store.GetTimeAsync) });
+        await ledger.WriteAsync(GetProgress());
+    }
+}

@@ -1,0 +1,84 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>The final pass over a campaign: it checks every stored result against its hash, and then decides.</summary>
+/// <param name="store">The job store, which is only read.</param>
+/// <param name="plans">The silo's plans.</param>
+/// <param name="decisions">Does the work after the sweep, or null to judge the sweep alone.</param>
+internal sealed class CompletionAudit(IJobStore store, PlanCache plans, IDecisionService? decisions = null)
+{
+    /// <summary>Audits a campaign whose cells all have a result.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="faultySilos">The silos whose results are not trusted.</param>
+    /// <param name="cases">The queue for the cases of the decision.</param>
+    /// <param name="stop">Is cancelled when the coordinator stops.</param>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<AuditOutcome> RunAsync(
+        CampaignRecord campaign, IReadOnlySet<string> faultySilos, ICaseQueue cases, CancellationToken stop)
+    {
+        using var hash = new ResultHash();
+        var reader = new ShardReader(store, campaign);
+        var assessor = await plans.CreateAssessorAsync(campaign);
+        var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
+        var invalid = new Dictionary<long, CellSet>();
+        var done = 0L;
+        var failed = 0L;
+        for (var shard = 0; shard < Shard.CountShards(campaign.Cells); shard++)
+        {
+            stop.ThrowIfCancellationRequested();
+            var record = (await reader.ReadRecordsAsync(shard))[0];
+            done += record.Done.Count;
+            failed += record.Failed.Count;
+            foreach (var (index, result) in (await reader.ReadResultsAsync(shard)).Index())
+            {
+                if (record.IsValid(index, result, faultySilos))
+                {
+                    hash.Add(result!);
+                    assessor.Add(result!);
+                    decision?.Add(result!);
+                }
+                else
+                {
+                    invalid.TryAdd(shard, new CellSet());
+                    invalid[shard].Add(index);
+                }
+            }
+        }
+
+        // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
+        var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
+        var outcome = new AuditOutcome(invalid, done, failed, hash.ToString(), assessment, assessor.HasLimits);
+        if (decision is null || invalid.Count > 0)
+        {
+            return outcome;
+        }
+
+        var evidence = await decisions!.GatherEvidenceAsync(decision, cases, stop);
+        return outcome with
+        {
+            Assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0),
+            Evidence = DecisionFormat.Write(evidence, outcome.Hash),
+        };
+    }
+}
+
+/// <summary>The outcome of an audit. The hash and the assessment count only if no cell is invalid.</summary>
+/// <param name="Invalid">For each shard that has any, the cells whose result is missing, damaged or untrusted.</param>
+/// <param name="Done">The number of cells that the shards record as done.</param>
+/// <param name="Failed">The number of cells that they record as failed.</param>
+/// <param name="Hash">The hash of all results.</param>
+/// <param name="Assessment">The verdict.</param>
+/// <param name="HasLimits">True if the campaign has limits.</param>
+internal sealed record AuditOutcome(
+    IReadOnlyDictionary<long, CellSet> Invalid, long Done, long Failed, string Hash, RunAssessment Assessment,
+    bool HasLimits)
+{
+    /// <summary>The serialised evidence of the decision, or null if there is none.</summary>
+    public byte[]? Evidence { get; init; }
+}

@@ -1,0 +1,56 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>A shard that the coordinator holds in memory, with the tasks of it that are assigned.</summary>
+/// <param name="number">The number of the shard, or the negative key of the case.</param>
+/// <param name="record">The state that is stored.</param>
+internal sealed class OpenShard(long number, ShardRecord record)
+{
+    /// <summary>The number of the shard, or the negative key of the case.</summary>
+    public long Number => number;
+
+    /// <summary>The state that is stored. It must be changed only through <see cref="ResultLedger"/>.</summary>
+    public ShardRecord Record => record;
+
+    /// <summary>True if the shard's only task is a case after the sweep.</summary>
+    public bool IsCase => number < 0;
+
+    /// <summary>The case, or null for cells and for a case that this coordinator has not asked for yet.</summary>
+    public CaseTask? Case { get; set; }
+
+    /// <summary>The result of the case, once it was computed or read.</summary>
+    public CellResult? CaseResult { get; set; }
+
+    /// <summary>True if the campaign waits for a task of this shard or for its verification.</summary>
+    public bool HasWork => !record.IsComplete && (!IsCase || Case is not null);
+
+    /// <summary>The assignments that include unfinished tasks of this shard, oldest first.</summary>
+    public List<ActiveAssignment> Assignments { get; } = [];
+
+    /// <summary>The failure history of the open tasks that have one, by index.</summary>
+    public SortedDictionary<int, TaskFailures> Failures { get; } = [];
+
+    /// <summary>The open tasks that have never failed and that no worker holds.</summary>
+    public CellSet FreshTasks => ExceptAssigned(record.Open).Except(new CellSet(Failures.Keys));
+
+    /// <summary>Returns the cell number of a task.</summary>
+    public long GetCell(int index) => Math.Max(0, number) * Shard.Capacity + index;
+
+    /// <summary>Returns the name of a task for the campaign's log.</summary>
+    public string Describe(int index) => IsCase ? $"case {number:x16}" : $"cell {GetCell(index)}";
+
+    /// <summary>Returns the failure history of a task.</summary>
+    public TaskFailures GetFailures(int index) =>
+        Failures.GetValueOrDefault(index) ?? new TaskFailures(number, index, Deaths: 0, FailedOn: []);
+
+    /// <summary>Returns those of the given tasks that no worker holds.</summary>
+    public CellSet ExceptAssigned(CellSet tasks)
+    {
+        var assigned = new CellSet();
+        Assignments.ForEach(assignment => assigned.Add(assignment.Remaining));
+        return tasks.Except(assigned);
+    }
+}

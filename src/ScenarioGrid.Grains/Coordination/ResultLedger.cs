@@ -1,0 +1,256 @@
+using System.Globalization;
+using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Telemetry;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>The results of one campaign. Only the shards that have work in progress are in memory.</summary>
+internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger log)
+{
+    private const int MaxStoredConflicts = 100;
+
+    /// <summary>The number of shards that are read at a time.</summary>
+    private const int PageSize = 16;
+
+    private readonly string _id = writer.Campaign.Id;
+    private readonly int _shardCount = Shard.CountShards(writer.Campaign.Cells);
+    private readonly ShardReader _reader = new(store, writer.Campaign);
+    private readonly OrderedDictionary<long, OpenShard> _open = [];
+    private readonly HashSet<string> _faultySilos = [];
+
+    /// <summary>The changed shards, each with its new results.</summary>
+    private readonly Dictionary<OpenShard, List<byte[]>> _unwritten = [];
+
+    /// <summary>The first shard that was not read yet. All earlier ones are complete or open.</summary>
+    private int _nextShard;
+
+    /// <summary>The shards in memory, in the order in which they were opened.</summary>
+    public IEnumerable<OpenShard> Shards => _open.Values;
+
+    /// <summary>The shards for which the campaign waits.</summary>
+    public IEnumerable<OpenShard> ShardsWithWork => Shards.Where(shard => shard.HasWork);
+
+    /// <summary>The shards that have changed since the last write.</summary>
+    public IEnumerable<OpenShard> ChangedShards => _unwritten.Keys;
+
+    /// <summary>The silos that were found to return wrong results.</summary>
+    public IReadOnlySet<string> FaultySilos => _faultySilos;
+
+    /// <summary>A number that increases whenever an accepted result may have proved wrong.</summary>
+    public int Revision { get; private set; }
+
+    /// <summary>The number of cells without a result.</summary>
+    public long OpenCells => Math.Max(0, writer.Campaign.Cells - writer.GetCounter(CounterNames.Done));
+
+    /// <summary>True if every cell and every requested case has a result, and no verification is pending.</summary>
+    public bool IsComplete => _nextShard == _shardCount && !ShardsWithWork.Any();
+
+    /// <summary>Returns a shard that is open.</summary>
+    public OpenShard this[long shard] => _open[shard];
+
+    /// <summary>Reads the shards that are not in memory.</summary>
+    public async Task OpenAsync(IEnumerable<long> shards)
+    {
+        long[] missing = [.. shards.Where(shard => !_open.ContainsKey(shard)).Distinct()];
+        var records = missing.Length == 0 ? [] : await writer.RetryAsync(() => _reader.ReadRecordsAsync(missing));
+        foreach (var (number, record) in missing.Zip(records))
+        {
+            _open.Add(number, new OpenShard(number, record));
+        }
+    }
+
+    /// <summary>Opens further shards until enough cells are free or no shard is left.</summary>
+    public async Task OpenCellsAsync(long wanted)
+    {
+        while (_nextShard < _shardCount && Shards.Sum(shard => shard.FreshTasks.Count) < wanted)
+        {
+            var count = Math.Min(PageSize, _shardCount - _nextShard);
+            await OpenAsync(Enumerable.Range(_nextShard, count).Select(shard => (long)shard));
+            _nextShard += count;
+            CloseUnusedShards();
+        }
+    }
+
+    /// <summary>Opens a case, with its stored result if that is intact and trusted.</summary>
+    public async Task<OpenShard> OpenCaseAsync(CaseTask task)
+    {
+        await OpenAsync([task.Key]);
+        var shard = _open[task.Key];
+        shard.Case = task;
+        if (shard.Record.Done.Count > 0)
+        {
+            shard.CaseResult ??= (await writer.RetryAsync(() => _reader.ReadResultsAsync(task.Key)))[0];
+            if (!shard.Record.IsValid(0, shard.CaseResult, _faultySilos))
+            {
+                Change(shard, record => record.Reopen([0]));
+                shard.CaseResult = null;
+            }
+        }
+
+        return shard;
+    }
+
+    /// <summary>Changes any number of shards in bounded memory, and then searches all for open cells again.</summary>
+    public async Task RewriteAsync(IEnumerable<long> shards, Action<OpenShard> change, TaskProgress progress)
+    {
+        _nextShard = 0;
+        foreach (var page in shards.Chunk(PageSize))
+        {
+            await OpenAsync(page);
+            Array.ForEach(page, number => Change(_open[number], _ => change(_open[number])));
+            await WriteAsync(progress);
+            CloseUnusedShards();
+        }
+    }
+
+    /// <summary>Reads the faulty silos, which other campaigns may have found.</summary>
+    public async Task RefreshFaultySilosAsync()
+    {
+        var silos = await writer.RetryAsync(() => store.GetMembersAsync(StoreKeys.FaultySilos));
+        Revision += _faultySilos.IsSupersetOf(silos) ? 0 : 1;
+        _faultySilos.UnionWith(silos);
+    }
+
+    /// <summary>Records a result of a silo.</summary>
+    public void Commit(string silo, TaskOutcome outcome)
+    {
+        var shard = _open[outcome.Shard];
+        var index = ShardRecord.GetIndex(outcome.Cell);
+        var result = CellResult.Read(outcome.Result);
+        var hash = ShardRecord.ComputeHash(result);
+        var author = outcome.PartitionHosts is { } hosts ? ResultAuthor.Create(silo, hosts) : silo;
+        var storedHash = shard.Record.GetHash(index);
+        var storedAuthor = shard.Record.Verification.GetAuthor(index);
+        if (hash == storedHash && author == storedAuthor)
+        {
+            // The silo has repeated a report whose acknowledgement was lost.
+            return;
+        }
+
+        var commit = CommitOutcome.Stale;
+        Change(shard, record => commit = record.Commit(index, hash, result.Error is not null, author));
+        if (commit is CommitOutcome.Conflict or CommitOutcome.Corrected)
+        {
+            var problem = $"NONDETERMINISM: the result of {shard.Describe(index)} has hash {hash:x16} on {author} and "
+                + $"{storedHash:x16} on {storedAuthor ?? "other silos"}";
+            writer.Add(new StoreEffect.Append(StoreKeys.Conflicts(_id), outcome.Result, MaxStoredConflicts));
+            writer.Count(CounterNames.Conflicts);
+            writer.Log(problem);
+            GridMeter.Conflicts.Add(1);
+            log.LogCritical("{Problem} in {Campaign}", problem, _id);
+        }
+
+        switch (commit)
+        {
+            case CommitOutcome.Stored:
+                writer.Count(CounterNames.PathTicks, shard.IsCase ? 0 : outcome.PathTicks);
+                Store(shard, result, outcome.Result);
+                break;
+            case CommitOutcome.Corrected:
+                Revision++;
+                writer.Log($"{shard.Describe(index)}: the stored result was wrong and is replaced");
+                Store(shard, result, outcome.Result);
+                break;
+            case CommitOutcome.Confirmed:
+                writer.Count(shard.IsCase ? CounterNames.ConfirmedCases : CounterNames.Confirmed);
+                break;
+            case CommitOutcome.Repeated:
+                writer.Count(shard.IsCase ? CounterNames.RepeatedCases : CounterNames.Repeated);
+                GridMeter.Reexecutions.Add(1);
+                break;
+            case CommitOutcome.Stale:
+                Reject(results: 1);
+                break;
+        }
+    }
+
+    /// <summary>Counts results that are ignored, because their silo was excluded or their task quarantined.</summary>
+    public void Reject(int results)
+    {
+        writer.Count(CounterNames.StaleCommits, results);
+        GridMeter.StaleCommits.Add(results);
+    }
+
+    /// <summary>Completes an open task with an error as its result.</summary>
+    public void Quarantine(OpenShard shard, int index, string error)
+    {
+        var result = new CellResult(shard.GetCell(index), [], error);
+        Change(shard, record => record.Quarantine(index, ShardRecord.ComputeHash(result)));
+        Store(shard, result, result.ToBytes());
+        log.LogError("{Task} of {Campaign} is quarantined: {Problem}", shard.Describe(index), _id, error);
+    }
+
+    /// <summary>Changes the record of a shard, and the campaign's counters with it.</summary>
+    public void Change(OpenShard shard, Action<ShardRecord> change)
+    {
+        var record = shard.Record;
+        var done = record.Done.Count;
+        var failed = record.Failed.Count;
+        var disputed = record.Verification.Disputed;
+        change(record);
+        _unwritten.TryAdd(shard, []);
+        writer.Count(shard.IsCase ? CounterNames.Cases : CounterNames.Done, record.Done.Count - done);
+        writer.Count(CounterNames.Failed, shard.IsCase ? 0 : record.Failed.Count - failed);
+        writer.Count(CounterNames.Disputed, record.Verification.Disputed - disputed);
+        foreach (var silo in record.Verification.FaultySilos.Where(_faultySilos.Add))
+        {
+            Revision++;
+            writer.Add(new StoreEffect.Include(StoreKeys.FaultySilos, silo));
+            writer.Log($"WRONG_RESULTS: {silo} differs from two other silos that agree. It gets no more work, and its "
+                + "tasks are computed again");
+        }
+    }
+
+    /// <summary>Writes the changed shards and their new results in one transaction.</summary>
+    /// <exception cref="CoordinatorReplacedException">The coordinator may no longer write.</exception>
+    public Task WriteAsync(TaskProgress progress)
+    {
+        foreach (var (shard, results) in _unwritten)
+        {
+            var number = shard.Number;
+            writer.Add(new StoreEffect.Put(StoreKeys.Shard(_id, number), shard.Record.ToBytes()));
+            writer.Add(results.Chunk(Shard.Capacity).Select(
+                chunk => new StoreEffect.Append(StoreKeys.Results(_id, number), PackedResults.Pack(chunk))));
+            if (shard.IsCase)
+            {
+                var member = number.ToString(CultureInfo.InvariantCulture);
+                writer.Add(new StoreEffect.Include(StoreKeys.Cases(_id), member));
+            }
+        }
+
+        _unwritten.Clear();
+        return writer.WriteAsync(progress);
+    }
+
+    /// <summary>Drops the shards that are stored and that nothing refers to.</summary>
+    public void CloseUnusedShards()
+    {
+        for (var position = _open.Count - 1; position >= 0; position--)
+        {
+            var shard = _open.GetAt(position).Value;
+            var isNeeded = (shard.HasWork && shard.Number < _nextShard) || _unwritten.ContainsKey(shard);
+            if (!isNeeded && shard is { Assignments.Count: 0, Failures.Count: 0 })
+            {
+                _open.RemoveAt(position);
+            }
+        }
+    }
+
+    private void Store(OpenShard shard, CellResult result, byte[] bytes)
+    {
+        _unwritten[shard].Add(bytes);
+        if (shard.IsCase)
+        {
+            shard.CaseResult = result;
+        }
+        else if (result.Error is not null)
+        {
+            GridMeter.Quarantined.Add(1);
+            writer.Log($"cell {result.Cell} failed: {result.Error}");
+        }
+    }
+}

@@ -1,0 +1,183 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>Tasks of one shard that could be assigned together.</summary>
+/// <param name="Shard">The shard.</param>
+/// <param name="Indices">The indices of the tasks, in ascending order.</param>
+/// <param name="Overdue">The assignment that already includes the tasks, or null if they are free.</param>
+internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignment? Overdue = null);
+
+/// <summary>The scheduling policy, which chooses the next tasks for a silo.</summary>
+/// <remarks>
+/// Verification comes first, so that a faulty silo is found early. Tasks that have failed follow, one per assignment,
+/// and then new tasks. A silo for which none is left duplicates the overdue tasks of other silos (hedging).
+/// </remarks>
+internal sealed class TaskSelector(
+    ResultLedger ledger, AssignmentTracker tracker, CampaignRecord campaign, CoordinatorServices services)
+{
+    /// <summary>The time that an assignment of several cells should take, in seconds.</summary>
+    public const double AssignmentSeconds = 0.5;
+
+    /// <summary>A task is overdue after this multiple of the longest recent time.</summary>
+    private const double DeadlineFactor = 3;
+    private const double MinDeadlineSeconds = 3;
+
+    /// <summary>The delay that is accepted for running the tasks of a crashed silo one at a time.</summary>
+    private const double MaxIsolationSeconds = 5;
+
+    /// <summary>The number of shards that may wait for a slow verifier. It bounds the coordinator's memory.</summary>
+    private const int MaxUnverifiedShards = 1024;
+
+    /// <summary>The time for which a dispute waits for a member that has not called.</summary>
+    private static readonly TimeSpan DisputePatience = TimeSpan.FromSeconds(10);
+
+    private readonly long _startedAt = services.Time.GetTimestamp();
+
+    /// <summary>The number of free cells that is enough for the request of any silo.</summary>
+    public long CellsWanted => 1 + (ledger.Shards.FirstOrDefault() is { } shard
+        ? tracker.Silos.Values.Sum(silo => 2L * silo.Workers * GetBatchSize(silo, shard))
+        : 0);
+
+    /// <summary>Returns the assignments that a silo could get, best first. No two share a task.</summary>
+    public IEnumerable<TaskOffer> FindOffers(SiloSession silo)
+    {
+        var capable = FindCapableSilos(SiloSession.UnresponsiveAfter);
+
+        // If no silo has enough memory, the tasks are attempted so that they end with an error instead of waiting.
+        if (tracker.AwaitsSilos || silo.Workers == 0 || (!HasMemory(silo) && capable.Count > 0))
+        {
+            return [];
+        }
+
+        var shards = ledger.ShardsWithWork.ToList();
+        var failed = shards.Where(shard => shard.Failures.Count > 0)
+            .SelectMany(shard => FindFailedTasks(silo, shard, capable))
+            .ToLookup(offer => offer.Shard.GetFailures(offer.Indices[0]).Deaths > 0);
+
+        // A second crash quarantines every suspect on its silo, so suspects run side by side only as a last resort.
+        var suspects = failed[true].ToList();
+        var isolated = suspects.Count > 0 && silo.Assignments.Values.Any(active => active.IsSuspect) ? 0 : 1;
+        var isolationSeconds = suspects.Sum(offer => EstimateSeconds(silo, offer.Shard) ?? 0) / tracker.Silos.Count;
+        var mayOverlap = silo.Workers > 1 && isolationSeconds > MaxIsolationSeconds;
+        IEnumerable<TaskOffer>[] byPriority =
+        [
+            shards.SelectMany(shard => FindVerifications(silo, shard)),
+            failed[false],
+            suspects.Take(isolated),
+            shards.SelectMany(shard => Batch(silo, shard, shard.FreshTasks.Indices)),
+            mayOverlap ? suspects.Skip(isolated) : [],
+        ];
+        var hedges = shards.SelectMany(shard => FindHedges(silo, shard, capable));
+        return byPriority.SelectMany(offers => offers).Concat(hedges);
+    }
+
+    /// <summary>Gives up the verification that no silo can perform, or that only a slow silo could.</summary>
+    public void WaiveVerification()
+    {
+        var shards = ledger.ShardsWithWork.Where(shard => shard.Record.Unverified.Count > 0).ToList();
+        if (shards.Count == 0)
+        {
+            return;
+        }
+
+        var verifiers = FindCapableSilos(SiloSession.UnresponsiveAfter);
+        var tieBreakers = FindCapableSilos(DisputePatience);
+        var isLastWork = ledger.ShardsWithWork.All(shard => shard.Record.Open.Count == 0);
+        var idleSeconds = services.Time.GetElapsedTime(tracker.LastResultAt).TotalSeconds;
+        foreach (var (position, shard) in shards.Index())
+        {
+            var verification = shard.Record.Verification;
+            var isOverdue = position < shards.Count - MaxUnverifiedShards
+                || (isLastWork && idleSeconds > GetDeadlineSeconds(silo: null, shard));
+
+            bool MustWait(int index) => verification.IsDisputed(index)
+                ? tieBreakers.Any(silo => verification.CanVerify(silo, index))
+                : !isOverdue && verifiers.Any(silo => verification.CanVerify(silo, index));
+
+            if (shard.Record.Unverified.Indices.Where(index => !MustWait(index)).ToList() is [_, ..] waived)
+            {
+                ledger.Change(shard, record => record.Verification.Waive(waived));
+                AssignmentTracker.DropFinishedTasks([shard]);
+            }
+        }
+    }
+
+    /// <summary>Returns true unless a task has failed on this silo and another silo has yet to try it.</summary>
+    private static bool MayAttempt(SiloSession silo, OpenShard shard, int index, List<string> capable)
+    {
+        var failedOn = shard.GetFailures(index).FailedOn;
+        return shard.Record.Done.Contains(index)
+            ? shard.Record.Verification.CanVerify(silo.Name, index)
+            : !failedOn.Contains(silo.Name) || !capable.Except(failedOn).Any();
+    }
+
+    private static IEnumerable<TaskOffer> FindFailedTasks(SiloSession silo, OpenShard shard, List<string> capable) =>
+        shard.ExceptAssigned(new CellSet(shard.Failures.Keys)).Indices
+            .Where(index => MayAttempt(silo, shard, index, capable))
+            .Select(index => new TaskOffer(shard, [index]));
+
+    private IEnumerable<TaskOffer> FindVerifications(SiloSession silo, OpenShard shard)
+    {
+        var unverified = shard.ExceptAssigned(shard.Record.Unverified).Indices;
+        return Batch(silo, shard, unverified.Where(index => shard.Record.Verification.CanVerify(silo.Name, index)));
+    }
+
+    private IEnumerable<TaskOffer> FindHedges(SiloSession silo, OpenShard shard, List<string> capable)
+    {
+        var deadline = GetDeadlineSeconds(silo, shard);
+
+        bool IsOverdue(ActiveAssignment active) =>
+            !active.Holder.IsResponsive || services.Time.GetElapsedTime(active.LastProgress).TotalSeconds > deadline;
+
+        // Every silo that holds a poison task crashes, so holders and earlier deaths count against the same limit.
+        bool MayHedge(int index) => MayAttempt(silo, shard, index, capable) && shard.GetFailures(index).Deaths
+            + shard.Assignments.Count(active => active.Remaining.Contains(index)) < TaskFailures.MaxDeaths;
+
+        foreach (var overdue in shard.Assignments.Where(active => active.Holder != silo && IsOverdue(active)))
+        {
+            // The holder may have crashed on one of these tasks, so this silo takes only one of them at a time.
+            var isHelping = shard.Assignments.Any(
+                active => active.Holder == silo && !active.Remaining.IsDisjointFrom(overdue.Remaining));
+            if (!isHelping && overdue.Remaining.Indices.Reverse().FirstOrDefault(MayHedge, -1) is >= 0 and var index)
+            {
+                yield return new TaskOffer(shard, [index], overdue);
+            }
+        }
+    }
+
+    private IEnumerable<TaskOffer> Batch(SiloSession silo, OpenShard shard, IEnumerable<int> indices) =>
+        indices.ToArray() is [_, ..] tasks
+            ? tasks.Chunk(GetBatchSize(silo, shard)).Select(batch => new TaskOffer(shard, batch))
+            : [];
+
+    /// <summary>Returns the number of tasks per assignment. It shrinks near the end, so that no worker idles.</summary>
+    private int GetBatchSize(SiloSession silo, OpenShard shard)
+    {
+        var seconds = silo.GetDurations(shard).Mean ?? AssignmentSeconds;
+        var workers = tracker.Silos.Values.Sum(session => session.Workers);
+        var halfShare = ledger.OpenCells / (2.0 * Math.Max(1, workers));
+        return (int)Math.Clamp(Math.Min(AssignmentSeconds / seconds, halfShare), 1, Shard.Capacity);
+    }
+
+    /// <summary>Returns the longest recent time for a task on a silo or, failing that, on the fastest silo.</summary>
+    private double? EstimateSeconds(SiloSession? silo, OpenShard shard) => (shard.Case?.Paths ?? 1)
+        * (silo?.GetDurations(shard).Max ?? tracker.Silos.Values.Min(session => session.GetDurations(shard).Max));
+
+    private double GetDeadlineSeconds(SiloSession? silo, OpenShard shard) => EstimateSeconds(silo, shard) is { } seconds
+        ? Math.Max(MinDeadlineSeconds, DeadlineFactor * seconds)
+        : double.PositiveInfinity;
+
+    private bool HasMemory(SiloSession silo) => silo.Request?.WorkerBytes >= campaign.Size.WorkerBytes;
+
+    /// <summary>Returns the members that take tasks. At the start, every member is expected to.</summary>
+    private List<string> FindCapableSilos(TimeSpan patience)
+    {
+        bool IsCapable(string name) => tracker.Silos.GetValueOrDefault(name) is { Request: not null } silo
+            ? silo.Workers > 0 && HasMemory(silo) && silo.SinceSeen < patience
+            : services.Time.GetElapsedTime(_startedAt) < patience;
+
+        return [.. services.Runtime.ActiveSilos.Except(ledger.FaultySilos).Where(IsCapable)];
+    }
+}

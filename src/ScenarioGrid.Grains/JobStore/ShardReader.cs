@@ -1,0 +1,66 @@
+using System.Globalization;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Grains.JobStore;
+
+/// <summary>The reader of a campaign's stored shards and results. Only the coordinator writes them.</summary>
+internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
+{
+    private const int PageSize = 64;
+
+    /// <summary>Reads the records of shards. A shard without any result gets a new record.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<ShardRecord[]> ReadRecordsAsync(params long[] shards)
+    {
+        var stored = await store.ReadAsync(Array.ConvertAll(shards, shard => StoreKeys.Shard(campaign.Id, shard)));
+        return [.. shards.Zip(stored, (shard, entry) => entry.Value is { } bytes
+            ? ShardRecord.Read(bytes)
+            : CreateRecord(shard))];
+    }
+
+    /// <summary>Reads the latest result of each task of a shard. Missing and damaged results are null.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<CellResult?[]> ReadResultsAsync(long shard)
+    {
+        var results = new CellResult?[CountTasks(shard)];
+        var firstCell = Math.Max(0, shard) * Shard.Capacity;
+        var entries = new StoreEntries([], Next: 0);
+        do
+        {
+            entries = await store.GetEntriesAsync(StoreKeys.Results(campaign.Id, shard), entries.Next, PageSize);
+            foreach (var result in entries.Values.SelectMany(PackedResults.ReadOrEmpty))
+            {
+                var index = result.Cell - firstCell;
+                if (index >= 0 && index < results.Length)
+                {
+                    results[index] = result;
+                }
+            }
+        }
+        while (entries.Values.Length == PageSize);
+
+        return results;
+    }
+
+    /// <summary>Returns the effects that delete the campaign's stored cases.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<StoreEffect[]> PrepareDeletionOfCasesAsync()
+    {
+        var id = campaign.Id;
+        var keys = (await store.GetMembersAsync(StoreKeys.Cases(id)))
+            .Select(member => long.Parse(member, CultureInfo.InvariantCulture))
+            .SelectMany(shard => new[] { StoreKeys.Shard(id, shard), StoreKeys.Results(id, shard) });
+        return [.. keys.Append(StoreKeys.Cases(id)).Select(key => new StoreEffect.Delete(key))];
+    }
+
+    private int CountTasks(long shard) => shard < 0 ? 1 : Shard.CountCells((int)shard, campaign.Cells);
+
+    private ShardRecord CreateRecord(long shard)
+    {
+        var firstKey = shard < 0 ? shard : Shard.FirstCell((int)shard);
+        var sample = Enumerable.Range(0, CountTasks(shard)).Where(
+            index => ReplicaVerification.IsSampled(campaign.ContentHash, firstKey + index, campaign.VerifiedShare));
+        return new ShardRecord(CountTasks(shard), sample);
+    }
+}

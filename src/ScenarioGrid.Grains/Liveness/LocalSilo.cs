@@ -1,0 +1,91 @@
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Liveness;
+
+/// <summary>The identity of this silo and the activity of its workers.</summary>
+/// <param name="name">The silo's address and a number that changes at every restart.</param>
+/// <param name="workers">The number of workers.</param>
+/// <param name="engine">The silo's <see cref="ClusterVersion"/>.</param>
+/// <param name="fence">The silo's fence.</param>
+/// <param name="time">The clock.</param>
+public sealed class LocalSilo(string name, int workers, string engine, SiloFence fence, TimeProvider time)
+{
+    /// <summary>The time constant of the moving average of the throughput.</summary>
+    private const double ThroughputSeconds = 5;
+
+    private readonly string?[] _activities = new string?[workers];
+    private readonly Lock _lock = new();
+    private readonly long _startedAt = time.GetTimestamp();
+    private long _lastProgress = time.GetTimestamp();
+    private long _finishedTasks;
+    private double _throughput;
+    private int _coordinators;
+
+    /// <summary>The silo's address and a number that changes at every restart.</summary>
+    public string Name => name;
+
+    /// <summary>The silo's <see cref="ClusterVersion"/>.</summary>
+    public string Engine => engine;
+
+    /// <summary>The number of workers.</summary>
+    public int Workers => _activities.Length;
+
+    /// <summary>The memory that each worker may use, in bytes.</summary>
+    public long WorkerBytes { get; init; } = long.MaxValue;
+
+    /// <summary>The fence that stops this silo from taking work.</summary>
+    public SiloFence Fence => fence;
+
+    /// <summary>True once the silo has been asked to shut down.</summary>
+    public bool IsDraining { get; private set; }
+
+    /// <summary>True while this silo hosts the coordinator of a running campaign.</summary>
+    public bool IsCoordinating => Volatile.Read(ref _coordinators) > 0;
+
+    /// <summary>The number of workers that have an assignment.</summary>
+    public int BusyWorkers => _activities.Count(activity => activity is not null);
+
+    /// <summary>The time since a busy worker last finished a time slice, or zero if no worker is busy.</summary>
+    public TimeSpan SinceProgress => BusyWorkers == 0 ? TimeSpan.Zero : time.GetElapsedTime(_lastProgress);
+
+    private double Throughput =>
+        _throughput * Math.Exp(-time.GetElapsedTime(_lastProgress).TotalSeconds / ThroughputSeconds);
+
+    /// <summary>Stops the silo from taking further tasks.</summary>
+    public void Drain() => IsDraining = true;
+
+    /// <summary>Records that a worker has started or finished a time slice.</summary>
+    /// <param name="worker">The worker's number.</param>
+    /// <param name="activity">The task that it computes next, or null if it is idle.</param>
+    /// <param name="tasks">The number of tasks that it has finished.</param>
+    /// <param name="pathTicks">The number of path-ticks that it has computed.</param>
+    public void ReportProgress(int worker, string? activity, int tasks = 0, long pathTicks = 0)
+    {
+        lock (_lock)
+        {
+            _activities[worker] = activity;
+            _finishedTasks += tasks;
+            _throughput = Throughput + pathTicks / ThroughputSeconds;
+            _lastProgress = time.GetTimestamp();
+        }
+    }
+
+    /// <summary>Records that a coordinator has started (1) or stopped (-1) on this silo.</summary>
+    internal void AddCoordinators(int change) => Interlocked.Add(ref _coordinators, change);
+
+    /// <summary>Returns the state that operators see.</summary>
+    /// <param name="storeNowMs">The store's clock.</param>
+    internal SiloSummary Summarise(long storeNowMs)
+    {
+        var state = (fence.IsFenced, IsDraining) switch
+        {
+            (true, _) => "fenced",
+            (false, true) => "draining",
+            _ => SiloSummary.Working,
+        };
+        var startedMs = storeNowMs - (long)time.GetElapsedTime(_startedAt).TotalMilliseconds;
+        var slots = Array.ConvertAll(_activities, activity => activity ?? "idle");
+        var host = $"{Environment.MachineName}/{Environment.ProcessId}";
+        return new SiloSummary(name, engine, startedMs, ReportAgeMs: 0, state, _finishedTasks, Throughput, slots, host);
+    }
+}

@@ -1,0 +1,189 @@
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Coordination;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Scheduling;
+
+/// <summary>One silo's work on one campaign. It takes tasks from the coordinator for all its workers at once.</summary>
+internal sealed class CoordinatorLink : IDisposable
+{
+    /// <summary>The longest time between requests while no worker is free.</summary>
+    private static readonly TimeSpan MaxRequestInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The time without a response after which a warning is logged.</summary>
+    private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(4);
+
+    private readonly CampaignRecord _campaign;
+    private readonly WorkerServices _services;
+    private readonly string _scenarioPrefix;
+    private readonly WakeSignal _wake;
+    private readonly WorkerPool.Share _share;
+    private readonly ResultOutbox _outbox;
+    private readonly CancellationTokenSource _closing = new();
+    private readonly CancellationToken _closed;
+    private readonly Dictionary<int, IScenarioGrain> _scenarios = [];
+
+    /// <summary>The assignments that are running, or whose outcomes are not yet acknowledged.</summary>
+    private readonly Dictionary<long, (AssignmentRun Run, Task Reported)> _held = [];
+
+    /// <summary>The number of assignments that the coordinator last said it has for this silo.</summary>
+    private int _ready;
+    private long _lastResponse;
+    private bool _hasWarned;
+    private volatile bool _mustHandBack;
+
+    public CoordinatorLink(CampaignRecord campaign, WorkerServices services)
+    {
+        _campaign = campaign;
+        _services = services;
+        _scenarioPrefix = FormattableString.Invariant($"{campaign.Id}/{services.Silo.Name}/{services.NextSequence()}");
+        _closed = _closing.Token;
+        _wake = new WakeSignal(services.Time);
+        _share = services.Pool.Join(campaign, _wake);
+        _outbox = new ResultOutbox(campaign.GetCoordinatorKey(), services, _closed);
+        _lastResponse = services.Time.GetTimestamp();
+    }
+
+    /// <summary>Works until the campaign ends, the silo has drained or the link is disposed.</summary>
+    public async Task RunAsync()
+    {
+        _ = _outbox.RunAsync();
+        var continues = true;
+        while (continues && !_closed.IsCancellationRequested)
+        {
+            continues = await TakeAsync(await ClaimWorkersAsync());
+        }
+
+        _services.Pool.Leave(_share);
+        Withdraw(_held.Keys);
+        await Task.WhenAll(_held.Values.Select(held => held.Reported));
+        foreach (var scenario in _scenarios.Values)
+        {
+            scenario.End().Ignore();
+        }
+    }
+
+    /// <summary>Gives up the running tasks, so that they are not blamed when the silo stops.</summary>
+    public void HandBack()
+    {
+        _mustHandBack = true;
+        _wake.Set();
+    }
+
+    public void Dispose()
+    {
+        _closing.Cancel();
+        _closing.Dispose();
+    }
+
+    private async Task<int[]> ClaimWorkersAsync()
+    {
+        var start = _services.Time.GetTimestamp();
+        while (true)
+        {
+            foreach (var id in _held.Keys.Where(id => _held[id].Run.IsReported).ToList())
+            {
+                _held.Remove(id);
+            }
+
+            // Results that cannot be reported must not accumulate.
+            var silo = _services.Silo;
+            var takesTasks = !silo.IsDraining && !silo.Fence.IsFenced && _held.Count <= 3 * silo.Workers;
+            _services.Pool.SetDemand(_share, takesTasks ? _ready : 0);
+            var workers = _services.Pool.Claim(_share);
+            var remaining = MaxRequestInterval - _services.Time.GetElapsedTime(start);
+            var mustCall = silo.IsDraining ? _held.Count == 0 || _mustHandBack : _ready == 0;
+            if (workers.Length > 0 || mustCall || remaining <= TimeSpan.Zero || _closed.IsCancellationRequested)
+            {
+                return workers;
+            }
+
+            await _wake.WaitAsync(remaining, _closed);
+        }
+    }
+
+    /// <summary>Makes one request and starts its assignments. Returns false if no further request is needed.</summary>
+    private async Task<bool> TakeAsync(int[] workers)
+    {
+        var silo = _services.Silo;
+        Assignment[] held = _mustHandBack ? [] : [.. _held.Values.Select(entry => entry.Run.Assignment)];
+        var request = new TakeRequest(silo.Name, _services.NextSequence(), workers.Length, held)
+        {
+            Workers = silo.IsDraining ? 0 : silo.Workers,
+            WorkerBytes = silo.WorkerBytes,
+
+            // A request waits only without workers, which other campaigns can use in the meantime.
+            WaitsForTasks = _ready == 0 && !silo.IsDraining,
+        };
+        var response = await TryCallAsync(request);
+        var assignments = response?.Assignments ?? [];
+        _ready = response?.Ready ?? 0;
+        _services.Pool.SetDemand(_share, _ready);
+        foreach (var unused in workers.Skip(assignments.Length))
+        {
+            _services.Pool.Release(_share, unused);
+        }
+
+        if (response is null)
+        {
+            await _services.PauseAsync(RetryDelay, _closed);
+            return true;
+        }
+
+        Withdraw(response.Withdrawn);
+        foreach (var (worker, assignment) in workers.Zip(assignments))
+        {
+            var run = new AssignmentRun(_campaign, assignment, worker, _outbox, _services);
+            _held[assignment.Id] = (run, RunAsync(run, worker));
+        }
+
+        return !response.HasEnded && request is not { Workers: 0, Held: [] };
+    }
+
+    private async Task<TakeResponse?> TryCallAsync(TakeRequest request)
+    {
+        try
+        {
+            _closed.ThrowIfCancellationRequested();
+            var response = await _services.Runtime
+                .CallCoordinator(_campaign.GetCoordinatorKey(), grain => grain.Take(request)).WaitAsync(_closed);
+            _lastResponse = _services.Time.GetTimestamp();
+            _hasWarned = false;
+            return response;
+        }
+        catch (Exception e)
+        {
+            var isOverdue = _services.Time.GetElapsedTime(_lastResponse) > WarnAfter;
+            if (isOverdue && !_hasWarned && !_closed.IsCancellationRequested)
+            {
+                _hasWarned = true;
+                _services.Log.LogWarning(
+                    "the coordinator of {Campaign} does not respond: {Problem}", _campaign.Id, e.Message);
+            }
+
+            return null;
+        }
+    }
+
+    private async Task RunAsync(AssignmentRun run, int worker)
+    {
+        var start = _services.Time.GetTimestamp();
+        var scenario = _services.Runtime.GetScenario(FormattableString.Invariant($"{_scenarioPrefix}#{worker}"));
+        _scenarios[worker] = scenario;
+        await run.ComputeAsync(scenario, _closed);
+        var stored = _outbox.FlushAsync();
+        _services.Pool.Release(_share, worker, _services.Time.GetElapsedTime(start));
+        await stored;
+        run.IsReported = true;
+        _wake.Set();
+    }
+
+    private void Withdraw(IEnumerable<long> ids)
+    {
+        foreach (var id in ids.Where(_held.ContainsKey))
+        {
+            _held[id].Run.IsWithdrawn = true;
+        }
+    }
+}
