@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Orleans.Core;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;

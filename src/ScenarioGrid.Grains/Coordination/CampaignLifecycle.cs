@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;

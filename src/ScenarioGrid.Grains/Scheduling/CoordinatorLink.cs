@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.JobStore;
