@@ -10,7 +10,7 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: silo}
 ---
-# Scales on queue depth, the number of waiting cells across all campaigns. The Prometheus adapter serves this metric to
+# Scales on the ready and running tasks per worker, in every phase. The Prometheus adapter serves this metric to
 # Kubernetes (deploy/prometheus/adapter.yaml). Without the adapter, the number of silos does not change.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -27,9 +27,9 @@ spec:
   metrics:
     - type: External
       external:
-        metric: {name: scenariogrid_queue_cells}
-        # Waiting cells per silo. The time per cell depends on the campaign. See "Sizing" in docs/operations.md.
-        target: {type: AverageValue, averageValue: "2000"}
+        metric: {name: scenariogrid_task_load}
+        # Tasks per worker. The time per task depends on the campaign. See "Sizing" in docs/operations.md.
+        target: {type: AverageValue, averageValue: "4"}
   behavior:
     scaleUp:
       stabilizationWindowSeconds: 30

@@ -37,7 +37,7 @@ spec:
       serviceAccountName: silo
       automountServiceAccountToken: true
       enableServiceLinks: false
-      # A silo keeps working for at most 10 s after SIGTERM. It uses the rest to release leases and leave the cluster.
+      # A silo keeps working for at most 10 s after SIGTERM. It uses the rest to hand tasks back and leave the cluster.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true

@@ -41,21 +41,21 @@ groups:
         # The counters do not exist until the first work is done, so "== 0" would miss a stall from the start.
         expr: >-
           max(scenariogrid_campaigns_running) > 0
-          unless sum(rate(scenariogrid_cells_total[10m])) > 0
+          unless sum(rate(scenariogrid_tasks_total[10m])) > 0
           unless sum(rate(scenariogrid_path_ticks_total[10m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: Campaigns are running, but no cell has been completed for ten minutes.
+          summary: Campaigns are running, but no task has been completed for ten minutes.
           runbook: docs/operations.md#stalled
       - alert: ScenarioGridIdleWorkers
         expr: >-
-          max(scenariogrid_queue_cells) > 2 * sum(scenariogrid_workers)
+          max(scenariogrid_tasks_ready) > 2 * sum(scenariogrid_workers)
           and sum(scenariogrid_workers_busy) < 0.5 * sum(scenariogrid_workers)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Cells are queued while more than half of the workers are idle.
+          summary: Tasks are ready while more than half of the workers are idle.
           runbook: docs/operations.md#idle-workers
       - alert: ScenarioGridConflict
         expr: sum(scenariogrid_conflicts_total) > 0
@@ -80,18 +80,18 @@ groups:
           runbook: docs/operations.md#stuck-threads
       - alert: ScenarioGridReexecution
         expr: >-
-          sum(rate(scenariogrid_reexecutions_total[15m])) > 0.03 * sum(rate(scenariogrid_cells_total[15m]))
+          sum(rate(scenariogrid_reexecutions_total[15m])) > 0.03 * sum(rate(scenariogrid_tasks_total[15m]))
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: More than 3 % of cells are being computed again.
+          summary: More than 3 % of tasks are being computed again.
           runbook: docs/operations.md#re-execution
       - alert: ScenarioGridHedging
-        expr: sum(rate(scenariogrid_hedges_total[10m])) > 0.05 * sum(rate(scenariogrid_leases_total[10m]))
+        expr: sum(rate(scenariogrid_hedges_total[10m])) > 0.05 * sum(rate(scenariogrid_assignments_total[10m]))
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: More than 5 % of leases are also given to a second worker. A silo may be slow or unreachable.
+          summary: More than 5 % of assignments are also given to a second worker. A silo may be slow or unreachable.
           runbook: docs/operations.md#hedging
       - alert: ScenarioGridZombie
         expr: >-
@@ -99,14 +99,14 @@ groups:
           or sum by (instance) (scenariogrid_stale_commits_total unless scenariogrid_stale_commits_total offset 10m) > 0
         labels: {severity: info}
         annotations:
-          summary: Silo {{ $labels.instance }} submitted results for a lease it had lost. They were rejected.
+          summary: Silo {{ $labels.instance }} rejected results from an evicted or faulty silo.
           runbook: docs/operations.md#zombie
       - alert: ScenarioGridQueueDeep
-        expr: max(scenariogrid_queue_cells) > 4e6
+        expr: max(scenariogrid_tasks_ready) > 4e6
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanize }} cells are queued. Submissions are rejected above five million."
+          summary: "{{ $value | humanize }} tasks are ready. Submissions are rejected above five million cells."
           runbook: docs/operations.md#queue-deep
       - alert: ScenarioGridMonitorFailing
         # The states are 0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error, 7 paused and

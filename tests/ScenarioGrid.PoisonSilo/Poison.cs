@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -39,6 +40,10 @@ public sealed class Poison(Poison.Parameters p) : Component
         /// <summary>The level at which the component loops forever, or 0 for never.</summary>
         [Bounds(0, 1e9)]
         public Quantity<Number> Endless { get; init; } = new(0);
+
+        /// <summary>The level at which the component kills its process, or 0 for never.</summary>
+        [Bounds(0, 1e9)]
+        public Quantity<Number> Crashes { get; init; } = new(0);
     }
 
     public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
@@ -69,6 +74,12 @@ public sealed class Poison(Poison.Parameters p) : Component
         if (IsAt(p.Leaks))
         {
             Held.Span[path] += 1;
+        }
+
+        if (IsAt(p.Crashes))
+        {
+            using var process = Process.GetCurrentProcess();
+            process.Kill();
         }
 
         while (IsAt(p.Endless))

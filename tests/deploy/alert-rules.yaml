@@ -12,9 +12,9 @@ tests:
       - {series: 'scenariogrid_fenced', values: 0x30}
       - {series: 'scenariogrid_stuck_threads', values: 0x30}
       - {series: 'scenariogrid_campaigns_running', values: 1x30}
-      - {series: 'scenariogrid_queue_cells', values: 100x30}
-      - {series: 'scenariogrid_cells_total', values: 0+100x30}
-      - {series: 'scenariogrid_leases_total', values: 0+100x30}
+      - {series: 'scenariogrid_tasks_ready', values: 100x30}
+      - {series: 'scenariogrid_tasks_total', values: 0+100x30}
+      - {series: 'scenariogrid_assignments_total', values: 0+100x30}
       - {series: 'scenariogrid_hedges_total', values: 0+1x30}
       - {series: 'scenariogrid_reexecutions_total', values: 0+1x30}
       - {series: 'scenariogrid_store_failures_total', values: 2x30}
@@ -89,7 +89,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'scenariogrid_campaigns_running', values: 1x30}
-      - {series: 'scenariogrid_cells_total', values: 0+1x9 9x20}
+      - {series: 'scenariogrid_tasks_total', values: 0+1x9 9x20}
       - {series: 'scenariogrid_path_ticks_total', values: 0+100x9 900x20}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridStalled", alertstate="firing"})
@@ -108,7 +108,7 @@ tests:
     input_series:
       - {series: 'scenariogrid_workers', values: 4x30}
       - {series: 'scenariogrid_workers_busy', values: 1x30}
-      - {series: 'scenariogrid_queue_cells', values: 100x30}
+      - {series: 'scenariogrid_tasks_ready', values: 100x30}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridIdleWorkers", alertstate="firing"})
         eval_time: 30m
@@ -148,7 +148,7 @@ tests:
   - name: Cells are computed again
     interval: 1m
     input_series:
-      - {series: 'scenariogrid_cells_total', values: 0+100x30}
+      - {series: 'scenariogrid_tasks_total', values: 0+100x30}
       - {series: 'scenariogrid_reexecutions_total', values: 0+4x30}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridReexecution", alertstate="firing"})
@@ -157,7 +157,7 @@ tests:
   - name: Leases are hedged
     interval: 1m
     input_series:
-      - {series: 'scenariogrid_leases_total', values: 0+100x30}
+      - {series: 'scenariogrid_assignments_total', values: 0+100x30}
       - {series: 'scenariogrid_hedges_total', values: 0+6x30}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridHedging", alertstate="firing"})
@@ -182,7 +182,7 @@ tests:
   - name: The queue is nearly full
     interval: 1m
     input_series:
-      - {series: 'scenariogrid_queue_cells', values: 4500000x30}
+      - {series: 'scenariogrid_tasks_ready', values: 4500000x30}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridQueueDeep", alertstate="firing"})
         eval_time: 30m

@@ -14,6 +14,7 @@ require_namespaces
 check() { if "${@:2}"; then echo "ok   $1"; else record_failure "$1"; fi; }
 not() { ! "$@"; }
 reaches() { ip netns exec "$net-$1" ping -c 1 -W 1 -q "$2" >/dev/null; }
+reaches_store() { ip netns exec "$net-$1" timeout 1 redis-cli -h "$hub_ip" ping >/dev/null; }
 ping_from() { ip netns exec "$net-$1" ping -c "$3" -i 0.02 -W 1 -q "$2"; }
 loss_percent() { ping_from 1 "$(silo_ip 2)" 200 | sed -n 's/.* \([0-9.]*\)% packet loss.*/\1/p'; }
 round_trip_ms() { ping_from 1 "$(silo_ip 2)" 50 | sed -n 's|^rtt[^=]*= [^/]*/\([^.]*\).*|\1|p'; }
@@ -42,6 +43,10 @@ check "10 % of the frames are lost each way" between "$(loss_percent)" 10 30
 restore_network
 
 store_up
+isolate_from_store 2
+check "a silo that is isolated from the store does not reach it" not reaches_store 2
+check "its peers still reach it and the store" eval 'reaches 1 $two && reaches_store 1'
+restore_network
 store set key kept >/dev/null
 store_kill
 check "a killed store does not respond" not store_responds

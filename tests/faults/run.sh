@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs one fault case against real silo processes in network namespaces and a real Redis.
-# usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F26; SEED selects the target silos and the timing
+# usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F30; SEED selects the target silos and the timing
+#   An odd SEED aims the fault at the coordinator, and an even one at another silo.
 #   FAULTS_CELLS=800   number of cells in the reference campaign (a multiple of 100; default 5000)
 #   FAULTS_ENOUGH_SECONDS=35   halves the paths if a single process then still needs this long for the campaign
 #   FAULTS_LOGS=DIR    keeps the logs of the silos, the store and the client in DIR
@@ -12,7 +13,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
 # Columns: case, maximum stall (time without a completed cell, s), maximum re-executed cells (a count or a share),
 # minimum throughput after the fault (% of that before it), timeout (s). A dash means that the shared checks do not
-# apply that bound.
+# apply that bound. The loss of the coordinator may stall a campaign for longer (see lib/target.sh).
 bounds='
 F00     5        0                  -             900
 F01     5        -                  60            600
@@ -41,12 +42,16 @@ F23     -        -                  -             900
 F24     -        -                  -             600
 F25     -        -                  -             2400
 F26     -        -                  -             400
+F27     15       -                  -             300
+F28     6        -                  -             300
+F29     15       -                  -             300
+F30     -        -                  -             300
 '
 
 case_id=${1:-}
 seed=${2:-1}
 read -r _ stall_bound reexec_bound rate_bound case_seconds < <(grep "^${case_id:-none} " <<<"$bounds") ||
-  { echo "usage: tests/faults/run.sh F00..F26 [SEED]" >&2; exit 64; }
+  { echo "usage: tests/faults/run.sh F00..F30 [SEED]" >&2; exit 64; }
 [[ $seed =~ ^[0-9]+$ ]] || { echo "SEED must be a non-negative integer" >&2; exit 64; }
 RANDOM=$seed
 cells=${FAULTS_CELLS:-5000}
@@ -56,7 +61,7 @@ silos=$((cells < 2000 ? 2 : 3))
 work=$(mktemp -d "${TMPDIR:-/tmp}/faults.XXXXXX")
 stall=0 hash=none note=
 
-for script in tools process net store inject silo campaign report end; do . "tests/faults/lib/$script.sh"; done
+for script in tools process net store inject silo campaign target report end; do . "tests/faults/lib/$script.sh"; done
 for script in tests/faults/cases/*.sh; do . "$script"; done
 
 trap cleanup EXIT
@@ -77,12 +82,14 @@ require_binaries
 export SCENARIOGRID_SHARING_MEGABYTES=96
 # A bound on the throughput assumes that all cells take equally long, which replayed work does not.
 [ "$rate_bound" = - ] || SCENARIOGRID_SHARING_MEGABYTES=0
+# With replayed work, a small campaign would end before these cases have injected their faults.
+case $case_id in F02 | F06 | F12 | F22 | F27 | F28 | F29) SCENARIOGRID_SHARING_MEGABYTES=0 ;; esac
 write_reference_campaign
 [ -z "${FAULTS_ENOUGH_SECONDS:-}" ] || shorten_reference_campaign "$FAULTS_ENOUGH_SECONDS"
 create_operator_token
 case $case_id in
   # These cases check their results in another way.
-  F20 | F23 | F24 | F26) expected_hash=any ;;
+  F20 | F23 | F24 | F26 | F29 | F30) expected_hash=any ;;
   *) expected_hash=$(reference_hash) || { echo "$expected_hash"; exit 1; } ;;
 esac
 # A shell error inside the case aborts the whole command group, which leaves $case_finished empty.

@@ -30,7 +30,9 @@ internal sealed class ClusterProgress(Terminal terminal)
         var text = $"cells {FormatProgress(status, silos)}";
         terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
         {
-            Step = FormatState(status.State),
+            Step = status is { State: CampaignState.Auditing, Tasks: { } tasks }
+                ? tasks.Step
+                : FormatState(status.State),
             IsLoggedByDefault = true,
         });
     }
@@ -100,8 +102,10 @@ internal sealed class ClusterProgress(Terminal terminal)
         var count = silos is null ? "" : Invariant($"  {silos} {noun}");
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
         var state = status.State == CampaignState.Running ? "" : $"  {FormatState(status.State)}";
-        return Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}") + rate + eta + count
-            + failed + state;
+        var cells = Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
+        return status is { State: CampaignState.Auditing, Tasks: not null }
+            ? $"{cells}  {status.DescribeTasks()}{count}{failed}"
+            : cells + rate + eta + count + failed + state;
     }
 
     private sealed record Sample(TimeSpan At, long Done, long PathTicks);

@@ -33,6 +33,9 @@ public sealed record CampaignDocument(
     DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Undecided, RunStatus Status,
     string? Layout = null) : ApiDocument
 {
+    /// <summary>The ready and running tasks, or null if the campaign has ended.</summary>
+    public TaskProgress? Tasks { get; init; }
+
     /// <summary>Creates the document for a status.</summary>
     public static CampaignDocument From(CampaignStatus status)
     {
@@ -41,13 +44,19 @@ public sealed record CampaignDocument(
         return new(
             status.Campaign, status.Owner, status.State, status.Cells, status.Done, status.Failed, status.Counts,
             status.Reason, status.ResultHash, submitted, ended, status.Engine, status.Priority, status.Passing,
-            status.Undecided, status.Status, status.Layout);
+            status.Undecided, status.Status, status.Layout)
+        {
+            Tasks = status.Tasks,
+        };
     }
 
     /// <summary>Converts the document back to a status.</summary>
     public CampaignStatus ToStatus() => new(
         Campaign, Owner, State, Cells, Done, Failed, Counts, Reason, ResultHash, Submitted.ToUnixTimeMilliseconds(),
-        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status, Layout);
+        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status, Layout)
+    {
+        Tasks = Tasks,
+    };
 }
 
 /// <summary>A list of campaigns, newest first.</summary>

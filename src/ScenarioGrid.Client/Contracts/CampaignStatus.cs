@@ -79,4 +79,17 @@ public sealed record CampaignStatus(
 
     /// <summary>True if the campaign is completed or cancelled.</summary>
     public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;
+
+    /// <summary>Returns the current step and its tasks as text. It is empty if the campaign has ended.</summary>
+    public string DescribeTasks()
+    {
+        if (Tasks is not { } tasks)
+        {
+            return "";
+        }
+
+        var cases = Counts.GetValueOrDefault(CounterNames.Cases);
+        var finished = cases > 0 ? FormattableString.Invariant($", {cases} finished after the sweep") : "";
+        return FormattableString.Invariant($"{tasks.Step}: {tasks.Running} running, {tasks.Ready} ready{finished}");
+    }
 }

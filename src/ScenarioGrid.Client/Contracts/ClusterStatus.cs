@@ -3,14 +3,15 @@ namespace ScenarioGrid.Client.Contracts;
 /// <summary>A summary of the cluster's state.</summary>
 /// <param name="Silos">The silos, ordered by name.</param>
 /// <param name="Running">Number of active campaigns: those that are running or being audited.</param>
-/// <param name="CellsWaiting">Number of cells without a result in all active campaigns.</param>
+/// <param name="TasksReady">Number of tasks that wait for a worker, in all active campaigns.</param>
+/// <param name="TasksRunning">Number of tasks that workers are computing.</param>
 /// <param name="StoreMs">The store's clock, in milliseconds since 1970.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.ClusterStatus")]
 [Immutable]
 public sealed record ClusterStatus(
-    [property: Id(0)] SiloSummary[] Silos, [property: Id(1)] int Running, [property: Id(2)] long CellsWaiting,
-    [property: Id(3)] long StoreMs)
+    [property: Id(0)] SiloSummary[] Silos, [property: Id(1)] int Running, [property: Id(2)] long TasksReady,
+    [property: Id(4)] int TasksRunning, [property: Id(3)] long StoreMs)
 {
     /// <summary>
     /// Load imbalance: the throughput of the busiest working silo divided by the mean of all working silos.

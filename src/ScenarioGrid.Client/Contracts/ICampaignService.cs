@@ -71,7 +71,7 @@ public interface ICampaignService
 
     /// <summary>
     /// Returns a page of a campaign's log, starting at a position. The log records events such as acceptance, hedged
-    /// leases, quarantined cells and completion.
+    /// tasks, quarantined cells and completion.
     /// </summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("Log")]

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>The state of a silo according to its latest heartbeat. See <see cref="SiloSummary"/>.</summary>
+/// <summary>The state of a silo according to its latest report. See <see cref="SiloSummary"/>.</summary>
 public sealed record SiloDocument(
     string Silo, string Engine, DateTimeOffset Started, long ReportAgeMs, string State, long Cells,
     double PathTicksPerSecond, string[] Slots, string Host)

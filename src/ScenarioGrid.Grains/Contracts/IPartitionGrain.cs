@@ -5,8 +5,8 @@ namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>One partition of a scenario that runs on several silos. It steps the instances that it owns.</summary>
 /// <remarks>
-/// The grain's key consists of the scenario grain's key, the lease's fencing token, the number of times that the
-/// lease's partitions were assigned to silos before, and the numbers of the partition and the replica. The state exists
+/// The grain's key consists of the scenario grain's key, the assignment's id, the number of times that its
+/// partitions were assigned to silos before, and the numbers of the partition and the replica. The state exists
 /// only in the memory of one silo, so a reactivated grain throws <see cref="GridErrorCode.PartitionLost"/>. Only
 /// <see cref="GridErrorCode.ScenarioFault"/> indicates an error in the cell. All other errors are infrastructure
 /// failures.

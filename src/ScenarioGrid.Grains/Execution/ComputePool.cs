@@ -15,7 +15,7 @@ public sealed class ComputePool : IDisposable
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Time for which a thread is kept for the next time slice or lease of the work that last used it. It covers the
+    /// Time for which a thread is kept for the next time slice or task of the work that last used it. It covers the
     /// grain calls and store operations in between.
     /// </summary>
     private static readonly TimeSpan ReservationTime = TimeSpan.FromMilliseconds(50);

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Grains.Execution;
 
-/// <summary>The silos that have failed while they hosted partitions of one lease.</summary>
+/// <summary>The silos that have failed while they hosted partitions of one assignment.</summary>
 internal sealed class PartitionFailures
 {
     /// <summary>The silos that get no further partitions.</summary>

@@ -176,9 +176,10 @@ internal sealed class CampaignService(
             var active = await campaigns.ListAsync(isActive: true);
             var now = await store.GetTimeAsync();
             var silos = await cluster.GetAsync(TimeSpan.Zero);
+            var progress = await campaigns.GetProgressAsync(active);
             return new ClusterStatus(
                 [.. silos.Select(report => report.Summary)], active.Count,
-                (await campaigns.GetBacklogAsync(active)).Cells, now);
+                progress.Sum(tasks => tasks.Ready), progress.Sum(tasks => tasks.Running), now);
         });
     }
 

@@ -30,6 +30,9 @@ public sealed record RunListItem(
     /// <summary>The estimated remaining time of a run in progress, at its average rate so far.</summary>
     public double? SecondsLeft { get; init; }
 
+    /// <summary>The current step and the tasks of a run in progress on a cluster, or an empty string.</summary>
+    public string Tasks { get; init; } = "";
+
     /// <summary>The user who submitted the run to a cluster. It is empty for a local run.</summary>
     public string Owner { get; init; } = "";
 

@@ -30,7 +30,7 @@ internal sealed class RedisSafetyMonitor(
         }
         catch (Exception e) when (RedisErrors.IsRedisError(e))
         {
-            // The heartbeat service logs the outage.
+            // The store monitor logs the outage.
             return;
         }
 

@@ -127,6 +127,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         {
             Owner = status.Owner, Status = status.Status, DisputedCells = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
+            Tasks = status.DescribeTasks(),
         };
         return new RunSnapshot(summary, FormattableString.Invariant(
             $"{state}-{status.Done}-{status.Failed}-{status.DisputedCells}-{status.ResultHash}"));

@@ -28,7 +28,8 @@ public sealed class ClusterView(
         ($"{cluster.Silos.Count(silo => silo.State == "working")} of {cluster.Silos.Length}", "silos working"),
         ($"{BusyWorkers.Count} of {ResponsiveSilos.Sum(silo => silo.Slots.Length)}", "workers busy"),
         (FormatRate(ResponsiveSilos.Sum(silo => silo.PathTicksPerSecond)), "path-ticks per second"),
-        (FormattableString.Invariant($"{cluster.CellsWaiting:N0}"), "cells pending"),
+        (FormattableString.Invariant($"{cluster.TasksReady:N0}"), "tasks ready"),
+        (FormattableString.Invariant($"{cluster.TasksRunning:N0}"), "tasks running"),
     ];
 
     public IEnumerable<SiloRow> Silos => cluster.Silos.Select(CreateSiloRow);
@@ -56,7 +57,7 @@ public sealed class ClusterView(
         Workers = $"{silo.Slots.Count(worker => worker != IdleWorker)} of {silo.Slots.Length}",
         Throughput = FormatRate(silo.PathTicksPerSecond),
         CellsDone = FormattableString.Invariant($"{silo.Cells:N0}"),
-        HeartbeatAge = RunStatusView.FormatDuration(silo.ReportAgeMs / 1000.0),
+        ReportAge = RunStatusView.FormatDuration(silo.ReportAgeMs / 1000.0),
         Uptime = RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.StartedMs) / 1000.0),
     };
 
@@ -77,7 +78,7 @@ public sealed class ClusterView(
 
         public required string CellsDone { get; init; }
 
-        public required string HeartbeatAge { get; init; }
+        public required string ReportAge { get; init; }
 
         public required string Uptime { get; init; }
     }

@@ -28,6 +28,8 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
 
     public string Progress => FormattableString.Invariant($"{run.Done:N0} of {run.Cells:N0}");
 
+    public string Tasks => run.Tasks;
+
     public string TimeRemaining => run.SecondsLeft is { } seconds ? FormatDuration(seconds) : "";
 
     /// <summary>The time since the start, such as "5 minutes ago", or null if it is unknown.</summary>

@@ -127,7 +127,7 @@ internal sealed class FakeCampaignService : ICampaignService
                 BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
         return new ClusterStatus(
             [.. new[] { Silo("a", "working"), Silo("b", "unresponsive") }.Where(s => !_drained.ContainsKey(s.Silo))],
-            1, 42, 90_000);
+            1, 42, 2, 90_000);
     }
 
     public async Task DrainAsync(string silo, Caller caller)

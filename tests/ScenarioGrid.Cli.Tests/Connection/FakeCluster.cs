@@ -6,7 +6,6 @@ using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Models;
-using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Store;
 using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Security;
@@ -69,7 +68,6 @@ internal sealed class FakeCluster : IAsyncDisposable
         builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(BuiltInComponents.Catalog);
-        builder.Services.AddSingleton<StoreProbe>();
         builder.AddHttpApi(new HttpSettings(IPAddress.Loopback, port, tokensFile));
         _app = builder.Build().UseHttpApi();
         await _app.StartAsync();
@@ -78,10 +76,14 @@ internal sealed class FakeCluster : IAsyncDisposable
 
     private sealed class HealthySilo : ISiloHealth
     {
-        public TimeSpan SinceHeartbeatAttempt => TimeSpan.Zero;
+        public TimeSpan SinceStoreCheck => TimeSpan.Zero;
+
+        public TimeSpan SinceStoreResponse => TimeSpan.Zero;
 
         public TimeSpan SinceProgress => TimeSpan.Zero;
 
         public bool IsDraining => false;
+
+        public Task<bool> IsCutOffFromStoreAsync() => Task.FromResult(false);
     }
 }

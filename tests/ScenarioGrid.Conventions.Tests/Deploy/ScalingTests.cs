@@ -16,15 +16,17 @@ public class ScalingTests
     }
 
     [Fact]
-    public void The_autoscaler_uses_the_queue_depth_metric_that_the_adapter_serves()
+    public void The_autoscaler_uses_the_tasks_per_worker_that_the_adapter_serves()
     {
         var metric = Assert.Single(Autoscaler["metrics"].Items);
         Assert.Equal("External", metric["type"].Text);
         var name = metric["external"]["metric"]["name"].Text;
-        Assert.Contains(name, SiloContract.Metrics);
         var rule = Assert.Single(YamlValue.Load("deploy/prometheus/adapter.yaml").Single()["rules"]["external"].Items);
         Assert.Equal(name, rule["name"]["as"].Text);
-        Assert.Equal(name, rule["seriesQuery"].Text);
+        string[] used = [.. SiloContract.FindMetrics(rule["metricsQuery"].Text)];
+        Assert.Equal(["scenariogrid_tasks_ready", "scenariogrid_tasks_running", "scenariogrid_workers"], used);
+        Assert.Contains(rule["seriesQuery"].Text, used);
+        Assert.Empty(used.Except(SiloContract.Metrics));
         Assert.StartsWith("max(", rule["metricsQuery"].Text);
     }
 

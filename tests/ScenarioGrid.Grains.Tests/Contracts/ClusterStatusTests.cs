@@ -22,7 +22,7 @@ public class ClusterStatusTests
     public void A_cluster_without_silos_is_balanced() => Assert.Equal(1, CreateStatus().Imbalance);
 
     private static ClusterStatus CreateStatus(params SiloSummary[] silos) =>
-        new(silos, Running: 0, CellsWaiting: 0, StoreMs: 0);
+        new(silos, Running: 0, TasksReady: 0, TasksRunning: 0, StoreMs: 0);
 
     private static SiloSummary Silo(string state, double throughput) =>
         new("silo", "engine", StartedMs: 0, ReportAgeMs: 0, state, Cells: 0, throughput, Slots: [], "host");

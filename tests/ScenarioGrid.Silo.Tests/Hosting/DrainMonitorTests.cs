@@ -13,8 +13,8 @@ public sealed class DrainMonitorTests
     [Fact]
     public async Task A_drain_request_stops_only_the_named_silo_and_is_then_deleted()
     {
-        var own = CreateMonitor("s1");
-        var other = CreateMonitor("s2");
+        var own = CreateMonitor(CreateSilo("s1"));
+        var other = CreateMonitor(CreateSilo("s2"));
         await own.CheckAsync();
         Assert.False(_lifetime.IsStopping);
         Assert.True(await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1])));
@@ -25,8 +25,23 @@ public sealed class DrainMonitorTests
         Assert.Null((await _store.ReadAsync(StoreKeys.Drain("s1")))[0].Value);
     }
 
-    private DrainMonitor CreateMonitor(string silo) => new(_store,
-        new HeartbeatService(
-            _store, silo, 1, "1", TimeProvider.System, new SiloFence(), NullLogger<HeartbeatService>.Instance),
-        _lifetime, TimeProvider.System, NullLogger<DrainMonitor>.Instance);
+    [Fact]
+    public async Task A_draining_silo_stops_only_after_its_tasks_have_finished()
+    {
+        var silo = CreateSilo("s1");
+        var monitor = CreateMonitor(silo);
+        silo.ReportProgress(worker: 0, "a cell 1");
+        await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1]));
+        await monitor.CheckAsync();
+        Assert.True(silo.IsDraining);
+        Assert.False(_lifetime.IsStopping);
+        silo.ReportProgress(worker: 0, activity: null);
+        await monitor.CheckAsync();
+        Assert.True(_lifetime.IsStopping);
+    }
+
+    private static LocalSilo CreateSilo(string name) => new(name, 1, "1", new SiloFence(), TimeProvider.System);
+
+    private DrainMonitor CreateMonitor(LocalSilo silo) =>
+        new(_store, silo, _lifetime, TimeProvider.System, NullLogger<DrainMonitor>.Instance);
 }

@@ -8,13 +8,13 @@ namespace ScenarioGrid.Silo.Tests.Hosting;
 public class HealthRoutesTests
 {
     [Fact]
-    public async Task A_silo_is_live_while_it_sends_heartbeats_and_finishes_time_slices()
+    public async Task A_silo_is_live_while_it_checks_the_store_and_finishes_time_slices()
     {
         await using var server = await TestApiServer.StartAsync();
         Assert.Equal(200, await GetStatusAsync(server, "live"));
-        server.Health.SinceHeartbeatAttempt = TimeSpan.FromSeconds(30.1);
+        server.Health.SinceStoreCheck = TimeSpan.FromSeconds(30.1);
         Assert.Equal(503, await GetStatusAsync(server, "live"));
-        server.Health.SinceHeartbeatAttempt = TimeSpan.Zero;
+        server.Health.SinceStoreCheck = TimeSpan.Zero;
         server.Health.SinceProgress = TimeSpan.FromSeconds(120.1);
         Assert.Equal(503, await GetStatusAsync(server, "live"));
         server.Health.SinceProgress = TimeSpan.FromSeconds(119);
@@ -41,13 +41,12 @@ public class HealthRoutesTests
     [Fact]
     public async Task A_silo_is_not_ready_after_10_seconds_without_a_response_from_the_store()
     {
-        var time = new ManualTime();
-        await using var server = await TestApiServer.StartAsync(time: time);
-        time.Advance(TimeSpan.FromSeconds(10));
+        await using var server = await TestApiServer.StartAsync();
+        server.Health.SinceStoreResponse = TimeSpan.FromSeconds(10);
         Assert.Equal(200, await GetStatusAsync(server, "ready"));
-        time.Advance(TimeSpan.FromSeconds(0.1));
+        server.Health.SinceStoreResponse = TimeSpan.FromSeconds(10.1);
         Assert.Equal(503, await GetStatusAsync(server, "ready"));
-        await server.Services.GetRequiredService<StoreProbe>().CheckAsync();
+        server.Health.SinceStoreResponse = TimeSpan.Zero;
         Assert.Equal(200, await GetStatusAsync(server, "ready"));
     }
 
@@ -56,7 +55,7 @@ public class HealthRoutesTests
     {
         await using var server = await TestApiServer.StartAsync();
         Assert.Equal(0, await HealthCheck.RunAsync($"{server.Address}health/live"));
-        server.Health.SinceHeartbeatAttempt = TimeSpan.MaxValue;
+        server.Health.SinceStoreCheck = TimeSpan.MaxValue;
         Assert.Equal(1, await HealthCheck.RunAsync($"{server.Address}health/live"));
         Assert.Equal(1, await HealthCheck.RunAsync("http://127.0.0.1:1/health/live"));
         Assert.Equal(1, await HealthCheck.RunAsync("not an address"));

@@ -34,7 +34,7 @@ namespace ScenarioGrid.Silo.Tests.Hosting;
 [Trait("Length", "Long")]
 public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 {
-    private const string Text = """
+    internal const string Text = """
         version: 1
         campaign: small
         seed: 7
@@ -79,7 +79,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         var page = ShardPageFormat.Read(await second.GetByteArrayAsync("/api/v1/campaigns/small/results?shard=0"));
         Assert.True(page.IsComplete);
         var metrics = await first.GetStringAsync("/metrics");
-        Assert.Contains("scenariogrid_leases_total", metrics, StringComparison.Ordinal);
+        Assert.Contains("scenariogrid_assignments_total", metrics, StringComparison.Ordinal);
         var cluster = JsonSerializer.Deserialize<ClusterDocument>(
             await first.GetStringAsync("/api/v1/cluster"), ApiDocuments.Options)!;
         Assert.Equal(2, cluster.Silos.Count);

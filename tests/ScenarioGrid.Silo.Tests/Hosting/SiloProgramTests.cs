@@ -118,6 +118,8 @@ public sealed class SiloProgramTests : IDisposable
         client.DefaultRequestHeaders.Authorization = new("Bearer", token);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/v1/campaigns")).StatusCode);
 
+        await RunCampaignAsync(client);
+
         var open = GetListeners(silo.Id);
         Assert.Equal([port], open.Where(l => !l.IsLoopback).Select(l => l.Port));
         Assert.True(open.Count >= 3, "The silo, gateway and HTTP ports must be open.");
@@ -131,6 +133,16 @@ public sealed class SiloProgramTests : IDisposable
         Assert.All(log.TrimEnd().Split('\n'), entry => Assert.Matches(linePattern, entry));
         Assert.Empty(await GetAclDenialsAsync(redis));
         await redis.DisposeAsync();
+    }
+
+    /// <summary>Runs a campaign, whose coordinator uses the grain directory, grain storage and a reminder.</summary>
+    private static async Task RunCampaignAsync(HttpClient client)
+    {
+        using var accepted = await client.PostAsync(
+            "/api/v1/campaigns?id=small&sweepOnly=true", new StringContent(SiloHostTests.Text));
+        Assert.Equal(HttpStatusCode.Accepted, accepted.StatusCode);
+        var events = await client.GetStringAsync("/api/v1/campaigns/small/events");
+        Assert.Contains("\"state\":\"completed\"", events, StringComparison.Ordinal);
     }
 
     private static async Task<string> ReadLogUntilStartedAsync(Process silo)

@@ -101,7 +101,7 @@ public sealed class FullStoreTests : IAsyncLifetime
         await campaigns.AcceptAsync(Submission("a"), "old", 10, "ann", "1");
         await campaigns.CancelAsync("old-01", "enough");
         await campaigns.UpdateAsync("old-01", (record, _) =>
-            (record with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Incarnation("old-01"))]));
+            (record with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Head("old-01"))]));
         await FillAsync(store, "old-01");
         await campaigns.RemoveAsync("old-01");
         Assert.Null(await campaigns.FindAsync("old-01"));

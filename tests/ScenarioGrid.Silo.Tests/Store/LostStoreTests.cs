@@ -17,7 +17,7 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
     public async Task Silos_that_start_after_the_store_was_emptied_still_report_the_loss()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
-        var (old, oldHeartbeat) = await MinimalSilo.StartAsync(store, "old");
+        var (old, oldMonitor) = await MinimalSilo.StartAsync(store, "old");
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "mine"), "n", 1, "ann", "1");
         Assert.Equal("mine", (await old.GetStatusAsync("mine", Ann)).Campaign);
@@ -25,7 +25,7 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
 
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{server.Address},allowAdmin=true");
         await admin.GetServers()[0].FlushAllDatabasesAsync();
-        await oldHeartbeat.SendAsync();
+        await oldMonitor.TryCheckAsync();
         await AssertErrorAsync(GridErrorCode.StoreLost, old, "mine");
 
         var (next, _) = await MinimalSilo.StartAsync(store, "next");
@@ -51,13 +51,13 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         var redis = new RedisServer(redis: true, "--appendonly", "no", "--enable-debug-command", "yes");
         await redis.InitializeAsync();
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(redis.Address), "sg:test:");
-        var (service, heartbeat) = await MinimalSilo.StartAsync(store, "silo");
+        var (service, monitor) = await MinimalSilo.StartAsync(store, "silo");
         var campaigns = new CampaignRepository(store, new AdmissionLimits());
         await campaigns.AcceptAsync(new("text", 8, Id: "kept"), "n", 1, "ann", "1");
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{redis.Address},allowAdmin=true");
         await admin.GetDatabase().ExecuteAsync("SAVE");
         await campaigns.AcceptAsync(new("text 2", 8, Id: "late"), "n", 1, "ann", "1");
-        await heartbeat.SendAsync();
+        await monitor.TryCheckAsync();
         await AssertErrorAsync(GridErrorCode.UnknownCampaign, service, "never");
 
         await admin.GetDatabase().ExecuteAsync("DEBUG", "RELOAD", "NOSAVE");

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// <summary>The services of a silo that handle client requests, without Orleans and without workers.</summary>
 internal static class MinimalSilo
 {
-    public static async Task<(CampaignService Service, HeartbeatService Heartbeat)> StartAsync(
+    public static async Task<(CampaignService Service, StoreMonitor Monitor)> StartAsync(
         IJobStore store, string name)
     {
         var fence = new SiloFence();
@@ -19,12 +19,13 @@ internal static class MinimalSilo
         var limits = new AdmissionLimits();
         var campaigns = new CampaignRepository(store, limits);
         var plans = new PlanCache(campaigns, BuiltInComponents.Catalog);
-        var heartbeat = new HeartbeatService(store, name, 1, "1", time, fence, NullLogger<HeartbeatService>.Instance);
-        await heartbeat.StartAsync();
-        var clusterView = new ClusterView(heartbeat, time);
-        var dispatcher = new Dispatcher(store, campaigns, plans, clusterView, heartbeat, fence, new WorkSignal(), time,
-            NullLogger<Dispatcher>.Instance);
-        return (new CampaignService(store, campaigns, plans, clusterView, dispatcher, heartbeat, fence,
-            null!, NullLogger<CampaignService>.Instance), heartbeat);
+        var silo = new LocalSilo(name, 1, "1", fence, time);
+        var monitor = new StoreMonitor(store, silo, time, NullLogger<StoreMonitor>.Instance);
+        await monitor.StartAsync();
+        var workers = new WorkerServices(silo, runtime: null!, time, NullLogger<Dispatcher>.Instance);
+        var service = new CampaignService(
+            store, campaigns, plans, new ClusterView(runtime: null!, time), new Dispatcher(campaigns, plans, workers),
+            silo, monitor, grains: null!, NullLogger<CampaignService>.Instance);
+        return (service, monitor);
     }
 }

@@ -53,13 +53,9 @@ public sealed class RedisAccessTests : IAsyncLifetime
         ];
         Assert.True(await store.ApplyAsync(new("r", 0, [1], everyEffect)));
         Assert.True(await store.ApplyAsync(new("r", 1, null)));
-        Assert.Equal(0, await store.TakeNextAsync("n", 5, "taken"));
-        Assert.Equal(["0"], await store.GetMembersAsync("taken"));
+        Assert.Empty(await store.GetMembersAsync("s"));
         Assert.Equal(1, (await store.GetCountersAsync("c"))["x"]);
         Assert.Equal([[2]], (await store.GetEntriesAsync("l", 0, 5)).Values);
-        await store.WriteHeartbeatAsync("silo", [1]);
-        Assert.Single(await store.GetHeartbeatsAsync());
-        await store.RemoveHeartbeatAsync("silo");
         Assert.Equal("one", await store.GetOrSetEpochAsync("one"));
         Assert.True(await store.GetTimeAsync() > 0);
         Assert.Null((await store.ReadAsync("r"))[0].Value);

@@ -36,13 +36,11 @@ public sealed class RedisStoreTests(RedisServer server)
     {
         await Store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Append("l", [1], 1)));
-        await Store.TakeNextAsync("n", 5, "taken");
-        await Store.WriteHeartbeatAsync("silo", []);
         await Store.GetOrSetEpochAsync("one");
         await using var other = await ConnectionMultiplexer.ConnectAsync(server.Address);
         var keys = other.GetServer(server.Address).Keys(pattern: _prefix + "*")
             .Select(k => ((string)k!)[_prefix.Length..]);
-        Assert.Equal("beats c epoch l n p r s taken".Split(' '), keys.Order(StringComparer.Ordinal));
+        Assert.Equal("c epoch l p r s".Split(' '), keys.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -61,7 +59,7 @@ public sealed class RedisStoreTests(RedisServer server)
         await using var other = await ConnectionMultiplexer.ConnectAsync(server.Address);
         await other.GetDatabase().ExecuteAsync("SCRIPT", "FLUSH");
         Assert.True(await Store.ApplyAsync(new("r", 1, [2])));
-        Assert.Equal(0, await Store.TakeNextAsync("n", 1, "s"));
+        Assert.Equal("one", await Store.GetOrSetEpochAsync("one"));
     }
 
     [Fact]

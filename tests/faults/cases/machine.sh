@@ -31,9 +31,9 @@ use_cgroups() {
 # The kernel kills a silo whose cgroup exceeds its memory limit.
 case_F18() {
   start_limited_cluster memory memory.limit_in_bytes "${FAULTS_MEMORY:-350M}"
-  submit 3 reference
-  start_progress_monitor reference 3 1
+  start_reference_campaign_for 2
   await_percent 10
+  allow_failover 2
   log_event "another process exhausts the memory limit of silo 2"
   faults=1
   use_cgroups memory
@@ -77,8 +77,7 @@ case_F19() {
   launcher=()
   await_silos 2
   faults=1
-  submit 3 reference
-  start_progress_monitor reference 3 1
+  start_reference_campaign_for 2
   await_end
   local percent
   percent=$(percent_of "$(duration_ms)" "$baseline_ms")

@@ -3,17 +3,17 @@
 # The link of one silo goes down and comes back.
 case_F07() {
   local length lengths=(20 70)
-  [ "$cells" -ge 2000 ] || lengths=(13)
   start_cluster 3
-  pick_target 3
-  start_reference_campaign "$target"
+  start_reference_campaign
+  allow_failover "$target"
+  [ "$cells" -ge 2000 ] || lengths=($((recovery_seconds + 3)))
   for length in "${lengths[@]}"; do
     await_percent 10
     link_down "$target"
     local event_ms=$last_event_ms
     sleep "$length"
     link_up "$target"
-    check_throughput "$event_ms" 10000 "${length}000"
+    check_throughput "$event_ms" "${recovery_seconds}000" "${length}000"
     wait_until 20 has_exited "silo$target" || record_failure "silo $target did not exit after it was declared dead"
     restart_if_exited "$target"
     await_silos "$target"
@@ -24,10 +24,10 @@ case_F07() {
 
 # A one-way partition between two silos, first in one direction and then in the other.
 case_F08() {
-  local pair one=1 two=2
+  local pair one two
   start_cluster 3
-  submit 3 reference
-  start_progress_monitor reference 3 1 2
+  start_reference_campaign
+  one=$target two=$(other_silos "$target" | grep -vx "$coordinator" | head -n 1)
   await_percent 5
   for pair in 1 2; do
     partition_one_way "$two" "$one"
@@ -36,7 +36,7 @@ case_F08() {
     restore_network
     check_throughput "$event_ms" 15000 30000
     check_partition_warning "$two" "$one"
-    one=2 two=1
+    read -r one two <<<"$two $one"
     sleep 3
   done
   supervise_until_end
@@ -55,14 +55,14 @@ has_warned_about() { grep -i warn "$work/silo$1.log" | grep -F "$(silo_ip "$2"):
 # One silo is isolated from the other silos but still reaches the store.
 case_F09() {
   start_cluster 3
-  submit 3 reference
-  start_progress_monitor reference 3 1
+  start_reference_campaign
   await_percent 10
-  isolate_from_peers 2
+  allow_failover "$target"
+  isolate_from_peers "$target"
   local event_ms=$last_event_ms
   sleep 25
-  check_fenced 2
-  check_partition_warning 2 1
+  check_fenced "$target"
+  check_partition_warning "$target" $((target % 3 + 1))
   restore_network
   check_throughput "$event_ms" 15000 25000
   supervise_until_end

@@ -65,6 +65,51 @@ case_F26() {
   grep -q WRONG_RESULTS "$work/silo3.log" || record_failure "silo 3 did not log WRONG_RESULTS"
 }
 
+# A cell kills every process that computes it, and is quarantined after two crashes.
+case_F30() {
+  local k plain=$work/plain.yaml poison=$work/poisoned.yaml
+  silo_dll=$poison_dll
+  write_poison_campaign "$plain"
+  sed -i 's/^paths: .*/paths: 64/' "$plain"
+  sed "s/{kind: poison}/{kind: poison, crashes: 31}/" "$plain" >"$poison"
+  net_up 3
+  store_up
+  if aims_at_coordinator; then
+    # The only silo is the coordinator, so the first crash must be counted from grain storage.
+    start_silos 1
+    submit 1 poisoned "$poison"
+    wait_until 60 has_exited silo1 || abort "the cell did not crash the coordinator"
+    for k in 2 3; do start_silo "$k"; done
+  else
+    start_silos 3
+    submit 1 poisoned "$poison"
+  fi
+  start_progress_monitor poisoned 1 2 3
+  wait_until "$end_seconds" restart_crashed_silos || abort "the campaign is still running after $faults crashes"
+  stop_progress_monitor
+  await_silos 1 2 3
+  expect_equal crashes "$faults" 2
+  expected_failed_cells=1 check_campaign 1 poisoned any
+  grep -q '^30 .*SILO_DEATH' "$work/poisoned.rows" || record_failure "cell 30 is not quarantined with SILO_DEATH"
+  submit 1 healthy "$plain"
+  start_progress_monitor healthy 1
+  await_end
+  check_campaign 1 healthy any
+  check_differing_rows 1
+}
+
+# Restarts the silos that have exited, and counts them as faults. Succeeds once the campaign has ended.
+restart_crashed_silos() {
+  local k
+  for k in 1 2 3; do
+    has_exited "silo$k" || continue
+    reap "silo$k" || true
+    faults=$((faults + 1))
+    start_silo "$k"
+  done
+  has_ended
+}
+
 # check_differing_rows N: checks that exactly N rows differ between the poisoned and the healthy campaign.
 check_differing_rows() {
   local differ

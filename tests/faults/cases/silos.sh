@@ -7,14 +7,6 @@ start_cluster() {
   start_silos "$1"
 }
 
-pick_target() { target=$((RANDOM % $1 + 1)); }
-other_silos() { local k; for k in 1 2 3; do [ "$k" -eq "$1" ] || echo "$k"; done; }
-# start_reference_campaign TARGET: submits and monitors the reference campaign through silos other than TARGET.
-start_reference_campaign() {
-  submit "$(other_silos "$1" | head -n 1)" reference
-  start_progress_monitor reference $(other_silos "$1")
-}
-
 # No faults. One, two and three silos, with blocks of 256, 1024 and 4096 paths, reproduce the single-process result.
 case_F00() {
   local k
@@ -23,33 +15,47 @@ case_F00() {
   for k in 1 2 3; do
     start_silo "$k"
     await_silos "$k"
-    local id=silos$k blocks=(- 256 1024 4096)
+    local id=silos$k blocks=(- 256 1024 4096) begin=$SECONDS scripts
+    store config resetstat >/dev/null
     submit "$k" "$id" "" "&blockPaths=${blocks[k]}"
     start_progress_monitor "$id" "$k"
     await_end
     stop_progress_monitor
+    scripts=$(count_scripts)
+    local seconds=$((SECONDS - begin + 1))
     stall=$(stall_ms)
     expect_max "longest stall in s" "$(to_seconds "$stall")" "$stall_bound"
     check_campaign "$k" "$id"
+    check_scripts "$scripts" "$seconds" "$k"
   done
   expect_max "re-executed cells" "$reexec" "$reexec_bound"
+}
+
+# check_scripts SCRIPTS SECONDS SILOS: allows two Redis scripts per task, besides those that run periodically. Each
+# second, the coordinator writes its progress four times, and each silo runs up to three scripts to check the store.
+check_scripts() {
+  local tasks periodic=$(($2 * (4 + 3 * $3)))
+  tasks=$(jq '.done + .cases + .confirmed + .confirmedCases' <<<"$counts")
+  log_event "$1 Redis scripts for $tasks tasks in $2 s"
+  expect_min "Redis scripts" "$1" 1
+  expect_max "Redis scripts" "$1" $((2 * tasks + periodic))
 }
 
 # One silo is killed.
 case_F01() {
   start_cluster 3
-  pick_target 3
-  start_reference_campaign "$target"
+  start_reference_campaign
   # Kill the silo earlier in a small campaign, to leave time for measuring the remaining silos.
   await_percent $((cells < 2000 ? 10 : 30))
+  allow_failover "$target"
   kill_silo "$target"
   local event_ms=$last_event_ms
   await_end
-  check_throughput "$event_ms" 10000 25000
+  check_throughput "$event_ms" "${recovery_seconds}000" 25000
   check_reference_campaign "$(other_silos "$target" | head -n 1)"
 }
 
-# A random silo is killed and restarted every 15 s until the campaign ends.
+# A silo is killed and restarted every 15 s until the campaign ends.
 case_F02() {
   start_cluster 3
   submit 1 reference
@@ -57,7 +63,8 @@ case_F02() {
   while :; do
     local k
     for k in $(seq 75); do has_ended && break 2; sleep 0.2; done
-    pick_target 3
+    pick_target
+    allow_failover "$target"
     kill_silo "$target"
     start_silo "$target"
   done
@@ -69,18 +76,18 @@ case_F02() {
 # One silo is suspended and later resumed.
 case_F03() {
   start_cluster 3
-  pick_target 3
-  start_reference_campaign "$target"
+  start_reference_campaign
   await_percent 10
+  allow_failover "$target"
   suspend_silo "$target"
   local event_ms=$last_event_ms length=20
-  [ "$cells" -ge 2000 ] || length=13
+  [ "$cells" -ge 2000 ] || length=$((recovery_seconds + 3))
   sleep "$length"
   resume_silo "$target"
   await_end
   # Give the resumed silo time to try to commit its stale results.
   sleep 3
-  check_throughput "$event_ms" 10000 "${length}000"
+  check_throughput "$event_ms" "${recovery_seconds}000" "${length}000"
   local rejected ended=0
   has_exited "silo$target" && ended=1
   restart_if_exited "$target"
@@ -95,8 +102,7 @@ case_F03() {
 # One silo shuts down gracefully on SIGTERM.
 case_F04() {
   start_cluster 3
-  pick_target 3
-  start_reference_campaign "$target"
+  start_reference_campaign
   await_percent 30
   log_event "SIGTERM silo $target"
   faults=1
@@ -135,6 +141,7 @@ case_F06() {
   for round in 1 2 3; do
     await_percent $((20 * round))
     watched=$(tail -n 1 "$work/watch" | cut -d' ' -f1)
+    allow_failover "${watched##*.}"
     kill_silo "${watched##*.}"
     start_silo "${watched##*.}"
     await_silos "${watched##*.}"

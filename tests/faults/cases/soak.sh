@@ -56,8 +56,10 @@ restart_if_exited() {
   start_silo "$1"
 }
 
+# Two thirds of the faults of a silo hit the coordinator.
 inject_random_fault() {
-  pick_target 3
+  target=$((RANDOM % 3 + 1))
+  if [ $((RANDOM % 2)) -eq 0 ] && find_coordinator; then target=$coordinator; fi
   local k=$target other=$((target % 3 + 1))
   case $((RANDOM % 9)) in
     0) kill_silo "$k"; start_silo "$k" ;;

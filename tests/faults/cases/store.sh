@@ -21,6 +21,7 @@ case_F11() {
   local event_ms=$last_event_ms
   await_end
   expect_max "recovery after the store's return in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 8
+  expect_equal "silos that exited during the outage" "$(count_evictions)" 0
   check_outage_logged
   check_reference_campaign 1
 }
@@ -45,6 +46,7 @@ case_F12() {
   faults=2
   await_end
   expect_max "recovery after CLIENT PAUSE in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 8
+  expect_equal "silos that exited during the outage" "$(count_evictions)" 0
   check_outage_logged
   check_reference_campaign 1
 }

@@ -121,7 +121,7 @@ check_reference_campaign() {
   check_campaign "$1" reference
   case $reexec_bound in
     -) ;;
-    # The extra 10 cells allow for the last leases of the campaign.
+    # The extra 10 cells allow for the last assignments of the campaign.
     *%) expect_max "re-executed cells" "$reexec" $((cells * ${reexec_bound%\%} / 100 + 10)) ;;
     *) expect_max "re-executed cells" "$reexec" "$reexec_bound" ;;
   esac

@@ -23,6 +23,13 @@ isolate_from_peers() {
   create_drop_chain
   nft_bridge "add rule bridge f c1 iifname p$1 drop; add rule bridge f c1 oifname p$1 drop"
 }
+# isolate_from_store SILO: blocks a silo's traffic to Redis. Its peers and clients still reach it.
+isolate_from_store() {
+  log_event "silo $1 no longer reaches the store"
+  faults=$((faults + 1))
+  nft_bridge "add table bridge f; add chain bridge f c2 { type filter hook input priority 0; }
+    add rule bridge f c2 iifname p$1 tcp dport 6379 drop"
+}
 restore_network() { log_event "network restored"; nft_bridge 'delete table bridge f'; }
 
 # drop_frames PERCENT: randomly drops this share of the frames between all namespaces, including the hub.

@@ -14,4 +14,7 @@ store() { "${hub[@]}" timeout 5 redis-cli -h 127.0.0.1 "$@"; }
 
 store_responds() { [ "$(store ping 2>/dev/null)" = PONG ]; }
 
+# Prints the number of scripts that Redis has run since its statistics were reset.
+count_scripts() { store info commandstats | awk -F '[=,]' '/^cmdstat_eval/ { n += $2 } END { print n + 0 }'; }
+
 store_kill() { signal KILL store; reap store || true; }

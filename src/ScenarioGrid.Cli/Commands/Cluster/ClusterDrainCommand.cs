@@ -4,7 +4,6 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -12,9 +11,6 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 internal static class ClusterDrainCommand
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
-
-    /// <summary>The time to wait for the silo to leave. A silo normally shuts down within 30 seconds.</summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     public static Command Create()
     {
@@ -59,27 +55,18 @@ internal static class ClusterDrainCommand
     }
 
     /// <summary>Waits until the silo has left the cluster, and returns the number of silos still working.</summary>
+    /// <remarks>There is no timeout, because the silo finishes its tasks however long they take.</remarks>
     private static async Task<int> WaitUntilLeftAsync(ClusterConnection link, string silo, CancellationToken stop)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        timeout.CancelAfter(Timeout);
-        try
+        while (true)
         {
-            while (true)
+            var silos = (await link.Service.GetClusterStatusAsync(ClusterConnection.Caller)).Silos;
+            if (silos.All(s => s.Silo != silo))
             {
-                var silos = (await link.Service.GetClusterStatusAsync(ClusterConnection.Caller)).Silos;
-                if (silos.All(s => s.Silo != silo))
-                {
-                    return silos.Count(s => s.State == HeartbeatService.Working);
-                }
-
-                await Task.Delay(PollInterval, timeout.Token);
+                return silos.Count(s => s.State == SiloSummary.Working);
             }
-        }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
-        {
-            throw new CommandException(ExitCode.TimedOut, FormattableString.Invariant(
-                $"{silo} has not left within {Timeout.TotalSeconds:0} s; run: scenariogrid cluster status"));
+
+            await Task.Delay(PollInterval, stop);
         }
     }
 }

@@ -21,7 +21,7 @@ internal static class ClusterStatusCommand
         ];
 
     private static readonly string[] Titles =
-        ["silo", "host", "state", "busy", "slots", "cells", "path-ticks/s", "heartbeat age ms", "engine", "started"];
+        ["silo", "host", "state", "busy", "slots", "cells", "path-ticks/s", "report age ms", "engine", "started"];
 
     public static Command Create()
     {
@@ -83,7 +83,7 @@ internal static class ClusterStatusCommand
         {
             terminal.WriteParagraph(string.Create(CultureInfo.InvariantCulture,
                 $"working silos: {status.Silos.Count(s => s.State == "working")} of {status.Silos.Length}; "
-                + $"running campaigns: {status.Running}; queued cells: {status.CellsWaiting}; "
+                + $"campaigns: {status.Running}; tasks: {status.TasksReady} ready, {status.TasksRunning} running; "
                 + $"load imbalance (max/mean): {status.Imbalance:0.00}"));
         }
 
@@ -110,7 +110,8 @@ internal static class ClusterStatusCommand
     private static void Write(Utf8JsonWriter json, ClusterStatus status)
     {
         json.WriteNumber("running", status.Running);
-        json.WriteNumber("cellsWaiting", status.CellsWaiting);
+        json.WriteNumber("tasksReady", status.TasksReady);
+        json.WriteNumber("tasksRunning", status.TasksRunning);
         json.WriteNumber("imbalance", status.Imbalance);
         json.WriteStartArray("silos");
         foreach (var silo in status.Silos)

@@ -85,6 +85,11 @@ internal sealed class RunInput
             new ClusterProgress(terminal).ReportProblem(status);
         }
 
+        if (status.Tasks is not null)
+        {
+            terminal.WriteMessage($"{status.Campaign}: {status.DescribeTasks()}");
+        }
+
         var folder = await RemoteRun.FetchAsync(cluster, status, root, RunWriter.Write, cells =>
         {
             if (cells > 0)

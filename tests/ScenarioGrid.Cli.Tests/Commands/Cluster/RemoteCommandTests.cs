@@ -235,16 +235,18 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Cluster_status_shows_silos_and_queued_cells()
+    public async Task Cluster_status_shows_silos_and_tasks()
     {
         await using var cluster = await StartFinishedAsync();
         var table = (await RunOnAsync(cluster, "cluster", "status")).Expect(ExitCode.Ok);
-        Assert.Equal("working silos: 1 of 2; running campaigns: 1; queued cells: 42; load imbalance (max/mean): 1.00",
+        Assert.Equal(
+            "working silos: 1 of 2; campaigns: 1; tasks: 42 ready, 2 running; load imbalance (max/mean): 1.00",
             table.OutLines[0]);
         Assert.Contains("2.0M", table.OutLines[2], StringComparison.Ordinal);
         var document = (await RunOnAsync(cluster, "cluster", "status", "-o", "json")).Expect(ExitCode.Ok);
         using var json = JsonDocument.Parse(document.Out);
-        Assert.Equal(42, json.RootElement.GetProperty("cellsWaiting").GetInt64());
+        Assert.Equal(42, json.RootElement.GetProperty("tasksReady").GetInt64());
+        Assert.Equal(2, json.RootElement.GetProperty("tasksRunning").GetInt32());
         var silo = json.RootElement.GetProperty("silos")[1];
         Assert.Equal(
             ("b", "unresponsive"), (silo.GetProperty("silo").GetString(), silo.GetProperty("state").GetString()));

@@ -73,6 +73,20 @@ public class CampaignRoutesTests
     }
 
     [Fact]
+    public async Task The_tasks_of_a_campaign_survive_a_round_trip_through_JSON()
+    {
+        var sent = await new FakeCampaignService().GetStatusAsync("mine", Caller.Local);
+        sent = sent with { Tasks = new(5, 2, "tactics", "s1"), Counts = new() { [CounterNames.Cases] = 9 } };
+
+        var text = JsonSerializer.Serialize(CampaignDocument.From(sent), ApiDocuments.Options);
+        var read = JsonSerializer.Deserialize<CampaignDocument>(text, ApiDocuments.Options)!.ToStatus();
+
+        Assert.Contains(
+            """{"ready":5,"running":2,"step":"tactics","coordinator":"s1"}""", text, StringComparison.Ordinal);
+        Assert.Equal("tactics: 2 running, 5 ready, 9 finished after the sweep", read.DescribeTasks());
+    }
+
+    [Fact]
     public async Task Lists_logs_and_the_cluster_status_survive_a_round_trip_through_JSON()
     {
         await using var server = await TestApiServer.StartAsync();
@@ -83,7 +97,7 @@ public class CampaignRoutesTests
         Assert.Equal((5, new LogLine(1_767_225_600_123, "accepted")), (log.Next, Assert.Single(log.Lines)));
         var sent = await server.Service.GetClusterStatusAsync(Caller.Local);
         var read = (await GetJsonAsync<ClusterDocument>(client, "/api/v1/cluster")).ToStatus();
-        Assert.Equal((sent.Running, sent.CellsWaiting, sent.StoreMs), (read.Running, read.CellsWaiting, read.StoreMs));
+        Assert.Equal(sent with { Silos = read.Silos }, read);
         Assert.Equal(sent.Silos[0] with { Slots = read.Silos[0].Slots }, Assert.Single(read.Silos));
     }
 

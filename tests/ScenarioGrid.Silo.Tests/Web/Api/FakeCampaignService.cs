@@ -116,7 +116,7 @@ public sealed class FakeCampaignService : ICampaignService
     {
         await BeginCallAsync();
         var silo = new SiloSummary("s1", "0.1.0", 1_767_225_600_000, 12, "working", 5, 1e6, ["idle"], "host/1");
-        return new([silo], 1, 31, 1_767_225_601_000);
+        return new([silo], 1, 31, 2, 1_767_225_601_000);
     }
 
     public async Task DrainAsync(string silo, Caller caller)

@@ -7,9 +7,13 @@ public sealed class FakeHealth : ISiloHealth
 {
     public bool IsWarm { get; set; } = true;
 
-    public TimeSpan SinceHeartbeatAttempt { get; set; }
+    public TimeSpan SinceStoreCheck { get; set; }
+
+    public TimeSpan SinceStoreResponse { get; set; }
 
     public TimeSpan SinceProgress { get; set; }
 
     public bool IsDraining { get; set; }
+
+    public Task<bool> IsCutOffFromStoreAsync() => Task.FromResult(false);
 }

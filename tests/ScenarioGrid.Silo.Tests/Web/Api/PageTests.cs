@@ -103,7 +103,7 @@ public sealed class PageTests : IAsyncLifetime
 
         Assert.Contains("href=\"/cluster\"", await @operator.GetStringAsync("/"), StringComparison.Ordinal);
         Assert.Contains("<b>1 of 1</b><span>silos working</span>", page, StringComparison.Ordinal);
-        Assert.Contains("<b>31</b><span>cells pending</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<b>31</b><span>tasks ready</span>", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/runs/hers\"", page, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await @operator.GetAsync(OpenApi.Path)).StatusCode);
         Assert.Contains($"href=\"{OpenApi.Path}\"", page, StringComparison.Ordinal);

@@ -91,7 +91,6 @@ public sealed class TestApiServer : IAsyncDisposable
         builder.Services.AddSingleton(SiloSettings.From(SettingSource.Read([], _ => null, "none")));
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System));
-        builder.Services.AddSingleton<StoreProbe>();
         builder.AddSiloHttp(new HttpSettings(IPAddress.Loopback, 0, hasTokens ? tokens : null)
         {
             Hosts = ["grid.example"],
@@ -102,7 +101,6 @@ public sealed class TestApiServer : IAsyncDisposable
         addServices?.Invoke(builder.Services);
         var app = builder.Build().UseSiloHttp();
         await app.StartAsync();
-        await app.Services.GetRequiredService<StoreProbe>().CheckAsync();
         var server = new TestApiServer(app, tokens, log);
         foreach (var (role, token) in tokensByRole)
         {
