@@ -15,7 +15,8 @@ while :; do
     state=${BASH_REMATCH[1]} coordinator=0 cases=0
     [[ $response =~ \"coordinator\":\ *\"[0-9.]*\.([0-9]+): ]] && coordinator=${BASH_REMATCH[1]}
     [[ $response =~ \"cases\":\ *([0-9]+) ]] && cases=${BASH_REMATCH[1]}
-    [[ $response =~ \"done\":\ *([0-9]+) ]] && echo "$((10#${up/./} * 10)) ${BASH_REMATCH[1]} $state $coordinator $cases"
+    [[ $response =~ \"done\":\ *([0-9]+) ]] &&
+      echo "$((10#${up/./} * 10)) ${BASH_REMATCH[1]} $state $coordinator $cases"
   else
     current=$(((current + 1) % ${#order[@]}))
   fi
