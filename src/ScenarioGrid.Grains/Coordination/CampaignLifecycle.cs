@@ -128,7 +128,8 @@ internal sealed class CampaignLifecycle(
     /// <summary>Cancels the campaign, unless the audit could succeed when it is repeated.</summary>
     private async Task HandleFailureAsync(Exception error)
     {
-        if (error is StoreException or GridException { Code: GridErrorCode.StoreDown })
+        var mayHaveUsedWrongResults = ledger.Revision != _auditedRevision;
+        if (mayHaveUsedWrongResults || error is StoreException or GridException { Code: GridErrorCode.StoreDown })
         {
             return;
         }

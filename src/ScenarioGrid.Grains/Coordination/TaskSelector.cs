@@ -30,8 +30,8 @@ internal sealed class TaskSelector(
     /// <summary>The number of shards that may wait for a slow verifier. It bounds the coordinator's memory.</summary>
     private const int MaxUnverifiedShards = 1024;
 
-    /// <summary>The time for which a dispute waits for a member that has not called.</summary>
-    private static readonly TimeSpan DisputePatience = TimeSpan.FromSeconds(10);
+    /// <summary>The time for which a new coordinator expects every member to call.</summary>
+    private static readonly TimeSpan FirstCallWithin = TimeSpan.FromSeconds(10);
 
     private readonly long _startedAt = services.Time.GetTimestamp();
 
@@ -43,7 +43,7 @@ internal sealed class TaskSelector(
     /// <summary>Returns the assignments that a silo could get, best first. No two share a task.</summary>
     public IEnumerable<TaskOffer> FindOffers(SiloSession silo)
     {
-        var capable = FindCapableSilos(SiloSession.UnresponsiveAfter);
+        var capable = FindCapableSilos();
 
         // If no silo has enough memory, the tasks are attempted so that they end with an error instead of waiting.
         if (tracker.AwaitsSilos || silo.Workers == 0 || (!HasMemory(silo) && capable.Count > 0))
@@ -58,7 +58,8 @@ internal sealed class TaskSelector(
 
         // A second crash quarantines every suspect on its silo, so suspects run side by side only as a last resort.
         var suspects = failed[true].ToList();
-        var isolated = suspects.Count > 0 && silo.Assignments.Values.Any(active => active.IsSuspect) ? 0 : 1;
+        var hedges = shards.SelectMany(shard => FindHedges(silo, shard, capable));
+        var isolated = silo.Assignments.Values.Any(active => active.IsSuspect || active.Granted.IsTakeover) ? 0 : 1;
         var isolationSeconds = suspects.Sum(offer => EstimateSeconds(silo, offer.Shard) ?? 0) / tracker.Silos.Count;
         var mayOverlap = silo.Workers > 1 && isolationSeconds > MaxIsolationSeconds;
         IEnumerable<TaskOffer>[] byPriority =
@@ -69,8 +70,11 @@ internal sealed class TaskSelector(
             shards.SelectMany(shard => Batch(silo, shard, shard.FreshTasks.Indices)),
             mayOverlap ? suspects.Skip(isolated) : [],
         ];
-        var hedges = shards.SelectMany(shard => FindHedges(silo, shard, capable));
-        return byPriority.SelectMany(offers => offers).Concat(hedges);
+
+        // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
+        var takeovers = hedges.Where(offer => !offer.Overdue!.Holder.IsResponsive).Take(isolated - suspects.Count);
+        var duplicates = hedges.Where(offer => offer.Overdue!.Holder.IsResponsive);
+        return byPriority.SelectMany(offers => offers).Concat(takeovers).Concat(duplicates);
     }
 
     /// <summary>Gives up the verification that no silo can perform, or that only a slow silo could.</summary>
@@ -82,8 +86,7 @@ internal sealed class TaskSelector(
             return;
         }
 
-        var verifiers = FindCapableSilos(SiloSession.UnresponsiveAfter);
-        var tieBreakers = FindCapableSilos(DisputePatience);
+        var verifiers = FindCapableSilos();
         var isLastWork = ledger.ShardsWithWork.All(shard => shard.Record.Open.Count == 0);
         var idleSeconds = services.Time.GetElapsedTime(tracker.LastResultAt).TotalSeconds;
         foreach (var (position, shard) in shards.Index())
@@ -92,9 +95,8 @@ internal sealed class TaskSelector(
             var isOverdue = position < shards.Count - MaxUnverifiedShards
                 || (isLastWork && idleSeconds > GetDeadlineSeconds(silo: null, shard));
 
-            bool MustWait(int index) => verification.IsDisputed(index)
-                ? tieBreakers.Any(silo => verification.CanVerify(silo, index))
-                : !isOverdue && verifiers.Any(silo => verification.CanVerify(silo, index));
+            bool MustWait(int index) => (verification.IsDisputed(index) || !isOverdue)
+                && verifiers.Any(silo => verification.CanVerify(silo, index));
 
             if (shard.Record.Unverified.Indices.Where(index => !MustWait(index)).ToList() is [_, ..] waived)
             {
@@ -128,8 +130,9 @@ internal sealed class TaskSelector(
     {
         var deadline = GetDeadlineSeconds(silo, shard);
 
-        bool IsOverdue(ActiveAssignment active) =>
-            !active.Holder.IsResponsive || services.Time.GetElapsedTime(active.LastProgress).TotalSeconds > deadline;
+        // A silo is slow only if it has called since the deadline. Otherwise it may have crashed.
+        bool IsOverdue(ActiveAssignment active) => !active.Holder.IsResponsive
+            || (services.Time.GetElapsedTime(active.LastProgress) - active.Holder.SinceSeen).TotalSeconds > deadline;
 
         // Every silo that holds a poison task crashes, so holders and earlier deaths count against the same limit.
         bool MayHedge(int index) => MayAttempt(silo, shard, index, capable) && shard.GetFailures(index).Deaths
@@ -172,11 +175,11 @@ internal sealed class TaskSelector(
     private bool HasMemory(SiloSession silo) => silo.Request?.WorkerBytes >= campaign.Size.WorkerBytes;
 
     /// <summary>Returns the members that take tasks. At the start, every member is expected to.</summary>
-    private List<string> FindCapableSilos(TimeSpan patience)
+    private List<string> FindCapableSilos()
     {
         bool IsCapable(string name) => tracker.Silos.GetValueOrDefault(name) is { Request: not null } silo
-            ? silo.Workers > 0 && HasMemory(silo) && silo.SinceSeen < patience
-            : services.Time.GetElapsedTime(_startedAt) < patience;
+            ? silo.Workers > 0 && HasMemory(silo)
+            : services.Time.GetElapsedTime(_startedAt) < FirstCallWithin;
 
         return [.. services.Runtime.ActiveSilos.Except(ledger.FaultySilos).Where(IsCapable)];
     }
