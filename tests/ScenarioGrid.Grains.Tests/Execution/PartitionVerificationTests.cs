@@ -136,10 +136,10 @@ public sealed class PartitionVerificationTests
             silos, limits: limits, configure: silo => silo.AddIncomingGrainCallFilter(InterceptAsync));
         foreach (var silo in cluster.Cluster.Silos)
         {
-            // Partitions are placed only on silos whose first heartbeat the coordinator has read.
+            // Partitions are placed only on silos that this silo knows to be members.
             var placement = silo.ServiceProvider.GetRequiredService<PartitionPlacement>();
             using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-            while ((await placement.GetEligibleSilosAsync(TimeSpan.Zero)).Count < silos)
+            while ((await placement.GetEligibleSilosAsync()).Count < silos)
             {
                 timeout.Token.ThrowIfCancellationRequested();
                 await Task.Yield();

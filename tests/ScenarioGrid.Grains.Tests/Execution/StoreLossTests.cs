@@ -2,7 +2,7 @@ using System.Reflection;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Grains.Tests.Scheduling;
+using ScenarioGrid.Grains.Tests.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.Execution;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -28,7 +28,7 @@ public sealed class StuckThreadTests
             Assert.Contains("did not finish within 3 s", error, StringComparison.Ordinal);
 
             // Each attempt at the hanging cell blocks one instance, whose memory no later cell has written.
-            Assert.Equal(ShardRecord.MaxErrors, HangingComponent.Blocked.Count);
+            Assert.Equal(TaskFailures.MaxErrors, HangingComponent.Blocked.Count);
             Assert.All(HangingComponent.Blocked, component => Assert.Equal(2, component.Value.Span[0]));
         }
         finally

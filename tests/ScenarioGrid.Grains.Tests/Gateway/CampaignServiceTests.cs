@@ -1,7 +1,8 @@
 using ScenarioGrid.Bench;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.Gateway;
@@ -148,14 +149,17 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     public async Task Results_of_an_earlier_run_are_not_computed_again()
     {
         var (_, all) = await Run("first", Text);
-        foreach (var shard in all.Where(r => r.Cell % 3 != 0).GroupBy(r => (int)(r.Cell / Shard.Capacity)))
-        {
-            await new ShardRepository(_cluster.Store, "second", shard.Key, Shard.CountCells(shard.Key, 600))
-                .CommitAsync(token: 0, new ResultBatch([.. shard.Select(r => r.ToBytes())], PathTicks: 0));
-        }
+        await using var grid = await EmbeddedGrid.StartAsync(TestCluster.Catalog, workers: 1);
+        await grid.RestoreAsync("second", cells: 600, [.. all.Where(r => r.Cell % 3 != 0)]);
+        var client = new CampaignClient(grid.Service, Caller.Local);
+        var results = new List<CellResult>();
+        using var sink = new StreamingSink([], results.AddRange);
+        using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
+
+        await client.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64, Id: "second"));
+        var status = await client.FollowAsync("second", sink, null, stop.Token);
 
         // Two thirds of the 600 cells were restored, which leaves 200 to compute.
-        var (status, results) = await Run("second", Text);
         Assert.Equal((600, 200 * PathTicksPerCell), (status.Done, status.PathTicks));
         Assert.Equal(CellResult.Hash(all.OrderBy(r => r.Cell)), CellResult.Hash(results.OrderBy(r => r.Cell)));
     }

@@ -27,7 +27,7 @@ public sealed class CampaignRemovalTests
         Assert.Equal(600, await _grid.GetCounter(CounterNames.Done));
         for (var shard = 0; shard < 3; shard++)
         {
-            Assert.True((await new ShardRepository(_grid.Store, next!, shard).LoadAsync()).IsComplete);
+            Assert.True((await new ShardReader(_grid.Store, next!).ReadRecordsAsync(shard))[0].IsComplete);
         }
     }
 

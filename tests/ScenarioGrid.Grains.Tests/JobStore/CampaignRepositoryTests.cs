@@ -1,6 +1,7 @@
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Tests.Coordination;
 using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.JobStore;
@@ -114,37 +115,26 @@ public sealed class CampaignRepositoryTests
     }
 
     [Fact]
-    public async Task Slow_workers_cannot_write_to_a_removed_campaign()
+    public async Task A_slow_coordinator_cannot_write_to_a_removed_campaign()
     {
         var campaign = await _grid.Accept(cells: 600);
-        var slowWorker = new ShardRepository(_grid.Store, campaign, shard: 1);
-        var lease = (await JobStoreFixture.AcquireLease(slowWorker, "late", maxCells: 2))!;
+        var slow = await _grid.Coordinate(campaign);
         await _grid.Compute(campaign);
         await _grid.Campaigns.CancelAsync("job", "test");
         await _grid.Campaigns.RemoveAsync("job");
-        var batch = new ResultBatch([JobStoreFixture.Result(lease.Cells[0]).ToBytes()], 1);
-        Assert.False((await slowWorker.CommitAsync(lease.Token, batch)).IsLive);
-        Assert.False(await slowWorker.FailAsync(lease.Token, lease.Cells[0], "late"));
-        Assert.False(await slowWorker.ReleaseAsync(lease.Token));
-        Assert.Null(await JobStoreFixture.AcquireLease(slowWorker));
-        Assert.Equal(-1, await _grid.Store.TakeNextAsync(StoreKeys.Cursor("job"), 3, StoreKeys.OpenShards("job"),
-            new StoreEffect.Require(StoreKeys.Incarnation("job"), campaign.GetIncarnation())));
+        await Assert.ThrowsAsync<CoordinatorReplacedException>(() => slow.Report("ann", SteppedCoordinator.Outcome(0)));
         await AssertEmpty("job", campaign);
     }
 
     [Fact]
-    public async Task Slow_workers_of_a_removed_campaign_cannot_change_a_new_campaign_with_the_same_id()
+    public async Task The_coordinator_of_a_removed_campaign_cannot_change_a_new_campaign_with_the_same_id()
     {
-        var first = await _grid.Accept(cells: 10);
-        var slowWorker = new ShardRepository(_grid.Store, first, shard: 0);
-        var lease = (await JobStoreFixture.AcquireLease(slowWorker))!;
+        var slow = await _grid.Coordinate(await _grid.Accept(cells: 10));
         await _grid.Campaigns.CancelAsync("job", "test");
         await _grid.Campaigns.RemoveAsync("job");
-        var second = await _grid.Accept(cells: 10, text: "another text");
-        Assert.Null(await JobStoreFixture.AcquireLease(slowWorker, "other"));
-        Assert.Equal(1, (await slowWorker.CommitAsync(
-            lease.Token, new ResultBatch([JobStoreFixture.Result(0).ToBytes()], 1))).Stale);
-        Assert.True((await new ShardRepository(_grid.Store, second, shard: 0).LoadAsync()).IsFresh);
+        await _grid.Accept(cells: 10, text: "another text");
+        await Assert.ThrowsAsync<CoordinatorReplacedException>(() => slow.Report("ann", SteppedCoordinator.Outcome(0)));
+        Assert.Equal(0, await _grid.GetCounter(CounterNames.Done));
     }
 
     [Fact]
@@ -228,11 +218,11 @@ public sealed class CampaignRepositoryTests
 
     private async Task AssertEmpty(string id, CampaignRecord campaign)
     {
-        string[] records = [StoreKeys.Campaign(id), StoreKeys.Submission(id), StoreKeys.Incarnation(id),
+        string[] records = [StoreKeys.Campaign(id), StoreKeys.Submission(id), StoreKeys.Head(id),
             StoreKeys.Accepted(campaign.ContentHash), .. Enumerable.Range(0, 3).Select(s => StoreKeys.Shard(id, s))];
         Assert.All(await _grid.Store.ReadAsync(records), r => Assert.Equal(default, r));
         Assert.Empty(await _grid.Store.GetCountersAsync(StoreKeys.Counters(id)));
-        Assert.Empty(await _grid.Store.GetMembersAsync(StoreKeys.OpenShards(id)));
+        Assert.Empty(await _grid.Store.GetMembersAsync(StoreKeys.Cases(id)));
         Assert.Empty(await _grid.Store.GetMembersAsync(StoreKeys.Campaigns));
         Assert.Empty(await _grid.Store.GetMembersAsync(StoreKeys.Active));
         Assert.Empty((await _grid.Store.GetEntriesAsync(StoreKeys.Log(id), 0, 10)).Values);
@@ -240,7 +230,5 @@ public sealed class CampaignRepositoryTests
         {
             Assert.Empty((await _grid.Store.GetEntriesAsync(StoreKeys.Results(id, shard), 0, 10)).Values);
         }
-
-        Assert.Equal(0, await _grid.Store.TakeNextAsync(StoreKeys.Cursor(id), 1, "probe"));
     }
 }

@@ -19,26 +19,11 @@ public sealed class CompletionAuditTests
         await _grid.Compute(campaign, fails: c => c == 7);
         var ended = (await _grid.Audit(campaign))!;
         Assert.Equal(CampaignState.Completed, ended.State);
+        Assert.Null(ended.Passing);
         Assert.Equal(
             CellResult.Hash(Enumerable.Range(0, 300).Select(c => JobStoreFixture.Result(c, c == 7))), ended.ResultHash);
         Assert.Empty(await _grid.Store.GetMembersAsync(StoreKeys.Active));
         Assert.Null(await _grid.Audit(campaign));
-    }
-
-    [Fact]
-    public async Task Passing_cells_are_counted_only_if_the_campaign_has_limits()
-    {
-        await _grid.Compute(await _grid.Accept(cells: 300, "none"));
-        Assert.Null((await _grid.Audit((await _grid.Campaigns.FindAsync("none"))!))!.Passing);
-        _grid.EvaluateLimits = result => (result.Cell % 3) switch
-        {
-            0 => Verdict.Pass,
-            1 => Verdict.Undecided,
-            _ => Verdict.Fail,
-        };
-        await _grid.Compute(await _grid.Accept(cells: 300, "some", "other text"));
-        var ended = (await _grid.Audit((await _grid.Campaigns.FindAsync("some"))!))!;
-        Assert.Equal((100, 100), (ended.Passing, ended.Undecided));
     }
 
     [Theory]
@@ -55,7 +40,6 @@ public sealed class CompletionAuditTests
         var running = (await _grid.Audit(campaign))!;
         Assert.Equal((CampaignState.Running, 256L, 44L),
             (running.State, await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Reopened)));
-        Assert.Equal(["1"], await _grid.Store.GetMembersAsync(StoreKeys.OpenShards("job")));
         await _grid.Compute(campaign);
         Assert.Equal(hash, (await _grid.Audit(running))!.ResultHash);
         Assert.Equal(300, await _grid.GetCounter(CounterNames.Done));
@@ -70,8 +54,6 @@ public sealed class CompletionAuditTests
             new StoreEffect.Delete(StoreKeys.Shard("job", shard: 0)),
             new StoreEffect.Delete(StoreKeys.Results("job", shard: 0)));
         Assert.Equal(CampaignState.Running, (await _grid.Audit(campaign))!.State);
-        Assert.Equal(["0"], await _grid.Store.GetMembersAsync(StoreKeys.OpenShards("job")));
-        Assert.Equal(44, await _grid.GetCounter(CounterNames.Done));
         await _grid.Compute(campaign);
         Assert.Equal(CampaignState.Completed, (await _grid.Audit(campaign))!.State);
     }
@@ -90,42 +72,6 @@ public sealed class CompletionAuditTests
     }
 
     [Fact]
-    public async Task Another_silo_takes_over_only_when_the_auditor_is_dead()
-    {
-        var campaign = await _grid.Accept(cells: 10);
-        await _grid.Compute(campaign);
-        await _grid.Campaigns.UpdateAsync("job",
-            (r, _) => (r with { State = CampaignState.Auditing, Auditor = "dead" }, []));
-        Assert.Null(await _grid.Audit(campaign, "s2", isDead: false));
-        Assert.Equal(CampaignState.Completed, (await _grid.Audit(campaign, "s2", isDead: true))!.State);
-    }
-
-    [Fact]
-    public async Task The_audit_ignores_a_different_campaign_with_the_same_id()
-    {
-        var first = await _grid.Accept(cells: 10);
-        await _grid.Campaigns.CancelAsync("job", "test");
-        await _grid.Campaigns.RemoveAsync("job");
-        var second = await _grid.Accept(cells: 10, text: "another text");
-        await _grid.Compute(second);
-        Assert.Null(await _grid.Audit(first));
-        Assert.Equal(CampaignState.Running, (await _grid.Campaigns.FindAsync("job"))!.State);
-    }
-
-    [Fact]
-    public async Task An_auditor_that_was_presumed_dead_cannot_reopen_cells()
-    {
-        var campaign = await _grid.Accept(cells: 10);
-        await _grid.Compute(campaign, fails: c => c == 3);
-        var claim = (await _grid.Campaigns.UpdateAsync("job",
-            (r, _) => (r with { State = CampaignState.Auditing, Auditor = "zombie" }, [])))!;
-        await _grid.Audit(campaign, "s2", isDead: true);
-        var shard = new ShardRepository(_grid.Store, campaign, shard: 0);
-        Assert.Equal(0, await shard.ReopenAsync(r => [.. r.Failed.Indices], null, claim));
-        Assert.True((await shard.LoadAsync()).IsComplete);
-    }
-
-    [Fact]
     public async Task A_retry_reopens_only_the_failed_cells()
     {
         var campaign = await _grid.Accept(cells: 300);
@@ -136,7 +82,6 @@ public sealed class CompletionAuditTests
         Assert.True((await _grid.Audit(retried)) is { State: CampaignState.Running, IsRetrying: false });
         Assert.Equal(
             (298L, 0L), (await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Failed)));
-        Assert.Equal(["0", "1"], (await _grid.Store.GetMembersAsync(StoreKeys.OpenShards("job"))).Order());
         await _grid.Compute(campaign);
         Assert.Equal(CellResult.Hash(Enumerable.Range(0, 300).Select(c => JobStoreFixture.Result(c))),
             (await _grid.Audit(retried))!.ResultHash);

@@ -9,8 +9,7 @@ namespace ScenarioGrid.Grains.Tests.JobStore;
 /// </summary>
 /// <remarks>
 /// A change is written as <c>new(key, expectedVersion, value, effects)</c>. One-letter keys show the type of their
-/// value: "r" and "p" are records, "c" is a group of counters, "s" is a set, "l" is a list and "n" is a counter for
-/// <see cref="IJobStore.TakeNextAsync"/>.
+/// value: "r" and "p" are records, "c" is a group of counters, "s" is a set and "l" is a list.
 /// </remarks>
 public abstract class JobStoreContract
 {
@@ -59,18 +58,6 @@ public abstract class JobStoreContract
     }
 
     [Fact]
-    public async Task No_number_is_taken_unless_the_precondition_holds()
-    {
-        var require = new StoreEffect.Require("life", Binary);
-        Assert.Equal(-1, await Store.TakeNextAsync("n", limit: 5, "taken", require));
-        Assert.True(await Store.ApplyAsync(new("life", 0, Binary)));
-        Assert.Equal(0, await Store.TakeNextAsync("n", limit: 5, "taken", require));
-        Assert.Equal(-1, await Store.TakeNextAsync("n", limit: 5, "taken", require with { Value = Bytes("other") }));
-        Assert.Equal(1, await Store.TakeNextAsync("n", limit: 5, "taken"));
-        Assert.Equal(["0", "1"], (await Store.GetMembersAsync("taken")).Order());
-    }
-
-    [Fact]
     public async Task A_change_with_a_null_value_deletes_the_record()
     {
         Assert.False(await Store.ApplyAsync(new("r", 1, null)));
@@ -98,13 +85,11 @@ public abstract class JobStoreContract
         await Store.ApplyAsync(
             new("r", 0, Binary, new StoreEffect.Put("p", Binary), new StoreEffect.Append("l", Binary)));
         await Store.ApplyAsync(new("empty", 0, [], new StoreEffect.Append("l", [])));
-        await Store.WriteHeartbeatAsync("silo", Binary);
         var read = await Store.ReadAsync("r", "p", "empty");
         Assert.Equal(Binary, read[0].Value);
         Assert.Equal(Binary, read[1].Value);
         Assert.Equal([], read[2].Value!);
         Assert.Equal([Binary, []], (await Store.GetEntriesAsync("l", from: 0, maxCount: 10)).Values);
-        Assert.Equal(Binary, Assert.Single(await Store.GetHeartbeatsAsync()).Payload);
     }
 
     [Fact]
@@ -155,28 +140,13 @@ public abstract class JobStoreContract
     {
         await Store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Append("l", [1])));
-        await Store.TakeNextAsync("n", limit: 5, "taken");
         await Store.ApplyAsync(new("r", 1, null,
-            [.. "p c s l n taken missing".Split(' ').Select(k => new StoreEffect.Delete(k))]));
+            [.. "p c s l missing".Split(' ').Select(k => new StoreEffect.Delete(k))]));
         Assert.Equal([default, default], await Store.ReadAsync("r", "p"));
         Assert.Empty(await Store.GetCountersAsync("c"));
         Assert.Empty(await Store.GetMembersAsync("s"));
-        Assert.Empty(await Store.GetMembersAsync("taken"));
-        Assert.Equal(0, await Store.TakeNextAsync("n", limit: 5, "taken"));
         await Store.ApplyAsync(new("r", 0, null, new StoreEffect.Append("l", [2])));
         Assert.Equal([[2]], (await Store.GetEntriesAsync("l", from: 0, maxCount: 10)).Values);
-    }
-
-    [Fact]
-    public async Task Concurrent_callers_take_each_number_below_the_limit_exactly_once()
-    {
-        var silos = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => ConnectAgain()));
-        var taken = await Task.WhenAll(Enumerable.Range(0, 40).Select(i =>
-            Task.Run(() => silos[i % silos.Length].TakeNextAsync("n", limit: 25, "s"))));
-        Assert.Equal(Enumerable.Repeat(-1L, 15).Concat(Enumerable.Range(0, 25).Select(i => (long)i)), taken.Order());
-        var members = await Store.GetMembersAsync("s");
-        Assert.Equal(Enumerable.Range(0, 25), members.Select(int.Parse).Order());
-        Assert.Equal(25, await Store.TakeNextAsync("n", limit: 26, "s"));
     }
 
     [Fact]
@@ -247,25 +217,6 @@ public abstract class JobStoreContract
         Assert.Equal("one", await Store.GetOrSetEpochAsync("one"));
         Assert.Equal("one", await Store.GetOrSetEpochAsync("two"));
         Assert.Equal("one", await Store.GetOrSetEpochAsync(null));
-    }
-
-    [Fact]
-    public async Task A_heartbeat_ages_by_the_store_clock_until_it_is_removed()
-    {
-        var before = await Store.GetTimeAsync();
-        await Store.WriteHeartbeatAsync("a", Bytes("hello"));
-        var after = await Store.GetTimeAsync();
-        await Store.WriteHeartbeatAsync("b", Bytes("there"));
-        await Store.WriteHeartbeatAsync("a", Bytes("again"));
-        var heartbeats = (await Store.GetHeartbeatsAsync()).OrderBy(b => b.Silo).ToArray();
-        var elapsed = await Store.GetTimeAsync() - before;
-        Assert.InRange(after, before, before + elapsed);
-        Assert.Equal(["a", "b"], heartbeats.Select(b => b.Silo));
-        Assert.Equal(Bytes("again"), heartbeats[0].Payload);
-        Assert.All(heartbeats, b => Assert.InRange(b.AgeMs, 0, elapsed));
-        await Store.RemoveHeartbeatAsync("a");
-        await Store.RemoveHeartbeatAsync("nobody");
-        Assert.Equal("b", Assert.Single(await Store.GetHeartbeatsAsync()).Silo);
     }
 
     [Fact]

@@ -1,23 +1,29 @@
-using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Pareto;
+using Microsoft.Extensions.Logging.Abstractions;
+using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Coordination;
+using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Tests.Coordination;
 
 namespace ScenarioGrid.Grains.Tests.JobStore;
 
 /// <summary>An in-memory job store with helpers to submit, compute and audit campaigns.</summary>
 internal sealed class JobStoreFixture
 {
+    private static readonly Lazy<ScenarioPlan> Plan =
+        new(() => new ScenarioPlan(ReferenceCampaign.Read(ReferenceCampaign.Text(paths: 16, skipIdle: false))));
+
     public MemoryStore Store { get; } = new(TimeProvider.System);
 
     public CampaignRepository Campaigns => new(Store, new AdmissionLimits());
 
-    /// <summary>
-    /// The function that evaluates a result against the limits, or null if the campaign has no limits.
-    /// </summary>
-    public Func<CellResult, Verdict>? EvaluateLimits { get; set; }
+    public ManualTime Time { get; } = new();
+
+    public FakeRuntime Runtime { get; } = new();
 
     public static CampaignSubmission Submission(string text, string? id = null) => new(text, BlockPaths: 64, Id: id);
 
@@ -32,30 +38,64 @@ internal sealed class JobStoreFixture
         return (await Campaigns.FindAsync(id))!;
     }
 
-    /// <summary>Leases and stores every open cell of a campaign.</summary>
-    public async Task Compute(CampaignRecord campaign, Func<long, bool>? fails = null)
+    /// <summary>Starts a coordinator on a silo that computes nothing.</summary>
+    public async Task<SteppedCoordinator> Coordinate(CampaignRecord campaign)
     {
-        for (var number = 0; number < Shard.CountShards(campaign.Cells); number++)
-        {
-            await Store.TakeNextAsync(
-                StoreKeys.Cursor(campaign.Id), Shard.CountShards(campaign.Cells), StoreKeys.OpenShards(campaign.Id));
-            var shard = new ShardRepository(Store, campaign, number);
-            while (await AcquireLease(shard) is { } lease)
-            {
-                await shard.CommitAsync(lease.Token, new ResultBatch(
-                    [.. lease.Cells.Select(c => Result(c, fails?.Invoke(c) == true).ToBytes())], lease.Cells.Length));
-            }
-        }
+        var silo = new LocalSilo($"host@{Guid.NewGuid()}", workers: 0, engine: "1", new SiloFence(), Time);
+        var monitor = new StoreMonitor(Store, silo, Time, NullLogger<StoreMonitor>.Instance);
+        var plans = new PlanCache(Campaigns, TestCluster.Catalog);
+        plans.Add(campaign.Id, campaign.ContentHash, Submission("text"), Plan.Value);
+        var services = new CoordinatorServices(
+            Store, Campaigns, new CompletionAudit(Store, plans), silo, monitor, Runtime, Time,
+            NullLogger<CampaignCoordinator>.Instance);
+        var writer = new FencedWriter(services, campaign.Id, CancellationToken.None);
+        await writer.LoadAsync();
+        var coordinator = new SteppedCoordinator(writer, services);
+        await coordinator.Ledger.RefreshFaultySilosAsync();
+        return coordinator;
     }
 
-    public static Task<Lease?> AcquireLease(ShardRepository shard, string silo = "s1", int maxCells = 256) =>
-        shard.AcquireLeaseAsync(
-            new LeaseRequest(silo, Slot: 0, maxCells), nowMs: 1_000, holderState: null, currentCell: _ => -1,
-            hasRecovered: _ => false);
+    /// <summary>Stores a result for every open cell of a campaign.</summary>
+    public async Task Compute(CampaignRecord campaign, Func<long, bool>? fails = null)
+    {
+        var coordinator = await Coordinate(campaign);
+        await coordinator.Ledger.OpenCellsAsync(campaign.Cells);
+        var cells = coordinator.Ledger.Shards.SelectMany(shard => shard.Record.Open.Indices.Select(shard.GetCell));
+        await coordinator.Report(
+            "s1", [.. cells.Select(cell => SteppedCoordinator.Outcome(cell, fails?.Invoke(cell) == true))]);
+    }
 
-    public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isDead = false) =>
-        new CompletionAudit(Campaigns, Store, CreateAssessorAsync, decisions: null)
-            .RunAsync(campaign, silo, _ => isDead);
+    /// <summary>Begins a requested retry, or else audits the campaign. Returns null if it has ended.</summary>
+    public async Task<CampaignRecord?> Audit(CampaignRecord campaign)
+    {
+        var coordinator = await Coordinate(campaign);
+        if (!coordinator.Writer.Campaign.IsActive)
+        {
+            return null;
+        }
+
+        try
+        {
+            if (coordinator.Writer.Campaign.IsRetrying)
+            {
+                await coordinator.Lifecycle.BeginRetryAsync();
+            }
+            else
+            {
+                // The first step runs the audit, and the second applies its outcome.
+                await coordinator.Ledger.OpenCellsAsync(campaign.Cells);
+                await coordinator.Lifecycle.AdvanceAsync();
+                await coordinator.Lifecycle.AdvanceAsync();
+            }
+
+            await coordinator.Write();
+            return await Campaigns.FindAsync(campaign.Id);
+        }
+        catch (CoordinatorReplacedException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>
     /// Changes the store directly. Effects need a change to carry them, so this writes an unused key.
@@ -65,12 +105,4 @@ internal sealed class JobStoreFixture
 
     public async Task<long> GetCounter(string counter, string id = "job") =>
         (await Campaigns.GetCountersAsync(id)).GetValueOrDefault(counter);
-
-    private Task<RunAssessor> CreateAssessorAsync(CampaignRecord campaign)
-    {
-        EvaluatedCell Evaluate(CellResult result) =>
-            new(result.Cell, [], [], [new LimitVerdict("limit", EvaluateLimits!(result), 0, 0)]);
-
-        return Task.FromResult(new RunAssessor(campaign.Cells, null, EvaluateLimits is null ? null : Evaluate));
-    }
 }

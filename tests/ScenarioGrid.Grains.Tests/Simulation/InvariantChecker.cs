@@ -4,8 +4,9 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
@@ -14,22 +15,30 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// </summary>
 public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore store)
 {
-    private static readonly long DeadAfterMs = (long)HeartbeatService.DeadAfter.TotalMilliseconds;
+    /// <summary>The start of the keys of grain storage.</summary>
+    public const string SchedulePrefix = "schedule/";
 
-    private readonly Dictionary<string, long> _lastTokens = [];
-    private readonly Dictionary<string, int> _deathsByCell = [];
-    /// <summary>
-    /// For each silo, the time of its latest heartbeat, and of the latest one that ended a silence long enough for the
-    /// silo to count as dead.
-    /// </summary>
-    private readonly Dictionary<string, (long LastMs, long GapEndMs)> _heartbeats = [];
+    /// <summary>The silos to which each cell was ever assigned.</summary>
+    private readonly Dictionary<(string Campaign, long Cell), HashSet<string>> _holders = [];
+    private readonly HashSet<string> _dead = [];
     private readonly Dictionary<string, SortedDictionary<int, (int Done, int Failed)>> _totalsByCampaign = [];
 
-    /// <summary>True if cells may crash or hang their process.</summary>
-    public bool MayKill { get; set; }
+    public SimulationOptions Options { get; set; } = new();
 
-    /// <summary>True if some silos return wrong results.</summary>
-    public bool MayBeWrong { get; set; }
+    /// <summary>The time at which the latest campaign was accepted, in seconds.</summary>
+    public double AcceptedAt { get; private set; }
+
+    /// <summary>The time at which the latest result was stored, in seconds.</summary>
+    public double LastResultAt { get; private set; }
+
+    /// <summary>The longest time without a new result since the acceptance of a campaign, in seconds.</summary>
+    public double LongestStall { get; private set; }
+
+    /// <summary>The numbers of the cases whose result was stored.</summary>
+    public HashSet<long> StoredCases { get; } = [];
+
+    /// <summary>For each decision that gathered all its cases, whether all their results were correct.</summary>
+    public List<bool> Decisions { get; } = [];
 
     /// <summary>Number of campaigns that completed with a wrong hash and no disputed cells.</summary>
     public int UndetectedWrong { get; private set; }
@@ -40,34 +49,62 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     /// <summary>Number of healthy cells that were quarantined because two silos died while holding them.</summary>
     public int HealthyQuarantined { get; private set; }
 
-    /// <summary>Number of silo deaths that were attributed to a cell.</summary>
-    public int AttributedDeaths { get; private set; }
-
     /// <summary>Number of campaigns that completed.</summary>
     public int Completed { get; private set; }
 
-    /// <summary>Records the arrival of a silo's heartbeat.</summary>
-    public void RecordHeartbeat(string silo)
+    private bool MayBeWrong => Options.FaultySilos > 0;
+
+    public void RecordDeath(string silo) => _dead.Add(silo);
+
+    public void RecordDecision(bool isRight)
     {
-        var known = _heartbeats.GetValueOrDefault(silo, (store.NowMs, 0));
-        var gapEndMs = store.NowMs - known.LastMs > DeadAfterMs ? store.NowMs : known.GapEndMs;
-        _heartbeats[silo] = (store.NowMs, gapEndMs);
+        Decisions.Add(isRight);
+        Require(isRight || MayBeWrong, $"decision {Decisions.Count} received a wrong result");
     }
 
-    /// <summary>Returns the content of a record before a change is applied to it.</summary>
-    public byte[] ReadBefore(StoreChange change) => Read(change.Key) ?? [];
+    /// <summary>Records that the coordinator with a key has assigned tasks to a silo.</summary>
+    internal void RecordGrant(string key, string silo, Assignment assignment)
+    {
+        var campaign = key[..key.LastIndexOf('/')];
+        foreach (var cell in assignment.Shard < 0 ? [] : assignment.Cells)
+        {
+            _holders.TryAdd((campaign, cell), []);
+            _holders[(campaign, cell)].Add(silo);
+        }
+    }
+
+    /// <summary>Returns the records that a change is about to replace.</summary>
+    public Dictionary<string, byte[]?> ReadBefore(StoreChange change) => change.Effects.OfType<StoreEffect.Put>()
+        .Select(put => put.Key).Append(change.Key).Distinct().ToDictionary(key => key, Read);
 
     /// <summary>Checks the invariants after a change was applied.</summary>
-    public void CheckAfter(Node from, StoreChange change, byte[] before)
+    public void CheckAfter(StoreChange change, Dictionary<string, byte[]?> replaced)
     {
-        if (ShardKey().Match(change.Key) is { Success: true } shard)
+        foreach (var (key, before) in replaced)
         {
-            var number = int.Parse(shard.Groups[2].Value, CultureInfo.InvariantCulture);
-            CheckShard(from, change, shard.Groups[1].Value, number, before);
+            if (ShardKey().Match(key) is { Success: true } shard)
+            {
+                var number = long.Parse(shard.Groups[2].Value, CultureInfo.InvariantCulture);
+                CheckShard(change, shard.Groups[1].Value, number, before);
+            }
+            else if (CampaignKey().IsMatch(key) && Read(key) is { } after)
+            {
+                AcceptedAt = before is null ? loop.Seconds : AcceptedAt;
+                CheckCampaign(CampaignRecord.Read(before ?? after), CampaignRecord.Read(after));
+            }
         }
-        else if (CampaignKey().Match(change.Key) is { Success: true } && change.Value is not null && before.Length > 0)
+
+        if (change.Value is not null && HeadKey().Match(change.Key) is { Success: true } head)
         {
-            CheckCampaign(CampaignRecord.Read(before), CampaignRecord.Read(change.Value));
+            CheckCounters(head.Groups[1].Value);
+        }
+        else if (change.Value is not null && change.Key.StartsWith(SchedulePrefix, StringComparison.Ordinal))
+        {
+            // A saved assignment counts even if the coordinator dies before it responds.
+            foreach (var (silo, saved) in JsonSerializer.Deserialize<ScheduleState>(change.Value)!.Silos)
+            {
+                Array.ForEach(saved, held => RecordGrant(change.Key[SchedulePrefix.Length..], silo, held));
+            }
         }
     }
 
@@ -99,131 +136,81 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
             record = index == 0 ? ShardRecord.Read(Read(StoreKeys.Shard(campaign, shard))!) : record;
             yield return record!.Failed.Contains(index)
                 ? new CellResult(cell, [], "failed")
-                : SimulatedCells.GetResult(seed, cell, MayKill);
+                : SimulatedCells.GetResult(seed, cell, Options);
         }
     }
 
-    private void CheckShard(Node from, StoreChange change, string campaign, int shard, byte[] bytes)
+    private void CheckCounters(string campaign)
     {
-        if (!_totalsByCampaign.TryGetValue(campaign, out var totals))
+        var totals = _totalsByCampaign.GetValueOrDefault(campaign, []).Values;
+        var counters = store.Contents.GetCountersAsync(StoreKeys.Counters(campaign)).Result;
+        Require(counters.GetValueOrDefault(CounterNames.Done) == totals.Sum(s => s.Done)
+            && counters.GetValueOrDefault(CounterNames.Failed) == totals.Sum(s => s.Failed),
+            $"{campaign}: counters are not the sums over the shards: {string.Join(' ', counters)}");
+        Require(MayBeWrong || counters.GetValueOrDefault(CounterNames.Conflicts) == 0, $"{campaign}: results conflict");
+    }
+
+    private void CheckShard(StoreChange change, string campaign, long shard, byte[]? bytes)
+    {
+        var after = Read(StoreKeys.Shard(campaign, shard)) is { } stored ? ShardRecord.Read(stored) : null;
+        if (shard >= 0)
         {
-            totals = [];
-            _totalsByCampaign[campaign] = totals;
+            _totalsByCampaign.TryAdd(campaign, []);
+            _totalsByCampaign[campaign][(int)shard] = (after?.Done.Count ?? 0, after?.Failed.Count ?? 0);
         }
 
-        if (change.Value is null)
+        if (after is null)
         {
-            totals.Remove(shard);
             return;
         }
 
-        var after = ShardRecord.Read(change.Value);
-        var before = bytes.Length > 0 ? ShardRecord.Read(bytes) : new ShardRecord(after.Count);
-        totals[shard] = (after.Done.Count, after.Failed.Count);
         var name = $"{campaign}/{shard}";
-        CheckLeases(name, before, after);
-        CheckCells(from, change, name, campaign, shard, before, after);
-        var counters = store.Contents.GetCountersAsync(StoreKeys.Counters(campaign)).Result;
-        Require(counters.GetValueOrDefault(CounterNames.Done) == totals.Values.Sum(s => s.Done)
-            && counters.GetValueOrDefault(CounterNames.Failed) == totals.Values.Sum(s => s.Failed),
-            $"{name}: counters are not the sums over the shards: {string.Join(' ', counters)}");
-        Require(MayBeWrong || counters.GetValueOrDefault(CounterNames.Conflicts) == 0, $"{name}: results conflict");
-        Require(after.IsComplete || !before.IsComplete
-            || store.Contents.GetMembersAsync(StoreKeys.OpenShards(campaign)).Result.Contains($"{shard}"),
-            $"{name}: the shard is incomplete but is not in the set of open shards");
-    }
-
-    private void CheckLeases(string name, ShardRecord before, ShardRecord after)
-    {
-        foreach (var lease in after.Leases.Where(l => !before.IsLive(l.Token)))
-        {
-            var last = _lastTokens.GetValueOrDefault(name);
-            Require(lease.Token > last, $"{name}: token {lease.Token} after {last}");
-            _lastTokens[name] = Math.Max(last, lease.Token);
-        }
-
-        var hasOpenCells = after.Leases.Any(l => after.GetRemainingCells(l).Count > 0);
-        foreach (var index in new CellSet(after.Leases.SelectMany(l => l.Cells.Indices)).Indices)
-        {
-            var holders = after.Leases.Where(l => l.Cells.Contains(index)).ToList();
-            Require(holders.Count <= 1 || (holders.Count == 2 && holders.Any(l => l.IsHedge)
-                && holders[0].Silo != holders[1].Silo), $"{name}: cell {index} is in {holders.Count} leases");
-            Require(hasOpenCells, $"{name}: a lease without open cells");
-        }
-    }
-
-    private void CheckCells(
-        Node from, StoreChange change, string name, string campaign, int shard, ShardRecord before, ShardRecord after)
-    {
-        var seed = ReadSeed(campaign);
-        var entries = change.Effects.OfType<StoreEffect.Append>()
+        var before = bytes is null ? new ShardRecord(after.Count) : ShardRecord.Read(bytes);
+        var results = change.Effects.OfType<StoreEffect.Append>()
             .Where(e => e.Key == StoreKeys.Results(campaign, shard)).SelectMany(e => PackedResults.Read(e.Entry))
-            .ToDictionary(r => (int)(r.Cell - Shard.FirstCell(shard)));
-        for (var index = 0; index < after.Count; index++)
+            .ToLookup(result => ShardRecord.GetIndex(result.Cell));
+        var changed = after.Done.Indices.Where(index => before.GetHash(index) != after.GetHash(index));
+        Require(changed.SequenceEqual(results.Select(task => task.Key).Order()),
+            $"{name}: the stored results differ from the counted results");
+        Require(before.Done.Except(after.Done).Count == 0
+            || ReadCampaign(campaign) is { State: CampaignState.Auditing } or { IsRetrying: true },
+            $"{name}: a task was reopened outside an audit or a retry");
+        foreach (var task in results)
         {
-            var isNew = after.Done.Contains(index) && !before.Done.Contains(index);
-            var isCorrected = MayBeWrong && before.Done.Contains(index)
-                && before.GetHash(index) != after.GetHash(index);
-            Require((isNew || (isCorrected && after.Done.Contains(index))) == entries.ContainsKey(index),
-                $"{name}: the stored results differ from the counted results at cell {index}");
-            if (before.Done.Contains(index) && !after.Done.Contains(index))
-            {
-                Require(ReadCampaign(campaign) is { State: CampaignState.Auditing },
-                    $"{name}: cell {index} was reopened outside an audit");
-                _deathsByCell.Remove($"{name}/{index}");
-            }
-
-            var isDeath = isNew && entries[index].Error?.StartsWith("SILO_DEATH", StringComparison.Ordinal) == true;
-            if (isDeath || after.GetFailures(index).Deaths > before.GetFailures(index).Deaths)
-            {
-                CheckSiloDeath(name, index, before, after);
-            }
-
-            if (isNew)
-            {
-                Require(before.Leases.Any(l => l.Cells.Contains(index) && (isDeath || l.Silo == from.Name)),
-                    $"{name}: {from.Name} stored {index} without a lease");
-                var cell = entries[index].Cell;
-                CheckResult(name, SimulatedCells.GetBehaviour(seed, cell, MayKill), entries[index], isDeath, index,
-                    SimulatedCells.GetResult(seed, cell, MayKill));
-                Require(after.GetHash(index) == PackedResults.ComputeHash(entries[index].ToCanonicalBytes()),
-                    $"{name}: the recorded hash of cell {index} does not match its result");
-            }
+            Require(MayBeWrong || (task.Count() == 1 && !before.Done.Contains(task.Key)),
+                $"{name}: task {task.Key} was stored twice");
+            Require(after.GetHash(task.Key) == ShardRecord.ComputeHash(task.Last()),
+                $"{name}: the recorded hash of task {task.Key} does not match its result");
+            CheckResult(campaign, task.Last(), isCase: shard < 0);
         }
     }
 
-    private void CheckResult(
-        string name, CellBehaviour behaviour, CellResult result, bool isDeath, int index, CellResult expected)
+    private void CheckResult(string campaign, CellResult result, bool isCase)
     {
-        var isExpected = PackedResults.ComputeHash(result.ToCanonicalBytes())
-            == PackedResults.ComputeHash(expected.ToCanonicalBytes());
-        if (isDeath && behaviour != CellBehaviour.Crashes)
+        LongestStall = Math.Max(LongestStall, loop.Seconds - Math.Max(AcceptedAt, LastResultAt));
+        LastResultAt = loop.Seconds;
+        if (isCase)
         {
-            HealthyQuarantined++;
-            isExpected = _deathsByCell.GetValueOrDefault($"{name}/{index}") >= ShardRecord.MaxDeaths;
+            StoredCases.UnionWith(result.Estimates.Select(estimate => (long)estimate.Value));
+            return;
         }
 
-        Require(isExpected || MayBeWrong,
-            $"{name}: cell {index} has behaviour {behaviour}, but its stored result is {result.Error ?? "a number"}");
-    }
+        var expected = SimulatedCells.GetResult(ReadSeed(campaign), result.Cell, Options);
+        if (result.Error?.StartsWith("SILO_DEATH", StringComparison.Ordinal) == true)
+        {
+            HealthyQuarantined += expected.Error is null ? 1 : 0;
+            Require(_holders[(campaign, result.Cell)].Count(_dead.Contains) >= TaskFailures.MaxDeaths,
+                $"{campaign}: cell {result.Cell} was quarantined without two deaths");
+            return;
+        }
 
-    private void CheckSiloDeath(string name, int index, ShardRecord before, ShardRecord after)
-    {
-        _deathsByCell[$"{name}/{index}"] = _deathsByCell.GetValueOrDefault($"{name}/{index}") + 1;
-        AttributedDeaths++;
-        var lost = before.Leases.Where(l => l.Cells.Contains(index) && !after.IsLive(l.Token)).ToList();
-
-        // The writes that the store lost may include a heartbeat.
-        var deadAfterMs = DeadAfterMs - (store.Rollbacks > 0 ? 2000 : 0);
-        var silos = string.Join(',', lost.Select(l => l.Silo));
-        Require(lost.Any(l => _heartbeats.TryGetValue(l.Silo, out var last)
-            && (store.NowMs - last.LastMs > deadAfterMs || store.NowMs - last.GapEndMs < DeadAfterMs)),
-            $"{name}: cell {index} is blamed for the death of {silos}, which is alive");
+        Require(MayBeWrong || ShardRecord.ComputeHash(result) == ShardRecord.ComputeHash(expected),
+            $"{campaign}: the stored result of cell {result.Cell} is wrong: {result.Error ?? "a number"}");
     }
 
     private void CheckCampaign(CampaignRecord before, CampaignRecord after)
     {
-        loop.Trace(null, $"{after.Id} is {after.State} by {after.Auditor}");
+        loop.Trace(null, $"{after.Id} is {after.State}");
         Require(before.State != CampaignState.Cancelled || after.State == CampaignState.Cancelled,
             $"{after.Id}: {after.State} after it was cancelled");
         Require(before.State != CampaignState.Completed || after.State == CampaignState.Completed || after.IsRetrying,
@@ -261,11 +248,14 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         JsonSerializer.Deserialize<CampaignSubmission>(Read(StoreKeys.Submission(campaign))!)!.Text).Groups[1].Value,
         CultureInfo.InvariantCulture);
 
-    [GeneratedRegex("^c/([^/]+)/s/([0-9]+)$")]
+    [GeneratedRegex("^c/([^/]+)/s/(-?[0-9]+)$")]
     private static partial Regex ShardKey();
 
     [GeneratedRegex("^c/([^/]+)$")]
     private static partial Regex CampaignKey();
+
+    [GeneratedRegex("^c/([^/]+)/head$")]
+    private static partial Regex HeadKey();
 
     [GeneratedRegex("seed: ([0-9]+)")]
     private static partial Regex Seed();

@@ -31,6 +31,9 @@ public sealed class Node
     /// <summary>True if the store's responses do not reach the node.</summary>
     public bool DropsResponses { get; set; }
 
+    /// <summary>The nodes that this node's messages do not reach.</summary>
+    public HashSet<Node> Unreachable { get; } = [];
+
     /// <summary>The factor by which the node's work is slowed down.</summary>
     public double Slowness { get; set; } = 1;
 

@@ -1,3 +1,5 @@
+using ScenarioGrid.Bench;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
@@ -8,8 +10,17 @@ public static class SimulatedCells
     /// <summary>Number of cells in 10,000 that fail, throw, hang and crash the process, in that order.</summary>
     private static readonly int[] FailureRates = [100, 60, 25, 25];
 
-    public static CellBehaviour GetBehaviour(ulong seed, long cell, bool mayKill)
+    /// <summary>A result of the engine. A decision can assess only results that have its shape.</summary>
+    private static readonly Lazy<CellResult> RealResult = new(() =>
+        CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(ReferenceCampaign.Text(16, skipIdle: false))))[0]);
+
+    public static CellBehaviour GetBehaviour(ulong seed, long cell, SimulationOptions options)
     {
+        if (!options.MayFail)
+        {
+            return cell == options.PoisonCell ? CellBehaviour.Crashes : CellBehaviour.Succeeds;
+        }
+
         var draw = (int)(Mix(seed, cell) % 10_000);
         for (var behaviour = 0; behaviour < FailureRates.Length; behaviour++)
         {
@@ -17,7 +28,7 @@ public static class SimulatedCells
             if (draw < 0)
             {
                 var drawn = (CellBehaviour)(behaviour + 1);
-                return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !mayKill
+                return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !options.MayKill
                     ? CellBehaviour.Succeeds
                     : drawn;
             }
@@ -26,10 +37,18 @@ public static class SimulatedCells
         return CellBehaviour.Succeeds;
     }
 
-    public static CellResult GetResult(ulong seed, long cell, bool mayKill) =>
-        GetBehaviour(seed, cell, mayKill) == CellBehaviour.Succeeds
-            ? new CellResult(cell, [new Estimate(Mix(seed, cell) >> 12, 0, 1, 0.5, 16)], null)
-            : new CellResult(cell, [], "failed");
+    public static CellResult GetResult(ulong seed, long cell, SimulationOptions options)
+    {
+        if (GetBehaviour(seed, cell, options) != CellBehaviour.Succeeds)
+        {
+            return new CellResult(cell, [], "failed");
+        }
+
+        var estimate = new Estimate(Mix(seed, cell) >> 12, 0, 1, 0.5, 16);
+        return options.Cases > 0
+            ? RealResult.Value with { Cell = cell, Estimates = [estimate, .. RealResult.Value.Estimates.Skip(1)] }
+            : new CellResult(cell, [.. Enumerable.Repeat(estimate, options.EstimatesPerCell)], null);
+    }
 
     /// <summary>Returns true if a faulty silo gets this cell wrong. The outcome is deterministic.</summary>
     public static bool IsWrong(Node node, ulong seed, long cell) =>

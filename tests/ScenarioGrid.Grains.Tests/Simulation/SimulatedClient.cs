@@ -163,7 +163,8 @@ public sealed class SimulatedClient
             .Replace(ReferenceSeed, seed.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
         var sweep = FormattableString.Invariant(
             $"\nsweep:\n  vaults.copy: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n");
-        return new CampaignSubmission(scenario + sweep, 64, Priority: (Priority)_loop.Random.Next(3), Id: id);
+        var priority = _simulation.Options.Priorities?[_number - 1] ?? (Priority)_loop.Random.Next(3);
+        return new CampaignSubmission(scenario + sweep, 64, Priority: priority, Id: id);
     }
 
     private Task Wait(double minSeconds, double maxSeconds) => Node.Delay(_loop.Between(minSeconds, maxSeconds));

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -28,29 +29,32 @@ public enum CellBehaviour
 }
 
 /// <summary>A scenario grain that takes virtual time and computes a pure function.</summary>
-public sealed class SimulatedScenario(
-    SimulatedSilo silo, PlanCache plans, SimulationOptions options, Action end) : IScenarioGrain
+internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCache plans) : IScenarioGrain
 {
     private readonly Queue<long> _cells = [];
     private ScenarioPlan _plan = null!;
-    private Lease _lease = null!;
+    private PlanReference _reference = null!;
     private double _secondsLeft;
 
-    public async Task Begin(Lease lease)
+    private SimulationOptions Options => simulation.Options;
+
+    private int? Case => _reference.Case is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
+
+    public async Task Begin(PlanReference reference, Assignment assignment)
     {
         try
         {
-            _plan = await plans.GetAsync(lease.Campaign, lease.ContentHash);
+            _plan = await plans.GetAsync(reference.Campaign, reference.ContentHash);
         }
         catch (StoreException e)
         {
             throw GridExceptionFilter.ToGridException(e, nameof(Begin));
         }
 
-        _lease = lease;
+        _reference = reference;
         _secondsLeft = 0;
         _cells.Clear();
-        foreach (var cell in lease.Cells)
+        foreach (var cell in assignment.Cells)
         {
             _cells.Enqueue(cell);
         }
@@ -59,20 +63,21 @@ public sealed class SimulatedScenario(
     public async Task<WorkReport> Advance(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var loop = silo.Node.Loop;
+        var loop = node.Loop;
         var results = new List<byte[]>();
         var finishedCells = new List<long>();
         var secondsSpent = 0.0;
-        while (_cells.Count > 0 && secondsSpent < options.SliceSeconds)
+        while (_cells.Count > 0 && secondsSpent < Options.SliceSeconds)
         {
             var cell = _cells.Peek();
             if (_secondsLeft <= 0)
             {
                 // A new cell takes between 0.2 and 1.8 times the mean duration.
-                _secondsLeft = options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
+                _secondsLeft = Options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
+                simulation.Durations.Add(_secondsLeft);
             }
 
-            var step = Math.Min(_secondsLeft, options.SliceSeconds - secondsSpent);
+            var step = Math.Min(_secondsLeft, Options.SliceSeconds - secondsSpent);
             _secondsLeft -= step;
             secondsSpent += step;
             if (_secondsLeft <= 0)
@@ -84,48 +89,46 @@ public sealed class SimulatedScenario(
             }
         }
 
-        await silo.Node.Delay(TimeSpan.FromSeconds(secondsSpent * silo.Node.Slowness), cancellation);
-        finishedCells.ForEach(c => silo.RecordExecution(_lease.Campaign, c));
-        return new WorkReport(
-            new ResultBatch([.. results], results.Count), _cells.Count > 0 ? _cells.Peek() : -1, _cells.Count == 0);
+        await node.Delay(TimeSpan.FromSeconds(secondsSpent * node.Slowness), cancellation);
+        finishedCells.ForEach(cell => simulation.RecordExecution(_reference.Campaign, -Case ?? cell));
+        return new WorkReport([.. results], results.Count);
     }
 
-    public Task End()
-    {
-        end();
-        return Task.CompletedTask;
-    }
+    public Task End() => Task.CompletedTask;
 
     private byte[] Result(long cell)
     {
-        var result = SimulatedCells.GetResult(_plan.Campaign.Seed, cell, options.MayKill);
-        if (SimulatedCells.IsWrong(silo.Node, _plan.Campaign.Seed, cell))
+        var result = Case is { } number
+            ? new CellResult(0, [new Estimate(number, 0, 1, 0.5, 16)], null)
+            : SimulatedCells.GetResult(_plan.Campaign.Seed, cell, Options);
+        if (SimulatedCells.IsWrong(node, _plan.Campaign.Seed, Case ?? cell))
         {
             // The wrong value depends on the machine's number, so two faulty silos do not agree.
-            var wrongEstimate = new Estimate(silo.Node.Name[1], 0, 1, 0.5, 16);
+            var wrongEstimate = new Estimate(node.Name[1], 0, 1, 0.5, 16);
             return (result with { Estimates = [wrongEstimate], Error = null }).ToBytes();
         }
 
-        return (result.Error is null ? result : result with { Error = $"numeric-fault on {silo.Node.Name}" }).ToBytes();
+        return (result.Error is null ? result : result with { Error = $"numeric-fault on {node.Name}" }).ToBytes();
     }
 
     private async Task InjectFailure(long cell, CancellationToken cancellation)
     {
-        if (silo.Node.FailsEveryCell)
+        if (node.FailsEveryCell)
         {
             throw new GridException(GridErrorCode.Internal, "the engine fails on every cell on this silo", cell);
         }
 
-        switch (SimulatedCells.GetBehaviour(_plan.Campaign.Seed, cell, options.MayKill))
+        switch (Case is null ? SimulatedCells.GetBehaviour(_plan.Campaign.Seed, cell, Options) : CellBehaviour.Succeeds)
         {
             case CellBehaviour.Throws:
                 throw new GridException(GridErrorCode.Internal, "the engine failed", cell);
             case CellBehaviour.Hangs:
-                await silo.Node.Delay(options.StuckAfter, cancellation);
+                await node.Delay(Options.StuckAfter, cancellation);
                 throw new GridException(GridErrorCode.Stuck, "the time slice did not finish", cell);
             case CellBehaviour.Crashes:
-                silo.Node.Loop.Trace(silo.Node, $"crashes on cell {cell}");
-                silo.Node.Crash();
+                node.Loop.Trace(node, $"crashes on cell {cell}");
+                simulation.PoisonCrashes += node.IsDead ? 0 : 1;
+                node.Crash();
                 await new TaskCompletionSource().Task;
                 break;
         }

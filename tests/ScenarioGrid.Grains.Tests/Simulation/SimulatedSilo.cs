@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
@@ -16,42 +17,43 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 public sealed class SimulatedSilo
 {
     private readonly CancellationTokenSource _drain = new();
-    private readonly CancellationTokenSource _stop = new();
-    private readonly List<Task> _workers = [];
-    private readonly Dictionary<string, IScenarioGrain> _scenarios = [];
+    private readonly Dictionary<string, (CampaignCoordinator Coordinator, CancellationTokenSource Stop)> _grains = [];
     private readonly Simulation _simulation;
-    private readonly Func<int, WorkerSlot> _createWorker;
-    private Task _heartbeatLoop = Task.CompletedTask;
+    private readonly SimulatedRuntime _runtime;
+    private readonly PlanCache _plans;
+    private readonly CoordinatorServices _services;
+    private readonly Dispatcher _dispatcher;
+    private readonly StoreIsolationCheck _isolation;
+    private bool _isLeaving;
 
     public SimulatedSilo(Simulation simulation, string name)
     {
         _simulation = simulation;
+        _runtime = new SimulatedRuntime(simulation, this);
         Node = new Node(simulation.Loop, name);
         var time = Node.Time;
         var store = new StoreLink(simulation.Loop, Node, simulation.Store, () => simulation.Links);
         var limits = new AdmissionLimits(VerifiedShare: simulation.Options.VerifiedShare);
         var campaigns = new CampaignRepository(store, limits);
-
-        // The simulated cells have no real estimates that a check of the time step could use.
-        var plans = new PlanCache(campaigns, TestCluster.Catalog);
-        var signal = new WorkSignal();
         var log = new TraceLog(Node);
-        Heartbeat = new HeartbeatService(
-            store, name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog),
-            time, Fence, log.Create<HeartbeatService>());
-        var cluster = new ClusterView(Heartbeat, time);
-        var dispatcher = new Dispatcher(
-            store, campaigns, plans, cluster, Heartbeat, Fence, signal, time, log.Create<Dispatcher>());
+        _plans = new PlanCache(campaigns, TestCluster.Catalog);
+        Local = new LocalSilo(
+            name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog), Fence, time);
+        var monitor = new StoreMonitor(store, Local, time, log.Create<StoreMonitor>());
+        var cluster = new ClusterView(_runtime, time);
+        var audit = new CompletionAudit(store, _plans, new SimulatedDecision(simulation, _plans));
+        _services = new CoordinatorServices(
+            store, campaigns, audit, Local, monitor, _runtime, time, log.Create<CampaignCoordinator>());
+        _dispatcher = new Dispatcher(campaigns, _plans, new(Local, _runtime, time, log.Create<Dispatcher>()));
+        _isolation = new StoreIsolationCheck(Local, monitor, cluster);
         Service = new CampaignService(
-            store, campaigns, plans, cluster, dispatcher, Heartbeat, Fence, null!, log.Create<CampaignService>());
-        _createWorker = slot => new WorkerSlot(
-            slot, dispatcher, Heartbeat, Fence, key => GetScenario(key, plans), signal, time, log.Create<WorkerSlot>());
+            store, campaigns, _plans, cluster, _dispatcher, Local, monitor, null!, log.Create<CampaignService>());
         Node.Start(Run);
     }
 
     public Node Node { get; }
 
-    public HeartbeatService Heartbeat { get; }
+    public LocalSilo Local { get; }
 
     public SiloFence Fence { get; } = new();
 
@@ -60,42 +62,63 @@ public sealed class SimulatedSilo
     /// <summary>True once the silo has started its workers.</summary>
     public bool IsUp { get; private set; }
 
-    /// <summary>True once the silo has shut down cleanly.</summary>
-    public bool HasLeft { get; private set; }
-
-    /// <summary>Records that the computation of a cell has finished.</summary>
-    public void RecordExecution(string campaign, long cell) => _simulation.RecordExecution(campaign, cell);
-
     /// <summary>Shuts the silo down cleanly.</summary>
-    public void Drain() => Node.Start(async () =>
+    public void Drain() => Node.Loop.Post(Node, _drain.Cancel);
+
+    /// <summary>Deactivates the silo's campaign grains.</summary>
+    public void Deactivate() => Node.Loop.Post(Node, () => _grains.Values.ToList().ForEach(g => g.Stop.Cancel()));
+
+    /// <summary>Makes this silo activate the campaign grains again, while other silos still use the old ones.</summary>
+    public void ForgetActivations()
     {
-        Node.Loop.Trace(Node, "drains");
-        Heartbeat.Drain();
-        _drain.Cancel();
-        await Task.WhenAll(_workers);
-        _stop.Cancel();
-        await _heartbeatLoop;
-        try
+        _simulation.Membership.Directory.Clear();
+        _runtime.Routes.Clear();
+    }
+
+    internal SiloReport GetReport() =>
+        new(Local.Summarise(_services.Monitor.NowMs), SpareThreads: 0, _services.Monitor.Uptime);
+
+    internal IScenarioGrain CreateScenario() => new SimulatedScenario(_simulation, Node, _plans);
+
+    /// <summary>Returns this silo's coordinator of a campaign, and starts it if the directory points here.</summary>
+    internal CampaignCoordinator Activate(string key)
+    {
+        if (_grains.TryGetValue(key, out var grain))
         {
-            await Heartbeat.LeaveAsync();
-        }
-        catch (StoreException)
-        {
-            Node.Loop.Trace(Node, "shuts down without removing its heartbeat");
+            return grain.Coordinator;
         }
 
-        HasLeft = true;
-        Node.Crash();
-    });
+        if (_isLeaving || _simulation.Membership.Directory.GetValueOrDefault(key) != this)
+        {
+            throw new GridException(GridErrorCode.Busy, "the grain is not on this silo");
+        }
+
+        var storage = new SimulatedGrainStorage(_services.Store, InvariantChecker.SchedulePrefix + key);
+        var coordinator = new CampaignCoordinator(key, _services, storage);
+        _ = Coordinate(key, coordinator);
+        return coordinator;
+    }
+
+    private async Task Coordinate(string key, CampaignCoordinator coordinator)
+    {
+        using var stop = new CancellationTokenSource();
+        _grains[key] = (coordinator, stop);
+        Node.Loop.Trace(Node, $"the coordinator stops: {await coordinator.RunAsync(stop.Token)}");
+        _grains.Remove(key);
+        if (_simulation.Membership.Directory.GetValueOrDefault(key) == this)
+        {
+            _simulation.Membership.Directory.Remove(key);
+        }
+    }
 
     private async Task Run()
     {
-        while (true)
+        while (!IsUp)
         {
             try
             {
-                await Heartbeat.StartAsync();
-                break;
+                await _services.Monitor.StartAsync();
+                IsUp = true;
             }
             catch (StoreException)
             {
@@ -103,19 +126,26 @@ public sealed class SimulatedSilo
             }
         }
 
-        _heartbeatLoop = Heartbeat.RunAsync(_stop.Token);
-        for (var slot = 0; slot < Heartbeat.Workers; slot++)
-        {
-            _workers.Add(_createWorker(slot).RunAsync(_drain.Token));
-        }
-
-        IsUp = true;
-        await Task.WhenAll([_heartbeatLoop, .. _workers]);
+        _simulation.Membership.Join(this);
+        Node.Start(() => _services.Monitor.RunAsync(CancellationToken.None));
+        Node.Start(ExitIfIsolated);
+        await _dispatcher.RunAsync(_drain.Token);
+        _isLeaving = true;
+        Deactivate();
+        await Node.Delay(TimeSpan.FromSeconds(0.1));
+        _simulation.Membership.Remove(this);
+        Node.Crash();
     }
 
-    private IScenarioGrain GetScenario(string key, PlanCache plans) => _scenarios.TryGetValue(key, out var known)
-        ? known
-        : _scenarios[key] = new SimulatedScenario(this, plans, _simulation.Options, () => _scenarios.Remove(key));
+    private async Task ExitIfIsolated()
+    {
+        while (!await _isolation.IsIsolatedAsync())
+        {
+            await Node.Delay(TimeSpan.FromSeconds(0.5));
+        }
+
+        Node.Crash();
+    }
 
     /// <summary>A logger factory whose loggers write to the simulation's trace.</summary>
     private sealed class TraceLog(Node node)

@@ -37,12 +37,17 @@ public sealed class SimulatedStore
     /// <summary>Number of times that the store lost its latest writes.</summary>
     public int Rollbacks { get; private set; }
 
-    public long NowMs => _clock.GetUtcNow().ToUnixTimeMilliseconds();
+    /// <summary>Number of requests that have reached the store.</summary>
+    public int Requests { get; private set; }
+
+    /// <summary>Number of those requests that were writes.</summary>
+    public int Writes => _writes.Count;
 
     /// <summary>Executes a request that has reached the store.</summary>
     public T Execute<T>(
         Node from, string description, Func<IJobStore, Task<T>> request, StoreChange? change, bool isWrite)
     {
+        Requests++;
         var before = change is null ? null : Checker.ReadBefore(change);
         var response = request(Contents).GetAwaiter().GetResult();
         if (isWrite)
@@ -53,7 +58,7 @@ public sealed class SimulatedStore
         _loop.Trace(from, $"{description} -> {Format(response)}");
         if (change is not null && response is true)
         {
-            Checker.CheckAfter(from, change, before!);
+            Checker.CheckAfter(change, before!);
         }
 
         return response;

@@ -22,9 +22,10 @@ public sealed class Simulation
         Options = options;
         Loop = new EventLoop(seed, isTraced);
         Store = new SimulatedStore(Loop);
-        Store.Checker.MayKill = options.MayKill;
-        Store.Checker.MayBeWrong = options.FaultySilos > 0;
+        Store.Checker.Options = options;
+        Membership = new SimulatedMembership(Loop, Store);
         _hosts = [.. Enumerable.Range(1, options.Silos).Select(h => new Host(this, h))];
+        Start();
     }
 
     public SimulationOptions Options { get; }
@@ -33,7 +34,15 @@ public sealed class Simulation
 
     public SimulatedStore Store { get; }
 
-    /// <summary>The network faults that currently affect connections to the store.</summary>
+    public SimulatedMembership Membership { get; }
+
+    /// <summary>The duration of every task in seconds, in the order in which they started.</summary>
+    public List<double> Durations { get; } = [];
+
+    /// <summary>Number of times that a cell crashed a silo.</summary>
+    public int PoisonCrashes { get; set; }
+
+    /// <summary>The network faults that currently affect all connections.</summary>
     public LinkFaults Links { get; private set; } = LinkFaults.None;
 
     /// <summary>Number of times that a cell was computed again.</summary>
@@ -47,12 +56,25 @@ public sealed class Simulation
     public IReadOnlyList<SimulatedSilo> LiveSilos =>
         [.. _hosts.Select(h => h.Silo).Where(s => s.IsUp && !s.Node.IsDead)];
 
+    /// <summary>How often each task was computed. Cases have negative numbers.</summary>
+    public IReadOnlyDictionary<(string Campaign, long Cell), int> Executions => _executed;
+
     public void RecordExecution(string campaign, long cell) =>
         _executed[(campaign, cell)] = _executed.GetValueOrDefault((campaign, cell)) + 1;
 
     /// <summary>Runs the simulation until all clients have finished.</summary>
     /// <returns>A description of the violated invariant, or null if there is none.</returns>
-    public string? Run()
+    public string? Run() => RunUntil(() => _clientsLeft == 0);
+
+    /// <summary>Runs the simulation until a condition holds. It can be continued afterwards.</summary>
+    /// <returns>A description of the violated invariant, or null if there is none.</returns>
+    public string? RunUntil(Func<bool> condition)
+    {
+        var holds = Loop.Run(condition, TimeSpan.FromSeconds(Options.FaultSeconds + 30) + EndsWithin);
+        return Loop.Violation ?? (holds ? null : $"not finished after {Loop.Seconds:0} s");
+    }
+
+    private void Start()
     {
         foreach (var host in _hosts)
         {
@@ -76,9 +98,6 @@ public sealed class Simulation
         }
 
         Loop.Schedule(null, TimeSpan.FromSeconds(Options.FaultSeconds), () => _areFaultsOver = true);
-        var isOver = Loop.Run(
-            () => _clientsLeft == 0, TimeSpan.FromSeconds(Options.FaultSeconds + 30) + EndsWithin);
-        return Loop.Violation ?? (isOver ? null : $"not finished after {Loop.Seconds:0} s");
     }
 
     private void NextFault()
@@ -91,12 +110,13 @@ public sealed class Simulation
         var kind = Options.Faults[Loop.Random.Next(Options.Faults.Length)];
         Loop.Trace(null, $"fault {kind}");
         FaultsInjected++;
-        InjectFault(kind, _hosts[Loop.Random.Next(_hosts.Length)].Silo.Node);
+        InjectFault(kind, _hosts[Loop.Random.Next(_hosts.Length)]);
         Loop.Schedule(null, Loop.Between(0.1, 2 * Options.MeanFaultInterval), NextFault);
     }
 
-    private void InjectFault(FaultKind kind, Node node)
+    private void InjectFault(FaultKind kind, Host host)
     {
+        var node = host.Silo.Node;
         switch (kind)
         {
             case FaultKind.Crash:
@@ -109,7 +129,7 @@ public sealed class Simulation
                 node.Pause(Loop.Between(0.5, 25));
                 break;
             case FaultKind.Drain:
-                _hosts.First(h => h.Silo.Node == node).Drain();
+                host.Drain();
                 break;
             case FaultKind.Slow:
                 Temporarily(5, 30, () => node.Slowness = Loop.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
@@ -122,6 +142,16 @@ public sealed class Simulation
                 break;
             case FaultKind.DisconnectOneWay:
                 Temporarily(1, 25, () => node.DropsResponses = true, () => node.DropsResponses = false);
+                break;
+            case FaultKind.PartitionOneWay:
+                var peers = _hosts.Where(h => h != host && Loop.Chance(0.7)).Select(h => h.Silo.Node);
+                Temporarily(1, 45, () => node.Unreachable.UnionWith(peers), node.Unreachable.Clear);
+                break;
+            case FaultKind.MoveCoordinators:
+                Array.ForEach(_hosts, h => h.Silo.Deactivate());
+                break;
+            case FaultKind.SecondActivation:
+                host.Silo.ForgetActivations();
                 break;
             case FaultKind.StoreRestart:
                 Store.Restart(Loop.Between(1, 12), TimeSpan.Zero);
@@ -197,7 +227,7 @@ public sealed class Simulation
                 return;
             }
 
-            var needsRestart = Silo.Fence.IsFenced && !Silo.Fence.Has(FaultySiloFence.WrongResults);
+            var needsRestart = Silo.Fence.IsFenced && !Silo.Fence.Has(SiloFence.WrongResults);
             if (needsRestart && !Silo.Node.IsPaused && loop.Chance(0.05))
             {
                 Silo.Node.Crash();

@@ -1,3 +1,5 @@
+using ScenarioGrid.Client.Contracts;
+
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>The size of a simulated cluster and the faults to inject into it.</summary>
@@ -35,6 +37,20 @@ public sealed record SimulationOptions
 
     /// <summary>Time after which a hanging cell times out.</summary>
     public TimeSpan StuckAfter { get; init; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>Number of cases that the decision of each campaign needs.</summary>
+    public int Cases { get; init; }
+
+    public int EstimatesPerCell { get; init; } = 1;
+
+    /// <summary>The priority of each client's campaigns, or null for random priorities.</summary>
+    public Priority[]? Priorities { get; init; }
+
+    /// <summary>True if random cells fail. Otherwise, only <see cref="PoisonCell"/> does.</summary>
+    public bool MayFail { get; init; } = true;
+
+    /// <summary>The cell that crashes its process, or null.</summary>
+    public long? PoisonCell { get; init; }
 
     /// <summary>True if some cells crash or hang their process.</summary>
     public bool MayKill { get; init; }
@@ -76,6 +92,7 @@ public sealed record SimulationOptions
             MeanFaultInterval = 2 + 10 * random.NextDouble(),
             ClientsManageCampaigns = random.Next(2) == 0,
             VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
+            Cases = random.Next(4) == 0 ? 30 : 0,
         };
     }
 }
@@ -90,6 +107,9 @@ public enum FaultKind
     Slow,
     Disconnect,
     DisconnectOneWay,
+    PartitionOneWay,
+    MoveCoordinators,
+    SecondActivation,
     StoreRestart,
     StoreRollback,
     UnreliableNetwork,

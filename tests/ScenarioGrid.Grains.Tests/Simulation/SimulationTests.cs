@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>Deterministic simulation tests of the job store, leases and workers under injected faults.</summary>
+/// <summary>Deterministic simulation tests of the job store, coordinators and workers under injected faults.</summary>
 /// <remarks>
 /// To run more seeds, use
 /// <c>SCENARIOGRID_SIM_SEEDS=1000 dotnet test tests/ScenarioGrid.Grains.Tests --filter Simulation</c>.
@@ -13,16 +13,6 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 public sealed class SimulationTests(ITestOutputHelper output)
 {
     private const int SeedsByDefault = 50;
-
-    [Theory]
-    [Trait("Length", "Long")]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
-    [InlineData(4)]
-    [InlineData(5)]
-    public void No_invariant_is_violated_under_the_random_faults_of_a_seed(int seed) =>
-        Assert.Null(new Simulation(seed, SimulationOptions.FromSeed(seed)).Run());
 
     [Fact]
     [Trait("Length", "Long")]
@@ -41,7 +31,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
         var completed = 0;
         var quarantined = 0;
         var repeated = 0;
-        var silosLost = 0;
         var cells = 0L;
         for (var seed = 1; seed <= seeds && violations.Count < 20; seed++)
         {
@@ -55,12 +44,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
             completed += simulation.Store.Checker.Completed;
             quarantined += simulation.Store.Checker.HealthyQuarantined;
             repeated += simulation.Repeated;
-            silosLost += simulation.Store.Checker.AttributedDeaths;
             cells += simulation.ExecutedCells;
         }
 
         output.WriteLine($"seeds={seeds} faults={faults} completed={completed} cells={cells} executed again={repeated} "
-            + $"blamed={silosLost} "
             + $"healthy cells quarantined after two deaths={quarantined}");
         Assert.True(violations.Count == 0, string.Join('\n', violations));
     }

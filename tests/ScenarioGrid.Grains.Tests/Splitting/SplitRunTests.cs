@@ -79,13 +79,14 @@ public sealed class SplitRunTests : IDisposable
         var (status, _) = await cluster.Run(Submit(text));
         var record = await GetService<CampaignRepository>(cluster.Cluster.Silos[0]).FindAsync(status.Campaign);
         var json = JsonSerializer.Serialize(request, PlanCache.CaseFormat);
-        var grain = cluster.Grains.GetGrain<ICaseGrain>(Guid.NewGuid());
+        var grain = GetService<IClusterRuntime>(cluster.Cluster.Silos[0]).GetScenario("case");
+        await grain.Begin(new PlanReference(status.Campaign, record!.ContentHash, json), new Assignment(1, -1, [0]));
         RandomWalk.Gate.Reset();
 
         byte[]? result = null;
         while (result is null)
         {
-            result = await grain.Advance(status.Campaign, record!.ContentHash, json);
+            result = (await grain.Advance(CancellationToken.None)).Results.SingleOrDefault();
         }
 
         Assert.Equal(expected, result);
@@ -105,7 +106,7 @@ public sealed class SplitRunTests : IDisposable
         var spare = await busy.Task.WaitAsync(Timeout);
 
         var victim = cluster.Cluster.Silos.Single(silo => killsOwner
-            ? GetService<HeartbeatService>(silo).BusySlots > 0
+            ? GetService<LocalSilo>(silo).BusyWorkers > 0
             : silo.SiloAddress.ToParsableString() == spare);
         var client = CreateClient(cluster.Cluster.Silos.First(silo => silo != victim));
         await cluster.Cluster.KillSiloAsync(victim);

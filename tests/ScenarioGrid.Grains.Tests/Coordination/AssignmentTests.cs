@@ -1,0 +1,162 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Coordination;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Tests.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.Coordination;
+
+/// <summary>Tests of the rules by which a coordinator gives tasks to the silos ann, bob and cid.</summary>
+public sealed class AssignmentTests
+{
+    private readonly JobStoreFixture _grid = new();
+
+    [Fact]
+    public async Task Two_silo_deaths_quarantine_a_cell_and_the_other_suspects_run_one_at_a_time()
+    {
+        var coordinator = await Start(cells: 3);
+        Assert.Equal(3, (await coordinator.Take("ann", free: 4)).Length);
+        _grid.Runtime.Dead.Add("ann");
+        await coordinator.Finish("bob", Assert.Single(await coordinator.Take("bob", free: 4)));
+        Assert.Single(await coordinator.Take("bob", free: 4));
+        _grid.Runtime.Dead.Add("bob");
+
+        var last = Assert.Single(await coordinator.Take("cid", free: 4));
+        Assert.Equal([2], last.Cells);
+        Assert.Equal([1], coordinator.Ledger[0].Record.Quarantined.Indices);
+    }
+
+    [Fact]
+    public async Task The_tasks_of_a_silent_silo_are_taken_over_one_at_a_time()
+    {
+        var coordinator = await Start(cells: 3);
+        await coordinator.Take("ann", free: 4);
+        _grid.Time.Advance(SiloSession.UnresponsiveAfter);
+
+        var takeover = Assert.Single(await coordinator.Take("bob", free: 4));
+
+        Assert.Empty(await coordinator.Take("bob", free: 3, held: takeover));
+    }
+
+    [Fact]
+    public async Task The_third_engine_error_quarantines_a_cell()
+    {
+        var coordinator = await Start(cells: 1);
+        foreach (var silo in _grid.Runtime.Members)
+        {
+            Assert.Equal(0, await _grid.GetCounter(CounterNames.Failed));
+            await coordinator.Fail(silo, Assert.Single(await coordinator.Take(silo)));
+            Assert.Empty(await coordinator.Take(silo));
+        }
+
+        Assert.Equal(1, await _grid.GetCounter(CounterNames.Failed));
+    }
+
+    [Fact]
+    public async Task A_slow_task_is_hedged_once_and_the_simultaneous_deaths_of_its_silos_count_once()
+    {
+        var coordinator = await Start(cells: 2);
+        var slow = await coordinator.Take("ann");
+        await coordinator.Finish("bob", await coordinator.Take("bob"));
+        Assert.Empty(await coordinator.Take("bob"));
+        _grid.Time.Advance(TimeSpan.FromSeconds(4));
+
+        Assert.Empty(await coordinator.Take("ann", held: slow));
+        Assert.Single(await coordinator.Take("bob"));
+        Assert.Empty(await coordinator.Take("cid"));
+        _grid.Runtime.Dead.UnionWith(["ann", "bob"]);
+        Assert.Single(await coordinator.Take("cid"));
+    }
+
+    [Fact]
+    public async Task A_task_whose_grant_was_lost_is_granted_again_without_blame()
+    {
+        var coordinator = await Start(cells: 1);
+        await coordinator.Take("ann");
+
+        Assert.Single(await coordinator.Take("ann"));
+        Assert.Empty(coordinator.Ledger[0].Failures);
+    }
+
+    [Fact]
+    public async Task An_evicted_silo_cannot_store_a_result()
+    {
+        var coordinator = await Start(cells: 1);
+        var held = await coordinator.Take("ann");
+        _grid.Runtime.Dead.Add("ann");
+
+        await coordinator.Finish("ann", held);
+
+        Assert.Equal(0, await _grid.GetCounter(CounterNames.Done));
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task A_replaced_coordinator_cannot_write_even_if_the_store_reuses_its_version(bool isRolledBack)
+    {
+        var old = await Start(cells: 2);
+        await old.Write();
+        if (isRolledBack)
+        {
+            await _grid.ApplyEffectsAsync(new StoreEffect.Delete(StoreKeys.Head("job")));
+        }
+
+        await _grid.Compute(old.Writer.Campaign);
+
+        await Assert.ThrowsAsync<CoordinatorReplacedException>(
+            () => old.Report("ann", SteppedCoordinator.Outcome(0, isFailed: true)));
+    }
+
+    [Fact]
+    public async Task A_campaign_that_needs_more_memory_than_a_silo_has_is_left_to_one_that_has_it()
+    {
+        var coordinator = await Start(cells: 1, workerBytes: 2_000);
+        _grid.Runtime.Dead.Add("cid");
+        await coordinator.Take("bob", free: 0, memory: 2_000);
+        _grid.Time.Advance(SiloSession.UnresponsiveAfter);
+        Assert.Empty(await coordinator.Take("ann", memory: 1_999));
+
+        // If no silo has enough memory, the cells are attempted so that the campaign ends.
+        _grid.Runtime.Dead.Add("bob");
+        Assert.Single(await coordinator.Take("ann", memory: 1_999));
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task Verification_is_waived_if_it_is_overdue_or_no_other_silo_remains(bool isOverdue)
+    {
+        var coordinator = await Start(cells: 1, verifiedShare: 1);
+        await coordinator.Finish("ann", await coordinator.Take("ann"));
+        Assert.Empty(await coordinator.Take("ann"));
+        Assert.True(Assert.Single(await coordinator.Take("bob")).IsVerification);
+
+        _grid.Time.Advance(TimeSpan.FromSeconds(isOverdue ? 11 : 0));
+        _grid.Runtime.Dead.UnionWith(isOverdue ? [] : ["bob", "cid"]);
+
+        Assert.Empty(await coordinator.Take("ann"));
+        Assert.True(coordinator.Ledger.IsComplete);
+    }
+
+    [Fact]
+    public async Task A_coordinator_keeps_few_shards_of_a_large_campaign_in_memory()
+    {
+        var coordinator = await Start(cells: 5_000_000);
+        while (await _grid.GetCounter(CounterNames.Done) < 80 * Shard.Capacity)
+        {
+            var held = await coordinator.Take("ann", free: 4);
+            Assert.Equal(4, held.Length);
+            Assert.InRange(coordinator.Ledger.Shards.Count(), 1, 32);
+            await coordinator.Finish("ann", held);
+        }
+    }
+
+    private async Task<SteppedCoordinator> Start(long cells, double verifiedShare = 0, long workerBytes = 0)
+    {
+        _grid.Runtime.Members.AddRange(["ann", "bob", "cid"]);
+        var campaign = await _grid.Accept(cells) with
+        {
+            VerifiedShare = verifiedShare, Size = new CellSize { WorkerBytes = workerBytes },
+        };
+        await _grid.Campaigns.UpdateAsync("job", (_, _) => (campaign, []));
+        return await _grid.Coordinate(campaign);
+    }
+}

@@ -1,0 +1,200 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Scheduling;
+using Xunit.Abstractions;
+
+namespace ScenarioGrid.Grains.Tests.Simulation;
+
+/// <summary>Tests of the scheduler's speed, and of its response to single faults, in virtual time.</summary>
+[Trait("Length", "Long")]
+public sealed class SchedulingTests(ITestOutputHelper output)
+{
+    private static readonly SimulationOptions Sweep = new()
+    {
+        Clients = 1, MinCells = 200, MaxCells = 200, CellSeconds = 0.3, MayFail = false,
+    };
+
+    private static readonly SimulationOptions Decision = Sweep with { MinCells = 5, MaxCells = 5, Cases = 48 };
+
+    [Fact]
+    public void A_thousand_workers_are_nearly_as_fast_as_a_perfect_queue_and_need_few_store_requests()
+    {
+        var simulation = new Simulation(1, Sweep with
+        {
+            Silos = 32, Slots = 32, MinCells = 4095, MaxCells = 4095, CellSeconds = 5, SliceSeconds = 10,
+        });
+        Assert.Null(simulation.Run());
+
+        var queue = new PriorityQueue<double, double>(Enumerable.Repeat((0.0, 0.0), 1024));
+        foreach (var seconds in simulation.Durations)
+        {
+            var end = queue.Dequeue() + seconds;
+            queue.Enqueue(end, end);
+        }
+
+        var store = simulation.Store;
+        var elapsed = store.Checker.LastResultAt - store.Checker.AcceptedAt;
+        var efficiency = queue.UnorderedItems.Max(worker => worker.Element) / elapsed;
+        output.WriteLine($"efficiency={efficiency} writes={store.Writes} requests={store.Requests}");
+        Assert.InRange(efficiency, 0.85, 1);
+        Assert.InRange(store.Writes, 1, 2 * 4096);
+        Assert.InRange(store.Requests, 1, 5 * 4096);
+        Assert.Equal(0, simulation.Repeated);
+    }
+
+    [Theory]
+    [InlineData(FaultKind.Crash), InlineData(FaultKind.Pause), InlineData(FaultKind.Disconnect)]
+    [InlineData(FaultKind.PartitionOneWay), InlineData(FaultKind.SecondActivation)]
+    public void A_fault_of_the_coordinator_stalls_a_campaign_for_at_most_15_seconds(FaultKind fault)
+    {
+        for (var seed = 1; seed <= 3; seed++)
+        {
+            var simulation = Start(seed, Sweep, tasks: 60 * seed);
+            var node = GetSilo(simulation, isCoordinator: true).Node;
+            var others = simulation.LiveSilos.Select(silo => silo.Node).Except([node]);
+            Action inject = fault switch
+            {
+                FaultKind.Crash => node.Crash,
+                FaultKind.Pause => () => node.Pause(TimeSpan.FromSeconds(40)),
+                FaultKind.Disconnect => () => node.DropsRequests = true,
+                FaultKind.PartitionOneWay => () => node.Unreachable.UnionWith(others),
+                _ => GetSilo(simulation, isCoordinator: false).ForgetActivations,
+            };
+
+            inject();
+
+            Assert.Null(simulation.Run());
+            output.WriteLine($"stall={simulation.Store.Checker.LongestStall}");
+            Assert.InRange(simulation.Store.Checker.LongestStall, 0, 15);
+        }
+    }
+
+    [Fact]
+    public void No_silo_exits_and_no_task_is_repeated_when_the_store_is_down_for_all()
+    {
+        var simulation = Start(1, Sweep, tasks: 50);
+        var silos = simulation.LiveSilos;
+
+        simulation.Store.Restart(downtime: TimeSpan.FromSeconds(40), lostPeriod: TimeSpan.Zero);
+
+        Assert.Null(simulation.Run());
+        Assert.Equal(silos, simulation.LiveSilos);
+        Assert.Equal(0, simulation.Repeated);
+    }
+
+    /// <summary>With one silo, every crash also stops the coordinator.</summary>
+    [Theory]
+    [InlineData(1, 0.05), InlineData(2, 0.05), InlineData(3, 0.05), InlineData(2, 0.6), InlineData(3, 0.6)]
+    public void A_poison_cell_crashes_two_silos_and_the_other_cells_complete(int silos, double cellSeconds)
+    {
+        for (var seed = 1; seed <= 8; seed++)
+        {
+            var simulation = new Simulation(seed, Sweep with
+            {
+                Silos = silos, Slots = 3, MinCells = 40, MaxCells = 40, CellSeconds = cellSeconds,
+                PoisonCell = 5 * seed,
+            });
+            Assert.Null(simulation.Run());
+            Assert.Equal((2, 0), (simulation.PoisonCrashes, simulation.Store.Checker.HealthyQuarantined));
+        }
+    }
+
+    [Fact]
+    public void A_joining_silo_works_at_once()
+    {
+        var simulation = Start(1, Sweep, tasks: 20);
+        var joinedAt = simulation.Loop.Seconds;
+        var silo = new SimulatedSilo(simulation, "s9@1");
+
+        Assert.Null(simulation.RunUntil(() => silo.Local.BusyWorkers == Sweep.Slots));
+        Assert.InRange(simulation.Loop.Seconds - joinedAt, 0, 0.1);
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void A_silo_that_drains_during_the_decision_causes_no_repetition(bool isCoordinator)
+    {
+        var simulation = Start(1, Decision, tasks: 20);
+
+        GetSilo(simulation, isCoordinator).Drain();
+
+        Assert.Null(simulation.Run());
+        Assert.Equal((1, 0), (simulation.Store.Checker.Completed, simulation.Repeated));
+        Assert.InRange(simulation.Store.Checker.LongestStall, 0, 2);
+    }
+
+    [Fact]
+    public void No_stored_case_is_computed_again_after_the_loss_of_the_coordinator()
+    {
+        var simulation = Start(1, Decision, tasks: 35);
+        var stored = simulation.Store.Checker.StoredCases.ToHashSet();
+
+        GetSilo(simulation, isCoordinator: true).Node.Crash();
+
+        Assert.Null(simulation.Run());
+        Assert.InRange(stored.Count, 24, 47);
+        Assert.DoesNotContain(simulation.Executions, task => task.Value > 1 && stored.Contains(-task.Key.Cell));
+        Assert.Equal(1, simulation.Store.Checker.Completed);
+    }
+
+    [Fact]
+    public void The_cases_of_a_slow_silo_are_hedged()
+    {
+        var simulation = Start(1, Decision, tasks: 20);
+
+        GetSilo(simulation, isCoordinator: false).Node.Slowness = 1000;
+
+        Assert.Null(simulation.Run());
+        Assert.InRange(simulation.Store.Checker.LongestStall, 1, 6);
+    }
+
+    [Fact]
+    public void A_decision_that_used_a_case_of_a_faulty_silo_is_repeated()
+    {
+        var simulation = Start(1, Decision with { FaultySilos = 1, WrongShare = 0, VerifiedShare = 1 }, tasks: 10);
+        var faulty = GetSilo(simulation, isCoordinator: false).Node;
+
+        faulty.WrongShare = 1;
+
+        Assert.Null(simulation.Run());
+        Assert.Equal([faulty.Name], simulation.Store.FaultySilos);
+        Assert.True(simulation.Store.Checker is { Completed: 1, Decisions: [_, .., true] });
+    }
+
+    [Fact]
+    public void Campaigns_share_the_cluster_by_priority()
+    {
+        var options = Sweep with
+        {
+            Clients = 2, MinCells = 1000, MaxCells = 1000, CellSeconds = 1,
+            Priorities = [Priority.Low, Priority.Normal],
+        };
+        var simulation = Start(1, options, tasks: 200);
+        var earlier = simulation.Executions.Keys.ToList();
+
+        Assert.Null(simulation.RunUntil(() => simulation.ExecutedCells >= 700));
+
+        var tasks = simulation.Executions.Keys.Except(earlier).CountBy(task => task.Campaign);
+        Assert.InRange(tasks.Min(campaign => campaign.Value), 80, 120);
+    }
+
+    [Fact]
+    public void A_result_that_is_larger_than_a_message_is_stored()
+    {
+        var simulation = new Simulation(
+            1, Sweep with { MinCells = 1, MaxCells = 1, EstimatesPerCell = ResultOutbox.MaxMessageBytes / 16 });
+
+        Assert.Null(simulation.Run());
+        Assert.Equal(1, simulation.Store.Checker.Completed);
+    }
+
+    /// <summary>Runs a simulation until some tasks have been computed.</summary>
+    private static Simulation Start(int seed, SimulationOptions options, int tasks)
+    {
+        var simulation = new Simulation(seed, options);
+        Assert.Null(simulation.RunUntil(() => simulation.ExecutedCells >= tasks));
+        return simulation;
+    }
+
+    private static SimulatedSilo GetSilo(Simulation simulation, bool isCoordinator) =>
+        simulation.LiveSilos.First(silo => silo.Local.IsCoordinating == isCoordinator);
+}
