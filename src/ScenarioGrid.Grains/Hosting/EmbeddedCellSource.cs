@@ -1,36 +1,31 @@
-using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Hosting;
 
-/// <summary>The source of a local run's results, which computes cells on a silo embedded in this process.</summary>
-/// <param name="catalog">The available component kinds.</param>
-/// <param name="campaign">The id to give the campaign on the grid.</param>
+/// <summary>The computation of a local run on a silo embedded in this process. It also stores the decision.</summary>
+/// <param name="folder">The run.</param>
 /// <param name="workers">Number of worker slots.</param>
 /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
-public sealed class EmbeddedCellSource(
-    ComponentCatalog catalog, string campaign, int workers, IPathValueCache? pathValues = null) : ICellSource
+public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValueCache? pathValues = null) : ICellSource
 {
     public async Task RunAsync(
         ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop)
     {
-        if (known.Count == plan.Cells.Count)
+        if (known.Count == plan.Cells.Count && StoredDecision.Read(folder, folder.ResultHash) is not null)
         {
             return;
         }
 
-        await using var grid = await EmbeddedGrid.StartAsync(catalog, workers, plan, pathValues);
+        var campaign = folder.Id;
+        await using var grid = await EmbeddedGrid.StartAsync(plan.Campaign.Catalog, workers, plan, pathValues, folder);
         await grid.RestoreAsync(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Service, Caller.Local);
-        var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign)
-        {
-            FollowUp = FollowUp.None,
-        };
+        var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);
         await client.SubmitAsync(submission, plan.Campaign.Tables);
         using var results = new StreamingSink(known, arrived);
         try
@@ -45,6 +40,11 @@ public sealed class EmbeddedCellSource(
         {
             await client.CancelAsync(campaign, "interrupted");
             throw;
+        }
+
+        if (await grid.Service.GetDecisionAsync(campaign, Caller.Local) is [_, ..] evidence)
+        {
+            StoredDecision.Save(folder, evidence);
         }
     }
 }

@@ -6,9 +6,9 @@ using Orleans.Configuration;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Hosting;
 
@@ -40,8 +40,21 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         var store = _host.Services.GetRequiredService<IJobStore>();
         foreach (var shard in known.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {
-            await new ShardRepository(store, campaign, shard.Key, Shard.CountCells(shard.Key, cells))
-                .CommitAsync(token: 0, new ResultBatch([.. shard.Select(r => r.ToBytes())], PathTicks: 0));
+            var record = new ShardRecord(Shard.CountCells(shard.Key, cells));
+            foreach (var result in shard)
+            {
+                var index = ShardRecord.GetIndex(result.Cell);
+                record.Commit(index, ShardRecord.ComputeHash(result), isFailed: result.Error is not null);
+            }
+
+            var results = PackedResults.Pack([.. shard.Select(result => result.ToBytes())]);
+            StoreEffect[] effects =
+            [
+                new StoreEffect.Append(StoreKeys.Results(campaign, shard.Key), results),
+                new StoreEffect.Add(StoreKeys.Counters(campaign), CounterNames.Done, record.Done.Count),
+                new StoreEffect.Add(StoreKeys.Counters(campaign), CounterNames.Failed, record.Failed.Count),
+            ];
+            await store.ApplyAsync(new StoreChange(StoreKeys.Shard(campaign, shard.Key), 0, record.ToBytes(), effects));
         }
     }
 
@@ -50,8 +63,10 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// <param name="workers">Number of worker slots.</param>
     /// <param name="plan">The plan of the campaign that the silo will run, or null if it is not built yet.</param>
     /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
+    /// <param name="run">The run whose folder keeps the finished cases of the decision. May be null.</param>
     public static async Task<EmbeddedGrid> StartAsync(
-        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null)
+        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null,
+        RunFolder? run = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         AddSilo(builder, silo => silo.AddScenarioGrid(catalog, workers));
@@ -63,6 +78,11 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         if (pathValues is not null)
         {
             builder.Services.AddSingleton(pathValues);
+        }
+
+        if (run is not null)
+        {
+            builder.Services.AddSingleton(run);
         }
 
         var host = builder.Build();

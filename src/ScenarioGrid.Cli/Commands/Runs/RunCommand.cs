@@ -109,7 +109,7 @@ internal static class RunCommand
             var paths = new PathTable(folder, earlier);
             ICellSource cells = SingleThreadCellSource.IsSuitable(folder.Campaign, folder.Grid.Count)
                 ? new SingleThreadCellSource(paths)
-                : new EmbeddedCellSource(folder.Campaign.Catalog, folder.Id, workers, paths);
+                : new EmbeddedCellSource(folder, workers, paths);
             var plan = new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths);
             await cells.RunAsync(plan, folder.Results, folder.Add, progress, stop);
             var outcome = await RunCompletion.WriteAsync(folder, workers, stop);
