@@ -33,7 +33,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             .Select(attack => AttackTarget.InBaseCase(state, _results[cell.Index], attack))
             .Where(target => target.IsActive)
             .ToArray();
-        return targets.Length == 0 ? null : targets.Aggregate(_evidence, (sum, target) => AddSearch(sum, target));
+        return targets.Length == 0 ? null : RunSearches(targets, isBrief: false).Aggregate(_evidence, Add);
     }
 
     /// <summary>Tries the tactics that broke other configurations, or left them undecided, against a cell.</summary>
@@ -194,9 +194,9 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var targets = _attacks.Where(IsSearchable).SelectMany(attack => GetStressTargets(cell, attack))
             .Where(target => !searched.Contains((target.Attack.Name, target.StressCase)));
         DecisionEvidence? evidence = null;
-        foreach (var target in targets)
+        foreach (var outcome in RunSearchesInWaves([.. targets]))
         {
-            evidence = AddSearch(evidence ?? _evidence, target, isBrief: true);
+            evidence = Add(evidence ?? _evidence, outcome);
             if (evidence.TacticSearches[^1].Best is { Verdict: not Verdict.Pass })
             {
                 return evidence;
@@ -315,10 +315,38 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     private DecisionEvidence AddSearch(
         DecisionEvidence evidence, AttackTarget target, bool isBrief = false, long probePaths = 0)
     {
-        var paths = _results[target.Cell].Paths;
-        var size = isBrief ? TacticBudget.GetBriefSize(target, paths) : new TacticBudget(state).GetSize(target, paths);
-        var (summary, deciding) = TacticSearch.Run(target, size, runner);
-        summary = summary with { PathsSimulated = summary.PathsSimulated + probePaths };
+        var (summary, deciding) = RunSearches([target], isBrief)[0];
+        return Add(evidence, new(summary with { PathsSimulated = summary.PathsSimulated + probePaths }, deciding));
+    }
+
+    /// <summary>Runs brief searches on demand. The waves grow, so stopping early wastes little work.</summary>
+    private IEnumerable<TacticOutcome> RunSearchesInWaves(AttackTarget[] targets)
+    {
+        const int MaxWave = 32;
+
+        for (var done = 0; done < targets.Length;)
+        {
+            AttackTarget[] wave = [.. targets.Skip(done).Take(Math.Min(done + 2, MaxWave))];
+            done += wave.Length;
+            foreach (var outcome in RunSearches(wave, isBrief: true))
+            {
+                yield return outcome;
+            }
+        }
+    }
+
+    private TacticOutcome[] RunSearches(AttackTarget[] targets, bool isBrief)
+    {
+        SearchSize GetSize(AttackTarget target) => isBrief
+            ? TacticBudget.GetBriefSize(target, _results[target.Cell].Paths)
+            : new TacticBudget(state).GetSize(target, _results[target.Cell].Paths);
+
+        return LockstepRunner.RunAll(targets, runner, (target, own) => TacticSearch.Run(target, GetSize(target), own));
+    }
+
+    private static DecisionEvidence Add(DecisionEvidence evidence, TacticOutcome outcome)
+    {
+        var (summary, deciding) = outcome;
         return evidence with
         {
             TacticSearches = [.. evidence.TacticSearches, summary],

@@ -5,15 +5,16 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;
 
+/// <summary>The outcome of a <see cref="TacticSearch"/>.</summary>
+/// <param name="Summary">The summary.</param>
+/// <param name="Deciding">The confirmed tactic that decides the verdict, or null if all are pinned.</param>
+internal sealed record TacticOutcome(TacticSearchResult Summary, AttackCaseResult? Deciding);
+
 /// <summary>The search for an attacker's best response to one configuration in one case.</summary>
 internal static class TacticSearch
 {
     /// <summary>Explores the tactics and confirms the most dangerous ones on fresh paths.</summary>
-    /// <returns>
-    /// The summary, and the confirmed tactic that decides the verdict, which is null if all are pinned.
-    /// </returns>
-    public static (TacticSearchResult Summary, AttackCaseResult? Deciding) Run(
-        AttackTarget target, SearchSize size, ICaseRunner cases)
+    public static TacticOutcome Run(AttackTarget target, SearchSize size, ICaseRunner cases)
     {
         var summary = new TacticSearchResult(target.Cell, target.Attack.Name, target.StressCase, TacticsTried: 0)
         {
@@ -26,7 +27,7 @@ internal static class TacticSearch
 
         if (target.Space.Dimensions.Count == 0)
         {
-            return (summary, null);
+            return new(summary, null);
         }
 
         var runner = new TrialRunner(cases);
@@ -54,7 +55,7 @@ internal static class TacticSearch
         };
         return decided.Count == 0
             ? Fail(summary, $"the rules of {target.Attack.Name} forbid every tactic that was tried")
-            : (summary, summary.Best ?? decided[0].ToResult(AttackCaseOrigin.Search));
+            : new(summary, summary.Best ?? decided[0].ToResult(AttackCaseOrigin.Search));
     }
 
     /// <summary>
@@ -72,14 +73,14 @@ internal static class TacticSearch
             .FirstOrDefault();
     }
 
-    private static (TacticSearchResult, AttackCaseResult) Fail(TacticSearchResult summary, string error)
+    private static TacticOutcome Fail(TacticSearchResult summary, string error)
     {
         var result = new AttackCaseResult(
             summary.Cell, summary.Attack, summary.StressCase, [], [], Estimate.Exact(0, 0), Verdict.Undecided)
         {
             Error = error,
         };
-        return (summary with { Best = result }, result);
+        return new(summary with { Best = result }, result);
     }
 
     /// <summary>Returns the target with the breaches of the sweep that also occur without the attack.</summary>

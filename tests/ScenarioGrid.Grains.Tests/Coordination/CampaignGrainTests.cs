@@ -39,7 +39,7 @@ public sealed class CampaignGrainTests
         var names = hosts.ConvertAll(host => host.GetRequiredService<LocalSilo>().Name);
         var service = hosts[1].GetRequiredService<ICampaignService>();
         var reminders = hosts[1].GetRequiredService<IReminderTable>();
-        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "job") { IsSweepOnly = true }, Caller.Local);
+        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "job") { FollowUp = "none" }, Caller.Local);
         var key = (await hosts[1].GetRequiredService<CampaignRepository>().FindAsync("job"))!.GetCoordinatorKey();
         var id = cluster.Grains.GetGrain<ICampaignGrain>(key).GetGrainId();
         await hosts[0].GetRequiredService<IClusterRuntime>().CallCoordinator(key, grain => grain.Upload("", 0, []));
