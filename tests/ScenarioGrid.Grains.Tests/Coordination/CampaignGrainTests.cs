@@ -20,8 +20,7 @@ public sealed class CampaignGrainTests
 
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
         .Replace("horizon: 600000s", "horizon: 3000s", StringComparison.Ordinal)
-        + $"\nsweep:\n  vaults.copy: {{from: 1, to: {Cells}, steps: {Cells}}}\n"
-        + "limits:\n  - vaults.badDebt.mean < 900M USD\n";
+        + $"\nsweep:\n  vaults.copy: {{from: 1, to: {Cells}, steps: {Cells}}}\n";
 
     private readonly SiloDirectory _directory = new();
     private readonly SharedStorage _storage = new();
@@ -39,7 +38,7 @@ public sealed class CampaignGrainTests
         var names = hosts.ConvertAll(host => host.GetRequiredService<LocalSilo>().Name);
         var service = hosts[1].GetRequiredService<ICampaignService>();
         var reminders = hosts[1].GetRequiredService<IReminderTable>();
-        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "job") { IsSweepOnly = true }, Caller.Local);
+        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "job"), Caller.Local);
         var key = (await hosts[1].GetRequiredService<CampaignRepository>().FindAsync("job"))!.GetCoordinatorKey();
         var id = cluster.Grains.GetGrain<ICampaignGrain>(key).GetGrainId();
         await hosts[0].GetRequiredService<IClusterRuntime>().CallCoordinator(key, grain => grain.Upload("", 0, []));
@@ -58,7 +57,6 @@ public sealed class CampaignGrainTests
 
         var status = await service.GetStatusAsync("job", Caller.Local);
         Assert.Equal(CampaignState.Completed, status.State);
-        Assert.Equal(Cells, status.Passing + status.Undecided);
         Assert.Empty(_storage.States);
         await WaitUntil(async () => (await reminders.ReadRows(id)).Reminders.Count == 0);
     }

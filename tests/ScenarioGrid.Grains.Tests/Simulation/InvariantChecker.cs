@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Client.Contracts;
@@ -244,9 +245,11 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     private CampaignRecord? ReadCampaign(string campaign) =>
         Read(StoreKeys.Campaign(campaign)) is { } bytes ? CampaignRecord.Read(bytes) : null;
 
-    private ulong ReadSeed(string campaign) => ulong.Parse(Seed().Match(
-        JsonSerializer.Deserialize<CampaignSubmission>(Read(StoreKeys.Submission(campaign))!)!.Text).Groups[1].Value,
-        CultureInfo.InvariantCulture);
+    private ulong ReadSeed(string campaign)
+    {
+        var submission = Encoding.UTF8.GetString(Read(StoreKeys.Submission(campaign))!);
+        return ulong.Parse(Seed().Match(submission).Groups[1].Value, CultureInfo.InvariantCulture);
+    }
 
     [GeneratedRegex("^c/([^/]+)/s/(-?[0-9]+)$")]
     private static partial Regex ShardKey();

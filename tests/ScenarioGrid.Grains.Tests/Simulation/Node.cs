@@ -107,7 +107,14 @@ public sealed class Node
 
     private sealed class NodeContext(Node node) : SynchronizationContext
     {
-        public override void Post(SendOrPostCallback d, object? state) => node.Loop.Post(node, () => d(state));
+        public override void Post(SendOrPostCallback d, object? state)
+        {
+            // The finaliser thread completes the timers of a dead node, and must not disturb the event loop.
+            if (!node.IsDead)
+            {
+                node.Loop.Post(node, () => d(state));
+            }
+        }
 
         public override void Send(SendOrPostCallback d, object? state) =>
             throw new NotSupportedException("nothing in a simulation may block");

@@ -12,7 +12,11 @@ public static class SimulatedCells
 
     /// <summary>A result of the engine. A decision can assess only results that have its shape.</summary>
     private static readonly Lazy<CellResult> RealResult = new(() =>
-        CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(ReferenceCampaign.Text(16, skipIdle: false))))[0]);
+        CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(CreateScenario(paths: 16))))[0]);
+
+    /// <summary>Returns the reference campaign with a spare market, whose price can take any number of steps.</summary>
+    public static string CreateScenario(int paths) => ReferenceCampaign.Text(paths, skipIdle: false)
+        .Replace("    pool:", "    spare: {kind: gbm-market}\n    pool:", StringComparison.Ordinal);
 
     public static CellBehaviour GetBehaviour(ulong seed, long cell, SimulationOptions options)
     {

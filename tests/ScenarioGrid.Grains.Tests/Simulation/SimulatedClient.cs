@@ -1,5 +1,4 @@
 using System.Globalization;
-using ScenarioGrid.Bench;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
@@ -159,10 +158,10 @@ public sealed class SimulatedClient
         var seed = _simulation.Loop.Seed * 100L + _number * 10 + ++_submissions;
         var paths = new[] { 16, 2000, 100_000 }[_loop.Random.Next(3)];
         const string ReferenceSeed = "20240607";
-        var scenario = ReferenceCampaign.Text(paths, skipIdle: false)
+        var scenario = SimulatedCells.CreateScenario(paths)
             .Replace(ReferenceSeed, seed.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
         var sweep = FormattableString.Invariant(
-            $"\nsweep:\n  vaults.copy: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n");
+            $"\nsweep:\n  spare.spot: {{from: 1 USD, to: {cells + 1} USD, steps: {cells + 1}}}\n");
         var priority = _simulation.Options.Priorities?[_number - 1] ?? (Priority)_loop.Random.Next(3);
         return new CampaignSubmission(scenario + sweep, 64, Priority: priority, Id: id);
     }

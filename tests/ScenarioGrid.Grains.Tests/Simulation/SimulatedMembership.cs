@@ -27,6 +27,7 @@ public sealed class SimulatedMembership(EventLoop loop, SimulatedStore store)
         Members.Remove(silo);
         _dead.Add(silo.Node.Name);
         store.Checker.RecordDeath(silo.Node.Name);
+        Members.ForEach(member => member.NotifyDeath(silo.Node));
 
         // A silo that is still running exits when it learns of its eviction.
         silo.Node.Start(async () =>

@@ -7,6 +7,8 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// <summary>One silo's replacement for Orleans. Its calls to other silos suffer the faults of the network.</summary>
 internal sealed class SimulatedRuntime(Simulation simulation, SimulatedSilo silo) : IClusterRuntime
 {
+    private readonly LinkedList<(Node Target, Action Fail)> _recentCalls = [];
+
     /// <summary>The cache of the directory. A stale entry keeps a second activation in use.</summary>
     public Dictionary<string, SimulatedSilo> Routes { get; } = [];
 
@@ -30,6 +32,10 @@ internal sealed class SimulatedRuntime(Simulation simulation, SimulatedSilo silo
     public IScenarioGrain GetScenario(string key) => silo.CreateScenario();
 
     public Task<T> RunOutsideGrainAsync<T>(Func<Task<T>> work) => work();
+
+    /// <summary>Fails the outstanding calls to a silo, as Orleans does when it learns of the silo's death.</summary>
+    public void FailCallsTo(Node dead) =>
+        _recentCalls.Where(call => call.Target == dead).ToList().ForEach(call => call.Fail());
 
     private async Task<T> CallGrain<T>(string key, Func<CampaignCoordinator, string, Task<T>> call, int bytes = 0)
     {
@@ -63,14 +69,21 @@ internal sealed class SimulatedRuntime(Simulation simulation, SimulatedSilo silo
             Send(silo.Node, target, rates.RequestLost, () => _ = Serve());
         }
 
+        var call = _recentCalls.AddLast((target, Fail));
         Loop.Schedule(silo.Node, TimeSpan.FromSeconds(timeoutSeconds), () =>
+        {
+            _recentCalls.Remove(call);
+            Fail();
+        });
+        return response.Task;
+
+        void Fail()
         {
             if (!response.Task.IsCompleted)
             {
                 response.SetException(new TimeoutException($"{target.Name} does not respond"));
             }
-        });
-        return response.Task;
+        }
 
         void Send(Node from, Node to, double lossRate, Action arrive)
         {

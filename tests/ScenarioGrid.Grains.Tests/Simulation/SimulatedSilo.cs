@@ -75,6 +75,8 @@ public sealed class SimulatedSilo
         _runtime.Routes.Clear();
     }
 
+    public void NotifyDeath(Node other) => Node.Loop.Post(Node, () => _runtime.FailCallsTo(other));
+
     internal SiloReport GetReport() =>
         new(Local.Summarise(_services.Monitor.NowMs), SpareThreads: 0, _services.Monitor.Uptime);
 

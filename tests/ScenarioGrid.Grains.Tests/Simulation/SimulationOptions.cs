@@ -77,6 +77,7 @@ public sealed record SimulationOptions
         var kinds = Enum.GetValues<FaultKind>().Where(k => k != FaultKind.StoreWipe || random.Next(10) == 0)
             .Where(k => k != FaultKind.StoreRollback || random.Next(3) == 0)
             .Where(_ => random.Next(4) > 0).ToArray();
+        var hasDecision = random.Next(4) == 0;
         return new SimulationOptions
         {
             Silos = silos,
@@ -84,7 +85,7 @@ public sealed record SimulationOptions
             Clients = random.Next(1, 4),
 
             // The largest campaign keeps all workers busy for about 40 seconds.
-            MaxCells = (int)Math.Clamp(40 * silos * slots / cellSeconds, 5, 700),
+            MaxCells = (int)Math.Clamp(40 * silos * slots / cellSeconds, 5, hasDecision ? 20 : 700),
             CellSeconds = cellSeconds,
             SliceSeconds = Math.Max(0.1, cellSeconds / 4),
             MayKill = random.Next(3) == 0,
@@ -92,7 +93,7 @@ public sealed record SimulationOptions
             MeanFaultInterval = 2 + 10 * random.NextDouble(),
             ClientsManageCampaigns = random.Next(2) == 0,
             VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
-            Cases = random.Next(4) == 0 ? 30 : 0,
+            Cases = hasDecision ? 120 : 0,
         };
     }
 }
