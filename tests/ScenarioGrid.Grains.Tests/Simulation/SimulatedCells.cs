@@ -14,9 +14,9 @@ public static class SimulatedCells
     private static readonly Lazy<CellResult> RealResult = new(() =>
         CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(CreateScenario(paths: 16))))[0]);
 
-    /// <summary>Returns the reference campaign with a spare market, whose price can take any number of steps.</summary>
+    /// <summary>Returns the reference campaign with a <see cref="SpareComponent"/> to sweep.</summary>
     public static string CreateScenario(int paths) => ReferenceCampaign.Text(paths, skipIdle: false)
-        .Replace("    pool:", "    spare: {kind: gbm-market}\n    pool:", StringComparison.Ordinal);
+        .Replace("    pool:", "    spare: {kind: test-spare}\n    pool:", StringComparison.Ordinal);
 
     public static CellBehaviour GetBehaviour(ulong seed, long cell, SimulationOptions options)
     {

@@ -161,7 +161,7 @@ public sealed class SimulatedClient
         var scenario = SimulatedCells.CreateScenario(paths)
             .Replace(ReferenceSeed, seed.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
         var sweep = FormattableString.Invariant(
-            $"\nsweep:\n  spare.spot: {{from: 1 USD, to: {cells + 1} USD, steps: {cells + 1}}}\n");
+            $"\nsweep:\n  spare.level: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n");
         var priority = _simulation.Options.Priorities?[_number - 1] ?? (Priority)_loop.Random.Next(3);
         return new CampaignSubmission(scenario + sweep, 64, Priority: priority, Id: id);
     }
