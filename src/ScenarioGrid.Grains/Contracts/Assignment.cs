@@ -1,5 +1,3 @@
-using ScenarioGrid.Client.Contracts;
-
 namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>The tasks that one worker computes in sequence: some cells of one shard, or one case.</summary>

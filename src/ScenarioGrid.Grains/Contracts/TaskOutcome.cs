@@ -1,5 +1,3 @@
-using ScenarioGrid.Client.Contracts;
-
 namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>The result of one task, or the failure of an attempt to compute it.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 

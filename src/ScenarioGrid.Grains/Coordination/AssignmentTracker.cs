@@ -109,7 +109,9 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             var active = Add(silo, assignment);
             if (overdue is not null)
             {
-                active.IsSaved = overdue.IsSaved = MustSave = true;
+                active.IsSaved = true;
+                overdue.IsSaved = true;
+                MustSave = true;
             }
 
             granted[position] = assignment with { Case = shard.Case?.Request };
@@ -255,7 +257,8 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
     {
         if (!_silos.TryGetValue(name, out var silo))
         {
-            silo = _silos[name] = new SiloSession(name, services.Time);
+            silo = new SiloSession(name, services.Time);
+            _silos[name] = silo;
             MustSave = true;
         }
 

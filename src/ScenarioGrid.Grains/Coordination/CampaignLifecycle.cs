@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 

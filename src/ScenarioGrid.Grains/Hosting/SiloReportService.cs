@@ -6,6 +6,7 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Grains.Hosting;
 
 /// <inheritdoc cref="ISiloReportService"/>
+[GrainType("silo-report")]
 internal sealed class SiloReportService(
     GrainId id, Orleans.Runtime.Silo host, ILoggerFactory logs, LocalSilo silo, StoreMonitor store, ComputePool compute)
     : GrainService(id, host, logs), ISiloReportService

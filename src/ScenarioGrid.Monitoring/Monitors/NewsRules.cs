@@ -78,7 +78,8 @@ internal static class NewsRules
     {
         KnownBreach Update(LimitReading limit)
         {
-            var present = new KnownBreach(limit.Text, GetExcess(limit), now, limit.ValueText, limit.Mean, limit.MeanText);
+            var present = new KnownBreach(
+                limit.Text, GetExcess(limit), now, limit.ValueText, limit.Mean, limit.MeanText);
             if (isReported || monitor.FindBreach(limit) is not { } known)
             {
                 return present;

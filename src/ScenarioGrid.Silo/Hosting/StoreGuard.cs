@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;
 
