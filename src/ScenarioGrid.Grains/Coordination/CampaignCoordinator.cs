@@ -186,7 +186,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         PendingReport[] reports = [.. _reports];
         PendingTake[] takes = [.. _takes];
         await ApplyAsync(reports, takes, isCheckDue);
-        var responses = Array.ConvertAll(takes, CreateResponse);
+        var responses = Array.ConvertAll(takes, take => CreateResponse(take, isCheckDue));
 
         // Results are written before the schedule, which forgets the failures of the tasks that have ended.
         if (isCheckDue || _writer.HasChanges || _ledger.ChangedShards.Any())
@@ -242,7 +242,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     }
 
     /// <summary>Assigns tasks to a silo. Returns null if its request waits for longer.</summary>
-    private TakeResponse? CreateResponse(PendingTake take)
+    private TakeResponse? CreateResponse(PendingTake take, bool isCheckDue)
     {
         var request = take.Request;
         var mayWait = request.WaitsForTasks && services.Time.GetElapsedTime(take.ArrivedAt) < MaxWaitForTasks;
@@ -252,7 +252,8 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
             return mayWait ? null : TakeResponse.Empty;
         }
 
-        var offers = _selector.FindOffers(silo).Take(request.FreeWorkers + silo.Workers).ToList();
+        var offers = _selector.FindOffers(silo, mayHedge: isCheckDue || !mayWait)
+            .Take(request.FreeWorkers + silo.Workers).ToList();
         if (offers.Count == 0 && mayWait)
         {
             return null;

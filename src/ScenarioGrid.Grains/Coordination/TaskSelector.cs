@@ -41,7 +41,9 @@ internal sealed class TaskSelector(
         : 0);
 
     /// <summary>Returns the assignments that a silo could get, best first. No two share a task.</summary>
-    public IEnumerable<TaskOffer> FindOffers(SiloSession silo)
+    /// <param name="silo">The silo.</param>
+    /// <param name="mayHedge">False to skip the search for overdue tasks, which visits every assignment.</param>
+    public IEnumerable<TaskOffer> FindOffers(SiloSession silo, bool mayHedge = true)
     {
         var capable = FindCapableSilos();
 
@@ -51,14 +53,14 @@ internal sealed class TaskSelector(
             return [];
         }
 
-        var shards = ledger.ShardsWithWork.ToList();
+        // A case is a single task, so it is not free if it has an assignment.
+        var shards = ledger.Shards.Where(shard => (!shard.IsCase || shard.Assignments is []) && shard.HasWork).ToList();
         var failed = shards.Where(shard => shard.Failures.Count > 0)
             .SelectMany(shard => FindFailedTasks(silo, shard, capable))
             .ToLookup(offer => offer.Shard.GetFailures(offer.Indices[0]).Deaths > 0);
 
         // A second crash quarantines every suspect on its silo, so suspects run side by side only as a last resort.
         var suspects = failed[true].ToList();
-        var hedges = shards.SelectMany(shard => FindHedges(silo, shard, capable));
         var isolated = silo.Assignments.Values.Any(active => active.IsSuspect || active.Granted.IsTakeover) ? 0 : 1;
         var isolationSeconds = suspects.Sum(offer => EstimateSeconds(silo, offer.Shard) ?? 0) / tracker.Silos.Count;
         var mayOverlap = silo.Workers > 1 && isolationSeconds > MaxIsolationSeconds;
@@ -72,6 +74,7 @@ internal sealed class TaskSelector(
         ];
 
         // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
+        var hedges = mayHedge ? ledger.ShardsWithWork.SelectMany(shard => FindHedges(silo, shard, capable)) : [];
         var takeovers = hedges.Where(offer => !offer.Overdue!.Holder.IsResponsive).Take(isolated - suspects.Count);
         var duplicates = hedges.Where(offer => offer.Overdue!.Holder.IsResponsive);
         return byPriority.SelectMany(offers => offers).Concat(takeovers).Concat(duplicates);

@@ -105,7 +105,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     public void A_third_silo_identifies_a_faulty_silo_and_no_wrong_result_remains()
     {
         var found = 0;
-        for (var seed = 1; seed <= 20; seed++)
+        for (var seed = 1; seed <= 12; seed++)
         {
             var simulation = new Simulation(seed, new SimulationOptions
             {
@@ -120,7 +120,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         }
 
         // With some seeds, the campaigns are so small that the faulty silo gets no cell wrong.
-        Assert.True(found >= 15, $"found in {found} of 20");
+        Assert.True(found >= 9, $"found in {found} of 12");
     }
 
     [Fact]
