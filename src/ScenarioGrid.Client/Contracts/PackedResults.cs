@@ -136,7 +136,8 @@ public static class PackedResults
         byte[] result, Layout layout, EstimateCoder coder, BinaryWriter tags, Stream differences)
     {
         var remainder = new byte[layout.RemainderLength];
-        var (read, written) = (0, 0);
+        var read = 0;
+        var written = 0;
         coder.BeginResult();
         foreach (var offset in layout.GetEstimateOffsets())
         {
@@ -154,7 +155,8 @@ public static class PackedResults
         byte[] remainder, Layout layout, EstimateCoder coder, BinaryReader tags, Stream differences)
     {
         var result = new byte[layout.Length];
-        var (read, written) = (0, 0);
+        var read = 0;
+        var written = 0;
         coder.BeginResult();
         foreach (var offset in layout.GetEstimateOffsets())
         {

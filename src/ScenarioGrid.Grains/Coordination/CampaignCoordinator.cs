@@ -159,6 +159,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
             return false;
         }
 
+        await _writer.ClaimAsync(_lifecycle.GetProgress());
         Started?.Invoke();
         services.Log.LogInformation("this silo coordinates campaign {Campaign}", _writer.Campaign.Id);
         await UseStorageAsync(state => state.ReadStateAsync());

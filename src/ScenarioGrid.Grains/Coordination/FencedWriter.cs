@@ -49,6 +49,20 @@ internal sealed class FencedWriter(CoordinatorServices services, string id, Canc
         return true;
     }
 
+    /// <summary>Fences any other activation, and reads the state that it has left.</summary>
+    /// <remarks>The newest activation must win, because it is the one that the grain directory lists.</remarks>
+    /// <exception cref="CoordinatorReplacedException">The campaign has changed, or was claimed again.</exception>
+    public async Task ClaimAsync(TaskProgress progress)
+    {
+        var campaign = _storedCampaign;
+        var head = new CampaignHead(_name, progress).ToBytes();
+        var claim = new StoreChange(
+            StoreKeys.NoRecord, 0, null, new StoreEffect.Require(StoreKeys.Campaign(id), campaign),
+            new StoreEffect.Put(StoreKeys.Head(id), head));
+        await RetryAsync(() => services.Store.ApplyAsync(claim));
+        Require(await LoadAsync() && Contains(_head, head) && campaign.SequenceEqual(_storedCampaign));
+    }
+
     /// <summary>Adds effects to the next write.</summary>
     public void Add(params IEnumerable<StoreEffect> effects) => _effects.AddRange(effects);
 

@@ -50,10 +50,17 @@ internal sealed class CoordinatorLink : IDisposable
     public async Task RunAsync()
     {
         _ = _outbox.RunAsync();
-        var continues = true;
-        while (continues && !_closed.IsCancellationRequested)
+        try
         {
-            continues = await TakeAsync(await ClaimWorkersAsync());
+            var continues = true;
+            while (continues && !_closed.IsCancellationRequested)
+            {
+                continues = await TakeAsync(await ClaimWorkersAsync());
+            }
+        }
+        catch (Exception e)
+        {
+            _services.Log.LogError(e, "the work on {Campaign} failed and is restarted", _campaign.Id);
         }
 
         _services.Pool.Leave(_share);
