@@ -46,7 +46,8 @@ internal sealed class SimulatedRuntime(Simulation simulation, SimulatedSilo silo
 
         if (!Routes.TryGetValue(key, out var host) || IsDead(host.Node.Name))
         {
-            host = Routes[key] = simulation.Membership.Locate(key, silo);
+            host = simulation.Membership.Locate(key, silo);
+            Routes[key] = host;
         }
 
         try
