@@ -46,7 +46,8 @@ public static class StoredDecision
             return stored;
         }
 
-        if (!folder.HasLock && !folder.Manifest.IsFinished)
+        var isLeftToCluster = folder.Manifest is { Cluster: not null, State: "interrupted" or "cancelled" };
+        if (isLeftToCluster || (!folder.HasLock && !folder.Manifest.IsFinished))
         {
             return DecisionEvidence.None;
         }

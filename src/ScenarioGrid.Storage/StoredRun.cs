@@ -17,10 +17,11 @@ public static class StoredRun
     /// <param name="folder">The run.</param>
     /// <param name="withSeries">
     /// True to simulate the <see cref="DiagnosticReruns"/> here if the evidence lacks them, as that of an unfinished
-    /// run does. They do not affect the assessment.
+    /// run does. They do not affect the assessment, and are never simulated for a cluster's campaign.
     /// </param>
     public static RunOutcome Analyse(RunFolder folder, bool withSeries) =>
-        AddDetails(folder, Assess(folder, StoredDecision.GetState(folder)), withSeries);
+        AddDetails(
+            folder, Assess(folder, StoredDecision.GetState(folder)), withSeries && folder.Manifest.Cluster is null);
 
     /// <summary>Analyses a run that has just completed, before its manifest records that.</summary>
     /// <param name="folder">The run, with all its results.</param>

@@ -340,14 +340,8 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     private async Task<bool> ConfirmRoundsAsync(CancellationToken stop)
     {
         var hasChanged = false;
-        foreach (var id in _submitted.OrderBy(_withEvidence.Contains))
+        foreach (var id in _submitted)
         {
-            // The audit of such a round repeats its simulations after the sweep, so it needs a reason.
-            if (_withEvidence.Contains(id) && !_hasSeenFaultySilo)
-            {
-                break;
-            }
-
             var hashBefore = HashRound(id);
             await grid.Cluster.Service.RetryAsync(id, grid.Cluster.Caller);
             await CollectAsync(id, "auditing the rounds", stop);

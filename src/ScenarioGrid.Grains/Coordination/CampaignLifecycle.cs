@@ -38,25 +38,20 @@ internal sealed class CampaignLifecycle(
         return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, Step, services.Silo.Name);
     }
 
-    /// <summary>Reopens the failed cells, and requests further verification of the disputed ones.</summary>
+    /// <summary>Reopens the failed tasks, and requests further verification of the disputed ones.</summary>
     public async Task BeginRetryAsync()
     {
         var failed = writer.GetCounter(CounterNames.Failed);
-        var disputed = 0;
 
-        void Reopen(OpenShard shard)
+        static void Reopen(OpenShard shard)
         {
             shard.Record.Verification.ReopenDisputes();
             shard.Record.Reopen([.. shard.Record.Failed.Indices]);
-            disputed += shard.Record.Verification.Disputed;
         }
 
         var shards = Enumerable.Range(0, Shard.CountShards(Campaign.Cells)).Select(shard => (long)shard);
-        await ledger.RewriteAsync(shards, Reopen, GetProgress());
-
-        // The cases were deleted when the campaign completed, together with their disputes.
-        writer.SetCounter(CounterNames.Disputed, disputed);
-        writer.SetCounter(CounterNames.Cases, 0);
+        var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
+        await ledger.RewriteAsync(shards.Concat(cases), Reopen, GetProgress());
         writer.Update(Campaign with { IsRetrying = false });
         writer.Log($"{failed} failed cells are computed again");
     }
@@ -172,11 +167,19 @@ internal sealed class CampaignLifecycle(
             writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
         }
 
+        // After a dispute the cases are kept, so that a retry can settle it.
+        var isUndisputed = writer.GetCounter(CounterNames.Disputed) == 0;
+        if (isUndisputed)
+        {
+            writer.Add(await writer.RetryAsync(new ShardReader(services.Store, Campaign).PrepareDeletionOfCasesAsync));
+        }
+
         writer.Log($"completed: {audit.Done} cells, {audit.Failed} failed, sha256 {audit.Hash}");
         await EndAsync(Campaign with
         {
             State = CampaignState.Completed,
             ResultHash = audit.Hash,
+            FaultySilosAtDecision = isUndisputed ? ledger.FaultySilos.Count : null,
             AuditedStatus = audit.Assessment.Status,
             Passing = audit.HasLimits ? audit.Assessment.Counts.Passing : null,
             Undecided = audit.HasLimits ? audit.Assessment.Counts.Undecided : null,
@@ -187,7 +190,6 @@ internal sealed class CampaignLifecycle(
 
     private async Task EndAsync(CampaignRecord ended)
     {
-        writer.Add(await writer.RetryAsync(new ShardReader(services.Store, ended).PrepareDeletionOfCasesAsync));
         writer.Add(new StoreEffect.Exclude(StoreKeys.Active, ended.Id));
         writer.Update(ended with { EndedMs = await writer.RetryAsync(services.Store.GetTimeAsync) });
         await ledger.WriteAsync(GetProgress());

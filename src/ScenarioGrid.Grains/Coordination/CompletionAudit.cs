@@ -59,7 +59,12 @@ internal sealed class CompletionAudit(IJobStore store, PlanCache plans, IDecisio
             return outcome;
         }
 
-        var evidence = await decisions!.GatherEvidenceAsync(decision, cases, stop);
+        // A retry keeps the evidence for the same results, unless a silo has proved faulty since.
+        var stored = campaign.FaultySilosAtDecision == faultySilos.Count
+            ? (await store.ReadAsync(StoreKeys.Decision(campaign.Id)))[0].Value
+            : null;
+        var evidence = (stored is null ? null : DecisionFormat.Read(stored, outcome.Hash))
+            ?? await decisions!.GatherEvidenceAsync(decision, cases, stop);
         return outcome with
         {
             Assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0),

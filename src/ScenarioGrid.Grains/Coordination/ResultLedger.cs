@@ -13,6 +13,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
 {
     private const int MaxStoredConflicts = 100;
 
+    /// <summary>The size of the results in one stored entry, which must fit into a message to a client.</summary>
+    private const int MaxEntryBytes = 1 << 20;
+
     /// <summary>The number of shards that are read at a time.</summary>
     private const int PageSize = 16;
 
@@ -21,6 +24,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     private readonly ShardReader _reader = new(store, writer.Campaign);
     private readonly OrderedDictionary<long, OpenShard> _open = [];
     private readonly HashSet<string> _faultySilos = [];
+
+    /// <summary>The cases that were asked for. A late result can start a dispute after its case was closed.</summary>
+    private readonly Dictionary<long, CaseTask> _cases = [];
 
     /// <summary>The changed shards, each with its new results.</summary>
     private readonly Dictionary<OpenShard, List<byte[]>> _unwritten = [];
@@ -59,7 +65,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         var records = missing.Length == 0 ? [] : await writer.RetryAsync(() => _reader.ReadRecordsAsync(missing));
         foreach (var (number, record) in missing.Zip(records))
         {
-            _open.Add(number, new OpenShard(number, record));
+            _open.Add(number, new OpenShard(number, record) { Case = _cases.GetValueOrDefault(number) });
         }
     }
 
@@ -80,7 +86,10 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     {
         await OpenAsync([task.Key]);
         var shard = _open[task.Key];
-        shard.Case = task;
+
+        // The copy does not keep the result in memory.
+        shard.Case = new CaseTask(task.Request, task.Paths);
+        _cases[task.Key] = shard.Case;
         if (shard.Record.Done.Count > 0)
         {
             shard.CaseResult ??= (await writer.RetryAsync(() => _reader.ReadResultsAsync(task.Key)))[0];
@@ -213,7 +222,8 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         {
             var number = shard.Number;
             writer.Add(new StoreEffect.Put(StoreKeys.Shard(_id, number), shard.Record.ToBytes()));
-            writer.Add(results.Chunk(Shard.Capacity).Select(
+            var largest = results.Select(result => result.Length).DefaultIfEmpty(1).Max();
+            writer.Add(results.Chunk(Math.Clamp(MaxEntryBytes / largest, 1, Shard.Capacity)).Select(
                 chunk => new StoreEffect.Append(StoreKeys.Results(_id, number), PackedResults.Pack(chunk))));
             if (shard.IsCase)
             {

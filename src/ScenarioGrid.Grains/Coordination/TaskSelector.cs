@@ -27,6 +27,9 @@ internal sealed class TaskSelector(
     /// <summary>The delay that is accepted for running the tasks of a crashed silo one at a time.</summary>
     private const double MaxIsolationSeconds = 5;
 
+    /// <summary>The assumed time to grant, save and report one assignment.</summary>
+    private const double RoundTripSeconds = 0.01;
+
     /// <summary>The number of shards that may wait for a slow verifier. It bounds the coordinator's memory.</summary>
     private const int MaxUnverifiedShards = 1024;
 
@@ -62,8 +65,8 @@ internal sealed class TaskSelector(
         // A second crash quarantines every suspect on its silo, so suspects run side by side only as a last resort.
         var suspects = failed[true].ToList();
         var isolated = silo.Assignments.Values.Any(active => active.IsSuspect || active.Granted.IsTakeover) ? 0 : 1;
-        var isolationSeconds = suspects.Sum(offer => EstimateSeconds(silo, offer.Shard) ?? 0) / tracker.Silos.Count;
-        var mayOverlap = silo.Workers > 1 && isolationSeconds > MaxIsolationSeconds;
+        var isolationSeconds = suspects.Sum(offer => RoundTripSeconds + (EstimateSeconds(silo, offer.Shard) ?? 0));
+        var mayOverlap = silo.Workers > 1 && isolationSeconds > MaxIsolationSeconds * tracker.Silos.Count;
         IEnumerable<TaskOffer>[] byPriority =
         [
             shards.SelectMany(shard => FindVerifications(silo, shard)),

@@ -24,6 +24,7 @@ internal sealed class CampaignService(
     public const int MaxListedCampaigns = 1000;
 
     private const int PageSize = 32;
+    private const int MaxPageBytes = 4 << 20;
     private const int MaxTextLength = 256 * 1024;
 
     private readonly CampaignIds _ids = new(campaigns);
@@ -124,7 +125,11 @@ internal sealed class CampaignService(
         var isComplete = (await GuardAsync(() => reader.ReadRecordsAsync(shard)))[0].IsComplete && !record.IsRetrying;
         var entries = await GuardAsync(
             () => store.GetEntriesAsync(StoreKeys.Results(record.Id, shard), from, PageSize));
-        return new ShardPage(entries.Values, entries.Next, isComplete && entries.Values.Length < PageSize);
+        var bytes = 0L;
+        var fitting = entries.Values.TakeWhile(entry => (bytes += entry.Length) <= MaxPageBytes).Count();
+        byte[][] page = [.. entries.Values.Take(Math.Max(1, fitting))];
+        var omitted = entries.Values.Length - page.Length;
+        return new ShardPage(page, entries.Next - omitted, isComplete && omitted == 0 && page.Length < PageSize);
     }
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -61,6 +62,11 @@ public sealed record CampaignRecord(
 
     /// <summary>True if the campaign was cancelled because its decision failed. It can then be retried.</summary>
     public bool HasFailedDecision { get; init; }
+
+    /// <summary>
+    /// The number of faulty silos that were known at the last decision, or null if there is none or it is disputed.
+    /// </summary>
+    public int? FaultySilosAtDecision { get; init; }
 
     /// <summary>True while the campaign is being removed.</summary>
     public bool IsRemoving { get; init; }
@@ -129,6 +135,9 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>The number of copies of all paths' values that cases return so that they can be pooled.</summary>
     private const int PooledSamples = 32;
 
+    /// <summary>The memory for one path of the report's time series: two cells, nine measures and 145 times.</summary>
+    private const long SeriesBytes = 2 * 9 * 145 * sizeof(double);
+
     /// <summary>Memory that the store needs for the cases and the evidence of the whole campaign, in bytes.</summary>
     public long DecisionBytes { get; init; }
 
@@ -147,7 +156,8 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
         var pathBytes = (campaign.Limits.Count + 1L) * campaign.Paths * sizeof(double);
         var attacks = campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
         var fullCases = FullCases + TacticCases * attacks * (1L + campaign.StressCases.All.Count);
-        var decisionBytes = ReservedCases * caseBytes + fullCases * estimateBytes + PooledSamples * pathBytes;
+        var decisionBytes = ReservedCases * caseBytes + fullCases * estimateBytes + PooledSamples * pathBytes
+            + DiagnosticReruns.GetPathCount(campaign) * SeriesBytes;
         var pathTicks = (long)campaign.Paths * campaign.Ticks;
         return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan))
         {

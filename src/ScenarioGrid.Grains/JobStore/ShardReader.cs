@@ -43,13 +43,18 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
         return results;
     }
 
+    /// <summary>Returns the keys of the campaign's stored cases.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<long[]> ListCasesAsync() => Array.ConvertAll(
+        await store.GetMembersAsync(StoreKeys.Cases(campaign.Id)),
+        member => long.Parse(member, CultureInfo.InvariantCulture));
+
     /// <summary>Returns the effects that delete the campaign's stored cases.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<StoreEffect[]> PrepareDeletionOfCasesAsync()
     {
         var id = campaign.Id;
-        var keys = (await store.GetMembersAsync(StoreKeys.Cases(id)))
-            .Select(member => long.Parse(member, CultureInfo.InvariantCulture))
+        var keys = (await ListCasesAsync())
             .SelectMany(shard => new[] { StoreKeys.Shard(id, shard), StoreKeys.Results(id, shard) });
         return [.. keys.Append(StoreKeys.Cases(id)).Select(key => new StoreEffect.Delete(key))];
     }

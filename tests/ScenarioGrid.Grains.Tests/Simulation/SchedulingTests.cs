@@ -161,6 +161,34 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_retry_lets_a_third_silo_settle_the_disputed_cases()
+    {
+        var options = Decision with { Silos = 2, FaultySilos = 1, WrongShare = 0, VerifiedShare = 1 };
+        var simulation = Start(1, options, tasks: 10);
+        var faulty = GetSilo(simulation, isCoordinator: false).Node;
+        faulty.WrongShare = 1;
+        Assert.Null(simulation.RunUntil(() => simulation.Store.Checker.Disputed == 1));
+
+        // Only the stored votes can now convict the silo.
+        faulty.WrongShare = 0;
+        Retry(simulation, new SimulatedSilo(simulation, "s9@1"));
+
+        Assert.Equal([faulty.Name], simulation.Store.FaultySilos);
+        Assert.True(simulation.Store.Checker is { Disputed: 1, Decisions: [.., true] });
+    }
+
+    [Fact]
+    public void A_retry_that_changes_nothing_keeps_the_decision()
+    {
+        var simulation = new Simulation(1, Decision);
+        Assert.Null(simulation.RunUntil(() => simulation.Store.Checker.Completed == 1));
+
+        Retry(simulation, simulation.LiveSilos[0]);
+
+        Assert.Single(simulation.Store.Checker.Decisions);
+    }
+
+    [Fact]
     public void Campaigns_share_the_cluster_by_priority()
     {
         var options = Sweep with
@@ -193,6 +221,13 @@ public sealed class SchedulingTests(ITestOutputHelper output)
         var simulation = new Simulation(seed, options);
         Assert.Null(simulation.RunUntil(() => simulation.ExecutedCells >= tasks));
         return simulation;
+    }
+
+    private static void Retry(Simulation simulation, SimulatedSilo gateway)
+    {
+        var campaign = simulation.Executions.Keys.First().Campaign;
+        gateway.Node.Start(() => gateway.Service.RetryAsync(campaign, Caller.Local));
+        Assert.Null(simulation.RunUntil(() => simulation.Store.Checker.Completed == 2));
     }
 
     private static SimulatedSilo GetSilo(Simulation simulation, bool isCoordinator) =>

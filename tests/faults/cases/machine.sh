@@ -69,15 +69,10 @@ case_F19() {
   stop_progress_monitor
   baseline_ms=$(duration_ms)
   check_campaign 3 plain
-  terminate_silo 2
   create_cgroup cpu cpu.cfs_quota_us 10000
-  use_cgroups cpu
-  ready_seconds=120
-  start_silo 2
-  launcher=()
-  await_silos 2
+  start_reference_campaign
+  echo "${pid_of[silo$target]}" >"/sys/fs/cgroup/cpu/$net/cgroup.procs" || abort "silo $target was not limited"
   faults=1
-  start_reference_campaign_for 2
   await_end
   local percent
   percent=$(percent_of "$(duration_ms)" "$baseline_ms")
@@ -86,7 +81,7 @@ case_F19() {
   expect_max "time in % of the fault-free time" "$percent" 180
   exit_seconds=60
   expect_max "silos evicted" "$(count_evictions)" 1
-  check_reference_campaign 3
+  check_reference_campaign $((target % 3 + 1))
 }
 
 # start_limited_cluster CONTROLLER FILE VALUE: starts three silos, with silo 2 in a cgroup.
