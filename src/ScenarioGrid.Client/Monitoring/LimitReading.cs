@@ -59,4 +59,13 @@ public sealed record LimitReading(
     /// </summary>
     [Id(12)]
     public string? Case { get; init; }
+
+    /// <summary>For a limit on a probability, the measure's mean in the base case, in base units. Otherwise null.
+    /// </summary>
+    [Id(13)]
+    public double? Mean { get; init; }
+
+    /// <summary>That mean with its unit, or null.</summary>
+    [Id(14)]
+    public string? MeanText { get; init; }
 }

@@ -17,6 +17,9 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
     private const int Revision36 = 10;
 
+    /// <summary>Version 3.3 began to record deficits.</summary>
+    private const int Revision33 = 7;
+
     /// <summary>Version 3.5 stopped rounding an account's mean threshold.</summary>
     private const int Revision35 = 9;
 
@@ -54,7 +57,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         var toDollars = await ReadCurrencyAsync(chain, oracle);
         var reserves = await AaveReserve.ReadAsync(
             chain, Address, oracle, head[0].GetAddresses(0, AaveReserve.MaxCount));
-        if (revision >= Revision35 && reserves is [{ Deficit: null }, ..])
+        if (revision >= Revision33 && reserves is [{ Deficit: null }, ..])
         {
             throw head[2].Invalid("a revision that records deficits, but getReserveDeficit() does not answer");
         }

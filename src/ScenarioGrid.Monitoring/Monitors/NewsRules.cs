@@ -17,6 +17,9 @@ internal static class NewsRules
     /// <summary>The share of the limit by which the excess must also grow.</summary>
     private const double MinGrowthShare = 0.25;
 
+    /// <summary>The factor by which the mean of a measure whose probability is too high must grow.</summary>
+    private const double MinMeanGrowthFactor = 2;
+
     private const int MaxSeenWarnings = 4096;
     private const int MaxListedWarnings = 12;
     private const int MaxWarningsInReason = 3;
@@ -36,6 +39,11 @@ internal static class NewsRules
             else if (HasGrown(limit, known.Excess))
             {
                 yield return $"worse: {limit.Measure} went from {known.ValueText} to {limit.ValueText}";
+            }
+            else if (limit.Comparison[0] == '<' && limit.Mean > MinMeanGrowthFactor * known.Mean)
+            {
+                // A probability cannot exceed 100 %, however large the loss becomes.
+                yield return $"worse: the mean behind {limit.Measure} went from {known.MeanText} to {limit.MeanText}";
             }
         }
     }
@@ -70,13 +78,14 @@ internal static class NewsRules
     {
         KnownBreach Update(LimitReading limit)
         {
-            var present = new KnownBreach(limit.Text, GetExcess(limit), now, limit.ValueText);
+            var present = new KnownBreach(
+                limit.Text, GetExcess(limit), now, limit.ValueText, limit.Mean, limit.MeanText);
             if (isReported || monitor.FindBreach(limit) is not { } known)
             {
                 return present;
             }
 
-            if (present.Excess >= known.Excess)
+            if (present.Excess >= known.Excess && (present.Mean ?? 0) >= (known.Mean ?? 0))
             {
                 return known with { Time = now };
             }
@@ -119,6 +128,8 @@ internal static class NewsRules
 /// <param name="Excess">The distance of the value from the limit, in base units.</param>
 /// <param name="Time">The last time at which the breach was at least this large.</param>
 /// <param name="ValueText">The value for readers.</param>
+/// <param name="Mean">The mean behind a probability, or null.</param>
+/// <param name="MeanText">That mean for readers.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.KnownBreach")]
 [Immutable]
@@ -126,4 +137,6 @@ internal sealed record KnownBreach(
     [property: Id(0)] string Limit,
     [property: Id(1)] double Excess,
     [property: Id(2)] DateTimeOffset Time,
-    [property: Id(3)] string ValueText);
+    [property: Id(3)] string ValueText,
+    [property: Id(4)] double? Mean,
+    [property: Id(5)] string? MeanText);

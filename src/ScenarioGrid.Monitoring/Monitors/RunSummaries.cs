@@ -27,8 +27,10 @@ internal static class RunSummaries
         var status = assessment.Status;
         var campaign = state.Campaign;
         var cell = state.Frontier.Cells.Single(cell => cell.Index == (campaign.Current ?? 0));
-        var cases = ListCases(campaign, cell, state.Results.Single(result => result.Cell == cell.Index));
-        LimitReading[] limits = [.. Enumerable.Range(0, campaign.Limits.Count).Select(i => Read(campaign, i, cases))];
+        var result = state.Results.Single(candidate => candidate.Cell == cell.Index);
+        var cases = ListCases(campaign, cell, result);
+        LimitReading[] limits = [.. Enumerable.Range(0, campaign.Limits.Count)
+            .Select(index => AddMean(Read(campaign, index, cases), campaign, index, result))];
         var decisive = status == RunStatus.Fail ? Verdict.Fail : Verdict.Undecided;
         var problems = string.Join("; ", limits.Where(limit => limit.Verdict == decisive).Select(Describe));
         var summary = status switch
@@ -136,6 +138,16 @@ internal static class RunSummaries
             ValueText = Figures.Format(estimate.Value, unit, limit.Limit),
             LimitText = Figures.FormatExact(limit.Limit, unit),
         };
+    }
+
+    private static LimitReading AddMean(LimitReading reading, Campaign campaign, int index, CellResult result)
+    {
+        var limit = campaign.Limits[index];
+        var mean = result.At(limit.Measure, campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);
+        var unit = campaign.GetUnit(limit.Measure, "mean");
+        return limit.Statistic == "prob" && double.IsFinite(mean.Value)
+            ? reading with { Mean = mean.Value, MeanText = Figures.Format(mean.Value, unit) }
+            : reading;
     }
 
     private static string Describe(LimitReading limit)

@@ -174,11 +174,13 @@ public sealed class LenderImportTests
     }
 
     [Theory]
-    [InlineData(0)]
-    [InlineData(9)]
-    public async Task A_deficit_that_cannot_be_read_fails_the_import(int answering)
+    [InlineData(0, 10)]
+    [InlineData(9, 10)]
+    [InlineData(9, 7)]
+    public async Task A_deficit_that_cannot_be_read_fails_the_import(int answering, int revision)
     {
         var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeAave.Pool, "POOL_REVISION()", revision);
         aave.Node.Define(FakeAave.Pool, "getReserveDeficit(address)",
             words => words[0] == FakeAave.GetToken(answering) ? FakeNode.Words(0) : null);
 

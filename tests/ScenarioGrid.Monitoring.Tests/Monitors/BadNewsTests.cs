@@ -138,6 +138,20 @@ public class BadNewsTests
     }
 
     [Fact]
+    public async Task A_loss_that_grows_behind_a_probability_of_100_percent_is_reported()
+    {
+        var certain = new LimitReading("loss.prob < 10 %", "loss.prob", "<", 0.1, "fraction", Verdict.Fail);
+        foreach (var mean in new[] { 100, 150, 900 })
+        {
+            var reading = certain with { Value = 1, Mean = mean, MeanText = $"{mean}" };
+            _monitor.Outcome = _ => new RunProgress.Completed(RunStatus.Fail, "", [reading]);
+            await _monitor.PushAndRunAsync(RunStatus.Fail);
+        }
+
+        Assert.Equal("worse: the mean behind loss.prob went from 100 to 900", GetLeads().Last());
+    }
+
+    [Fact]
     public async Task A_realised_loss_leads_an_alert_when_it_grows_and_cannot_vanish_unconfirmed()
     {
         foreach (var loss in new[] { 0, 150e3, 154e3, 158e3, 431e6 })
