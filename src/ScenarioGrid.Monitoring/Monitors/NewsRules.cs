@@ -40,7 +40,7 @@ internal static class NewsRules
             {
                 yield return $"worse: {limit.Measure} went from {known.ValueText} to {limit.ValueText}";
             }
-            else if (limit.Comparison[0] == '<' && limit.Mean > MinMeanGrowthFactor * known.Mean)
+            else if (limit.Comparison[0] == '<' && limit.Mean > MinMeanGrowthFactor * Math.Abs(known.Mean ?? 0))
             {
                 // A probability cannot exceed 100 %, however large the loss becomes.
                 yield return $"worse: the mean behind {limit.Measure} went from {known.MeanText} to {limit.MeanText}";
@@ -90,7 +90,12 @@ internal static class NewsRules
                 return known with { Time = now };
             }
 
-            return now - known.Time < Memory ? known : present;
+            // Only a figure that has fallen gets a new baseline, so that a drift of the other still adds up.
+            var lowerExcess = present.Excess < known.Excess ? present : known;
+            var lowerMean = present.Mean < known.Mean ? present : known;
+            return now - known.Time < Memory
+                ? known
+                : lowerExcess with { Time = now, Mean = lowerMean.Mean, MeanText = lowerMean.MeanText };
         }
 
         var recent = monitor.Breaches.Where(breach => !isReported && now - breach.Time < Memory);

@@ -140,15 +140,33 @@ public class BadNewsTests
     [Fact]
     public async Task A_loss_that_grows_behind_a_probability_of_100_percent_is_reported()
     {
-        var certain = new LimitReading("loss.prob < 10 %", "loss.prob", "<", 0.1, "fraction", Verdict.Fail);
         foreach (var mean in new[] { 100, 150, 900 })
         {
-            var reading = certain with { Value = 1, Mean = mean, MeanText = $"{mean}" };
-            _monitor.Outcome = _ => new RunProgress.Completed(RunStatus.Fail, "", [reading]);
-            await _monitor.PushAndRunAsync(RunStatus.Fail);
+            await PushProbabilityAsync(1, mean);
         }
 
         Assert.Equal("worse: the mean behind loss.prob went from 100 to 900", GetLeads().Last());
+    }
+
+    [Fact]
+    public async Task An_unchanged_negative_mean_is_not_reported_again()
+    {
+        await PushProbabilityAsync(0.3, mean: -100);
+        await PushProbabilityAsync(0.3, mean: -100);
+
+        Assert.Single(_monitor.Alerts);
+    }
+
+    [Fact]
+    public async Task A_drift_of_the_mean_adds_up_while_the_probability_falls()
+    {
+        await PushProbabilityAsync(1, mean: 100);
+        var monitor = _monitor.Stored.Value!;
+        var drifted = new RunProgress.Completed(RunStatus.Fail, "", [ReadProbability(0.99, mean: 150)]);
+
+        var later = monitor.Remember(drifted, isReported: false, monitor.Breaches[0].Time.AddDays(2));
+
+        Assert.Single(later.DescribeWorsening([ReadProbability(0.99, mean: 210)]));
     }
 
     [Fact]
@@ -280,6 +298,20 @@ public class BadNewsTests
     }
 
     /// <summary>Evaluates a snapshot whose loss has the limits 100 and 10,000.</summary>
+    private static LimitReading ReadProbability(double probability, int mean) =>
+        new("loss.prob < 10 %", "loss.prob", "<", 0.1, "fraction", Verdict.Fail)
+        {
+            Value = probability,
+            Mean = mean,
+            MeanText = $"{mean}",
+        };
+
+    private Task PushProbabilityAsync(double probability, int mean)
+    {
+        _monitor.Outcome = _ => new RunProgress.Completed(RunStatus.Fail, "", [ReadProbability(probability, mean)]);
+        return _monitor.PushAndRunAsync(RunStatus.Fail);
+    }
+
     private Task PushLossAsync(int loss, params string[] warnings)
     {
         LimitReading Read(int limit) =>
