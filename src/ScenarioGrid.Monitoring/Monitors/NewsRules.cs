@@ -17,7 +17,7 @@ internal static class NewsRules
     /// <summary>The share of the limit by which the excess must also grow.</summary>
     private const double MinGrowthShare = 0.25;
 
-    /// <summary>The factor by which the mean of a measure whose probability is too high must grow.</summary>
+    /// <summary>The factor by which the mean must grow while a probability limit is breached.</summary>
     private const double MinMeanGrowthFactor = 2;
 
     private const int MaxSeenWarnings = 4096;
@@ -43,7 +43,8 @@ internal static class NewsRules
             else if (limit.Comparison[0] == '<' && limit.Mean > MinMeanGrowthFactor * Math.Abs(known.Mean ?? 0))
             {
                 // A probability cannot exceed 100 %, however large the loss becomes.
-                yield return $"worse: the mean behind {limit.Measure} went from {known.MeanText} to {limit.MeanText}";
+                var measure = limit.Measure[..limit.Measure.LastIndexOf('.')];
+                yield return $"worse: {measure}.mean went from {known.MeanText} to {limit.MeanText}";
             }
         }
     }
@@ -133,7 +134,7 @@ internal static class NewsRules
 /// <param name="Excess">The distance of the value from the limit, in base units.</param>
 /// <param name="Time">The last time at which the breach was at least this large.</param>
 /// <param name="ValueText">The value for readers.</param>
-/// <param name="Mean">The mean behind a probability, or null.</param>
+/// <param name="Mean">For a probability limit, the measure's mean. Otherwise null.</param>
 /// <param name="MeanText">That mean for readers.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.KnownBreach")]

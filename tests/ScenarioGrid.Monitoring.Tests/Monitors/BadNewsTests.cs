@@ -138,14 +138,14 @@ public class BadNewsTests
     }
 
     [Fact]
-    public async Task A_loss_that_grows_behind_a_probability_of_100_percent_is_reported()
+    public async Task A_growing_loss_is_reported_while_its_probability_stays_at_100_percent()
     {
         foreach (var mean in new[] { 100, 150, 900 })
         {
             await PushProbabilityAsync(1, mean);
         }
 
-        Assert.Equal("worse: the mean behind loss.prob went from 100 to 900", GetLeads().Last());
+        Assert.Equal("worse: loss.mean went from 100 to 900", GetLeads().Last());
     }
 
     [Fact]
