@@ -48,12 +48,12 @@ public sealed class RedisAccessTests : IAsyncLifetime
         StoreEffect[] everyEffect =
         [
             new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1), new StoreEffect.Include("s", "m"),
-            new StoreEffect.Exclude("s", "m"), new StoreEffect.Append("l", [1], 1), new StoreEffect.Append("l", [2], 1),
+            new StoreEffect.Exclude("s", "n"), new StoreEffect.Append("l", [1], 1), new StoreEffect.Append("l", [2], 1),
             new StoreEffect.Delete("p"),
         ];
         Assert.True(await store.ApplyAsync(new("r", 0, [1], everyEffect)));
         Assert.True(await store.ApplyAsync(new("r", 1, null)));
-        Assert.Empty(await store.GetMembersAsync("s"));
+        Assert.Equal(["m"], await store.GetMembersAsync("s"));
         Assert.Equal(1, (await store.GetCountersAsync("c"))["x"]);
         Assert.Equal([[2]], (await store.GetEntriesAsync("l", 0, 5)).Values);
         Assert.Equal("one", await store.GetOrSetEpochAsync("one"));
