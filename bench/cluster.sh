@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures a cluster on this machine: Redis and silos on loopback, one worker each, silos pinned to one core each.
 # usage: bench/cluster.sh scaling     compares one silo with two, in alternating runs (set ROUNDS, CAMPAIGN)
-#        bench/cluster.sh million     measures speed and memory on a million tiny cells, then cancels a run halfway
+#        bench/cluster.sh million     measures speed and memory on a million tiny cells (set CELLS), then cancels a run
 #        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
 #        bench/cluster.sh pages       measures the CPU cost of 100 open pages during a campaign (needs node)
 # Set TOOL to the folder of a ScenarioGrid.Silo.dll to measure another build.
@@ -85,16 +85,18 @@ scaling)
   echo "scaling: path-ticks/s of one silo $one, of two $two, ratio $(awk -v a="$one" -v b="$two" 'BEGIN { printf "%.2f", b / a }')"
   ;;
 million)
+  cells=${CELLS:-1000000}
+  sed "/pool.fee/s/steps: 1000/steps: $((cells / 1000))/" bench/million.yaml >"$work/tiny.yaml"
   up 2
-  id=$(api "campaigns?blockPaths=8" --data-binary @bench/million.yaml | field campaign)
+  id=$(api "campaigns?blockPaths=8" --data-binary "@$work/tiny.yaml" | field campaign)
   ended "$id"
   took=$(seconds "$id")
   memory=$(redis-cli -p "$redis_port" info memory | sed -n 's/^used_memory_human:\(.*\)\r/\1/p')
-  echo "million: $took s, $(awk -v s="$took" 'BEGIN { printf "%.0f", 1e6 / s }') cells/s, silos peak" \
+  echo "$cells cells: $took s, $(awk -v s="$took" -v n="$cells" 'BEGIN { printf "%.0f", n / s }') cells/s, silos peak" \
     "$(peak "${silos[0]}") and $(peak "${silos[1]}") MiB, redis $memory, client (curl) holds nothing"
-  id=$(api "campaigns?blockPaths=8&id=half" --data-binary @bench/million.yaml | field campaign)
+  id=$(api "campaigns?blockPaths=8&id=half" --data-binary "@$work/tiny.yaml" | field campaign)
   for _ in $(seq 3000); do
-    [ "$(api "campaigns/$id" | field done)" -ge 500000 ] && break
+    [ "$(api "campaigns/$id" | field done)" -ge $((cells / 2)) ] && break
     sleep 0.1
   done
   began=$(date +%s.%N)

@@ -28,6 +28,9 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <remarks>It gives the Haybittle-Peto boundary of about 3 standard errors.</remarks>
     internal const double InterimWideningFactor = 1.5;
 
+    private static readonly FunctionCache<double, double> CriticalValues =
+        new(degreesOfFreedom => StudentT.Quantile(OneSidedLevel, degreesOfFreedom));
+
     /// <summary>The estimate for a measure whose event did not occur on any path.</summary>
     public static Estimate NoData { get; } = Unbounded(double.NaN, 0);
 
@@ -73,7 +76,7 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     public static Estimate Symmetric(double value, double error, double degreesOfFreedom, int paths)
     {
         // With zero standard error the interval has zero width, however large t is.
-        var halfWidth = error > 0 ? StudentT.Quantile(OneSidedLevel, degreesOfFreedom) * error : 0;
+        var halfWidth = error > 0 ? CriticalValues.Get(degreesOfFreedom) * error : 0;
         return new Estimate(value, value - halfWidth, value + halfWidth, error, paths);
     }
 }

@@ -10,6 +10,9 @@ namespace ScenarioGrid.Engine.Statistics;
 [Statistic("prob")]
 internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
 {
+    private static readonly FunctionCache<(int Hits, int Paths), double> UpperBounds =
+        new(sample => Proportion.UpperBound(sample.Hits, sample.Paths, Estimate.OneSidedLevel));
+
     public override string Definition => "Share of the paths on which the measure is above 0.";
 
     public override string GetLabel(string measure) => $"probability of {measure}";
@@ -42,8 +45,8 @@ internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
         }
 
         var hits = paths.Length - first;
-        var lower = Proportion.LowerBound(hits, paths.Length, Estimate.OneSidedLevel);
-        var upper = Proportion.UpperBound(hits, paths.Length, Estimate.OneSidedLevel);
+        var lower = 1 - UpperBounds.Get((paths.Length - hits, paths.Length));
+        var upper = UpperBounds.Get((hits, paths.Length));
         return new Estimate(
             (double)hits / paths.Length, lower, upper, (upper - lower) / (2 * Estimate.Z), paths.Length);
     }

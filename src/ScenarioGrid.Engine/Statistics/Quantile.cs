@@ -20,6 +20,8 @@ namespace ScenarioGrid.Engine.Statistics;
 [Statistic("p{percent}", "p1", "p5", "p25", "p50", "p75", "p90", "p95", "p99", "p99.9")]
 internal sealed class Quantile(string name, decimal percent) : Statistic(name), IWeightedStatistic
 {
+    private static readonly FunctionCache<RankQuery, int> FirstRanks = new(FindFirstRank);
+
     private readonly double _share = (double)(percent / 100);
 
     public override double TailShare => Math.Min(_share, 1 - _share);
@@ -65,8 +67,8 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
     private Estimate Compute(Sample sample, double oneSidedLevel)
     {
         var n = sample.Paths;
-        var lowerRank = FirstRank(n, 1 - oneSidedLevel, strict: true) - 1;
-        var upperRank = FirstRank(n, oneSidedLevel, strict: false);
+        var lowerRank = FirstRanks.Get(new RankQuery(n, _share, 1 - oneSidedLevel, IsStrict: true)) - 1;
+        var upperRank = FirstRanks.Get(new RankQuery(n, _share, oneSidedLevel, IsStrict: false));
         var lower = lowerRank >= 1 ? sample.Sorted[lowerRank - 1] : double.NegativeInfinity;
         var upper = upperRank <= n ? sample.Sorted[upperRank - 1] : double.PositiveInfinity;
         var error = upper == lower ? 0 : (upper - lower) / (2 * Estimate.Z);
@@ -77,19 +79,22 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
     /// Returns the smallest rank r from 1 to n + 1 for which P(B &lt;= r - 1) exceeds the level. If not strict,
     /// equality also counts.
     /// </summary>
-    private int FirstRank(int n, double level, bool strict)
+    private static int FindFirstRank(RankQuery query)
     {
+        var n = query.Paths;
         var low = 1;
         var high = n + 1;
         while (low < high)
         {
             var middle = low + (high - low) / 2;
             // B = n means that every path is below the quantile. Rank n + 1 represents a value above all paths.
-            var below = middle > n ? 1 : BinomialTail.AtMost(n, middle - 1, _share);
-            var reached = strict ? below > level : below >= level;
+            var below = middle > n ? 1 : BinomialTail.AtMost(n, middle - 1, query.Share);
+            var reached = query.IsStrict ? below > query.Level : below >= query.Level;
             (low, high) = reached ? (low, middle) : (middle + 1, high);
         }
 
         return low;
     }
+
+    private readonly record struct RankQuery(int Paths, double Share, double Level, bool IsStrict);
 }
