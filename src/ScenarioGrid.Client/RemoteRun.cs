@@ -108,6 +108,10 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         {
             var isUpToDate = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
                 && folder.Count == folder.Grid.Count && status.DisputedCells == folder.Manifest.DisputedCells;
+
+            // A retry can correct the cases after the sweep without changing any cell.
+            isUpToDate = isUpToDate
+                && !StoredDecision.IsSupersededBy(folder, await cluster.Client.GetDecisionAsync(status.Campaign));
             if (isUpToDate || (!folder.HasLock && RunFolder.IsLocked(folder.FullPath)))
             {
                 return folder;

@@ -93,5 +93,10 @@ public static class StoredDecision
     public static DecisionEvidence? Read(RunFolder folder, string resultHash) =>
         (folder.DecisionBytes ?? GetFile(folder).Read()) is { } bytes ? DecisionFormat.Read(bytes, resultHash) : null;
 
+    /// <summary>Returns true if evidence is valid for a completed run, and differs from the stored evidence.</summary>
+    public static bool IsSupersededBy(RunFolder folder, byte[] evidence) =>
+        !evidence.AsSpan().SequenceEqual(folder.DecisionBytes ?? GetFile(folder).Read())
+        && folder.Manifest.ResultHash is { } resultHash && DecisionFormat.Read(evidence, resultHash) is not null;
+
     private static ChecksummedFile GetFile(RunFolder folder) => new(folder, FileName, folder.Manifest.InputHash);
 }

@@ -83,7 +83,7 @@ export SCENARIOGRID_SHARING_MEGABYTES=96
 # A bound on the throughput assumes that all cells take equally long, which replayed work does not.
 [ "$rate_bound" = - ] || SCENARIOGRID_SHARING_MEGABYTES=0
 # With replayed work, a small campaign would end before these cases have injected their faults.
-case $case_id in F02 | F06 | F12 | F22 | F27 | F28 | F29) SCENARIOGRID_SHARING_MEGABYTES=0 ;; esac
+case $case_id in F02 | F06 | F12 | F18 | F19 | F22 | F27 | F28 | F29) SCENARIOGRID_SHARING_MEGABYTES=0 ;; esac
 write_reference_campaign
 [ -z "${FAULTS_ENOUGH_SECONDS:-}" ] || shorten_reference_campaign "$FAULTS_ENOUGH_SECONDS"
 create_operator_token

@@ -289,7 +289,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             // A silo that has failed to verify a task does not get it again.
             ledger.Change(shard, record => record.Verification.RecordFailure(failures.Index, active.Holder.Name));
         }
-        else if (failures.Deaths >= TaskFailures.MaxDeaths || failures.FailedOn.Length >= TaskFailures.MaxErrors)
+        else if (failures.AttemptsLeft <= 0)
         {
             ledger.Quarantine(shard, failures.Index, error);
         }

@@ -162,6 +162,7 @@ internal sealed class CampaignLifecycle(
             return;
         }
 
+        await (writer.GetCounter(CounterNames.Disputed) > 0 ? DropCasesOfFaultySilosAsync() : Task.CompletedTask);
         if (audit.Evidence is { } evidence)
         {
             writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
@@ -186,6 +187,16 @@ internal sealed class CampaignLifecycle(
         });
         services.Log.LogInformation(
             "campaign {Campaign} is completed: {Cells} cells, sha256 {Hash}", Campaign.Id, audit.Done, audit.Hash);
+    }
+
+    /// <summary>Ends the disputes with faulty silos over cases that the corrected decision did not ask for.</summary>
+    private async Task DropCasesOfFaultySilosAsync()
+    {
+        void Drop(OpenShard shard) =>
+            shard.Record.Reopen(shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : []);
+
+        var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
+        await ledger.RewriteAsync(cases, Drop, GetProgress());
     }
 
     private async Task EndAsync(CampaignRecord ended)

@@ -39,4 +39,7 @@ internal sealed record TaskFailures(
 
     /// <summary>The number of engine errors after which a task is quarantined.</summary>
     public const int MaxErrors = 3;
+
+    /// <summary>The smallest number of further failures after which the task is quarantined.</summary>
+    public int AttemptsLeft => Math.Min(MaxDeaths - Deaths, MaxErrors - FailedOn.Length);
 }

@@ -140,9 +140,10 @@ internal sealed class TaskSelector(
         bool IsOverdue(ActiveAssignment active) => !active.Holder.IsResponsive
             || (services.Time.GetElapsedTime(active.LastProgress) - active.Holder.SinceSeen).TotalSeconds > deadline;
 
-        // Every silo that holds a poison task crashes, so holders and earlier deaths count against the same limit.
-        bool MayHedge(int index) => MayAttempt(silo, shard, index, capable) && shard.GetFailures(index).Deaths
-            + shard.Assignments.Count(active => active.Remaining.Contains(index)) < TaskFailures.MaxDeaths;
+        // Every silo that holds a poison task fails, so holders and earlier failures count against the same limit.
+        bool MayHedge(int index) => MayAttempt(silo, shard, index, capable)
+            && shard.Assignments.Count(active => active.Remaining.Contains(index))
+                < shard.GetFailures(index).AttemptsLeft;
 
         foreach (var overdue in shard.Assignments.Where(active => active.Holder != silo && IsOverdue(active)))
         {

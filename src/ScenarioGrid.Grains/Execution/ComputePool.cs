@@ -11,6 +11,9 @@ namespace ScenarioGrid.Grains.Execution;
 /// </remarks>
 public sealed class ComputePool : IDisposable
 {
+    /// <summary>The end of the error of a job that did not finish in time.</summary>
+    public const string ThreadAbandoned = "its thread was abandoned";
+
     /// <summary>Total time to wait for the threads to exit when the pool is disposed.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(1);
 
@@ -240,7 +243,7 @@ public sealed class ComputePool : IDisposable
                 AbandonedThreads++;
                 AddThread();
                 stuck.Done.SetException(new TimeoutException(FormattableString.Invariant(
-                    $"the time slice did not finish within {_timeout.TotalSeconds:0.#} s; its thread was abandoned")));
+                    $"the time slice did not finish within {_timeout.TotalSeconds:0.#} s; {ThreadAbandoned}")));
             }
         }
     }

@@ -2,6 +2,7 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Hosting;
@@ -40,6 +41,14 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
         {
             await client.CancelAsync(campaign, "interrupted");
             throw;
+        }
+
+        // The caller repeats a failed decision to get its exception, but an endless case would hang it.
+        if ((await client.GetStatusAsync(campaign)).Reason is { } reason
+            && reason.Contains(ComputePool.ThreadAbandoned, StringComparison.Ordinal))
+        {
+            throw new GridException(GridErrorCode.Stuck, "a simulation after the sweep did not finish a time slice in "
+                + "three attempts; check the campaign's plug-ins for an endless loop, and resume the run");
         }
 
         if (await grid.Service.GetDecisionAsync(campaign, Caller.Local) is [_, ..] evidence)

@@ -94,6 +94,7 @@ internal sealed class ShardRecord(int count, IEnumerable<int>? tasksToVerify = n
     }
 
     /// <summary>Reopens tasks whose results are lost or untrusted, or failed tasks that are to be retried.</summary>
+    /// <remarks>A second silo verifies each new result. Otherwise reopening a task could erase a dispute.</remarks>
     public void Reopen(IEnumerable<int> indices)
     {
         foreach (var index in indices)
@@ -103,6 +104,7 @@ internal sealed class ShardRecord(int count, IEnumerable<int>? tasksToVerify = n
             Quarantined.Remove(index);
             _hashes[index] = 0;
             Verification.Clear(index);
+            Verification.Pending.Add(index);
         }
     }
 

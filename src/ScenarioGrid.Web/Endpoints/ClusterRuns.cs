@@ -130,7 +130,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
             Tasks = status.DescribeTasks(),
         };
         return new RunSnapshot(summary, FormattableString.Invariant(
-            $"{state}-{status.Done}-{status.Failed}-{status.DisputedCells}-{status.ResultHash}"));
+            $"{state}-{status.Done}-{status.Failed}-{status.DisputedCells}-{status.ResultHash}-{status.EndedMs}"));
     }
 
     private static string DescribeErrors(CampaignStatus status) =>

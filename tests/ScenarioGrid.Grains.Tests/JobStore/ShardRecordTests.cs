@@ -42,6 +42,20 @@ public sealed class ShardRecordTests
         Assert.Equal(CommitOutcome.Stale, record.Commit(index: 0, hash: 7, isFailed: false));
     }
 
+    [Fact]
+    public void One_silo_cannot_end_a_dispute_by_computing_the_reopened_task()
+    {
+        var record = new ShardRecord(count: 1);
+        record.Commit(index: 0, hash: 7, isFailed: true, "ann");
+        record.Commit(index: 0, hash: 8, isFailed: false, "bob");
+
+        record.Reopen([0]);
+        record.Commit(index: 0, hash: 8, isFailed: false, "bob");
+
+        Assert.False(record.IsComplete);
+        Assert.True(record.Verification.CanVerify("ann", 0));
+    }
+
     private static void Apply(ShardRecord record, int index, int kind)
     {
         switch (kind)

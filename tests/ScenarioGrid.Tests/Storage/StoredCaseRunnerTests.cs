@@ -58,6 +58,20 @@ public sealed class StoredCaseRunnerTests : IDisposable
         Assert.Equal(1, inner.Cases);
     }
 
+    [Fact]
+    public void Only_other_evidence_for_the_same_results_supersedes_a_decision()
+    {
+        using var folder = Sweep("run");
+        var evidence = StoredDecision.GetOrCompute(folder, folder.ResultHash);
+        folder.End("completed", seconds: 0);
+        var corrected = evidence with { Reruns = null };
+
+        Assert.True(StoredDecision.IsSupersededBy(folder, DecisionFormat.Write(corrected, folder.ResultHash)));
+        Assert.False(StoredDecision.IsSupersededBy(folder, DecisionFormat.Write(evidence, folder.ResultHash)));
+        Assert.False(StoredDecision.IsSupersededBy(folder, DecisionFormat.Write(corrected, "other results")));
+        Assert.False(StoredDecision.IsSupersededBy(folder, []));
+    }
+
     private static byte[] Decide(RunFolder folder, ICaseRunner runner) => DecisionFormat.Write(
         StoredDecision.GetOrCompute(folder, folder.ResultHash, runner, CancellationToken.None), "");
 

@@ -13,8 +13,7 @@ case_F16() {
   start_silo 3
   await_silos 1 2 3
   faults=2
-  submit 3 reference
-  start_progress_monitor reference 3
+  start_reference_campaign_for 1
   await_end
   check_reference_campaign 3
   for k in 1 2 3; do check_silo_computed "$k"; done
@@ -42,6 +41,7 @@ case_F18() {
   # tail buffers its input until a line ends, so its memory grows without limit.
   spawn memory_hog "$work/memory_hog.log" "${launcher[@]}" sh -c 'exec tail </dev/zero'
   wait_until 30 has_exited silo2 || record_failure "the kernel did not kill silo 2"
+  ! has_ended || record_failure "the campaign ended before the fault"
   signal KILL memory_hog 2>/dev/null
   reap memory_hog || true
   local code=0
@@ -72,6 +72,8 @@ case_F19() {
   create_cgroup cpu cpu.cfs_quota_us 10000
   start_reference_campaign
   echo "${pid_of[silo$target]}" >"/sys/fs/cgroup/cpu/$net/cgroup.procs" || abort "silo $target was not limited"
+  ! has_ended || abort "the campaign ended before the fault"
+  allow_failover "$target"
   faults=1
   await_end
   local percent

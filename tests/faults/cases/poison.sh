@@ -52,8 +52,10 @@ case_F26() {
   start_silo 3 POISON_WRONG=1
   await_silos 3
   faults=1
-  submit 1 corrupted "$plain"
+  submit "$(aims_at_coordinator && echo 3 || echo 1)" corrupted "$plain"
   start_progress_monitor corrupted 1 2
+  await_coordinator
+  note="$note target=3 coordinator=$coordinator"
   await_end
   stall=$(stall_ms)
   stop_progress_monitor
