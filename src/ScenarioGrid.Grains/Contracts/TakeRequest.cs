@@ -26,4 +26,8 @@ internal sealed record TakeRequest(
     /// <summary>True to delay the response, by at most a second, until tasks are ready for this silo.</summary>
     [Id(6)]
     public bool WaitsForTasks { get; init; }
+
+    /// <summary>The time that an assignment of several cells should take, in seconds.</summary>
+    [Id(7)]
+    public double AssignmentSeconds { get; init; }
 }

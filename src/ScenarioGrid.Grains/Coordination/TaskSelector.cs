@@ -17,9 +17,6 @@ internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignmen
 internal sealed class TaskSelector(
     ResultLedger ledger, AssignmentTracker tracker, CampaignRecord campaign, CoordinatorServices services)
 {
-    /// <summary>The time that an assignment of several cells should take, in seconds.</summary>
-    public const double AssignmentSeconds = 0.5;
-
     /// <summary>A task is overdue after this multiple of the longest recent time.</summary>
     private const double DeadlineFactor = 3;
     private const double MinDeadlineSeconds = 3;
@@ -165,10 +162,10 @@ internal sealed class TaskSelector(
     /// <summary>Returns the number of tasks per assignment. It shrinks near the end, so that no worker idles.</summary>
     private int GetBatchSize(SiloSession silo, OpenShard shard)
     {
-        var seconds = silo.GetDurations(shard).Mean ?? AssignmentSeconds;
+        var fitting = (silo.Request?.AssignmentSeconds / silo.GetDurations(shard).Mean) ?? 1;
         var workers = tracker.Silos.Values.Sum(session => session.Workers);
         var halfShare = ledger.OpenCells / (2.0 * Math.Max(1, workers));
-        return (int)Math.Clamp(Math.Min(AssignmentSeconds / seconds, halfShare), 1, Shard.Capacity);
+        return (int)Math.Clamp(Math.Min(fitting, halfShare), 1, Shard.Capacity);
     }
 
     /// <summary>Returns the longest recent time for a task on a silo or, failing that, on the fastest silo.</summary>

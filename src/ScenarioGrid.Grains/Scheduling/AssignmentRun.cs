@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Telemetry;
@@ -12,9 +11,6 @@ namespace ScenarioGrid.Grains.Scheduling;
 internal sealed class AssignmentRun(
     CampaignRecord campaign, Assignment assignment, int worker, ResultOutbox outbox, WorkerServices services)
 {
-    /// <summary>The time after which the remaining cells are handed back, because they were underestimated.</summary>
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(4 * TaskSelector.AssignmentSeconds);
-
     /// <summary>The pause after a failure, so that a broken silo does not fail tasks faster than others work.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 
@@ -28,6 +24,9 @@ internal sealed class AssignmentRun(
 
     /// <summary>True if the worker should stop after its current time slice.</summary>
     public bool IsWithdrawn { get; set; }
+
+    /// <summary>The time after which the remaining cells are handed back, because they were underestimated.</summary>
+    public required TimeSpan MaxDuration { get; init; }
 
     /// <summary>True once the worker has stopped and the coordinator has stored all its outcomes.</summary>
     public bool IsReported { get; set; }

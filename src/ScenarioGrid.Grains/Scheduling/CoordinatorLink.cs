@@ -8,6 +8,13 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// <summary>One silo's work on one campaign. It takes tasks from the coordinator for all its workers at once.</summary>
 internal sealed class CoordinatorLink : IDisposable
 {
+    /// <summary>An assignment lasts this many response times, so that workers rarely wait for a slow coordinator.
+    /// </summary>
+    private const double ResponsesPerAssignment = 20;
+
+    private const double MinAssignmentSeconds = 0.5;
+    private const double MaxAssignmentSeconds = 4;
+
     /// <summary>The longest time between requests while no worker is free.</summary>
     private static readonly TimeSpan MaxRequestInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
@@ -23,6 +30,7 @@ internal sealed class CoordinatorLink : IDisposable
     private readonly ResultOutbox _outbox;
     private readonly CancellationTokenSource _closing = new();
     private readonly CancellationToken _closed;
+    private readonly RecentDurations _responseTimes = new();
     private readonly Dictionary<int, IScenarioGrain> _scenarios = [];
 
     /// <summary>The assignments that are running, or whose outcomes are not yet acknowledged.</summary>
@@ -120,6 +128,8 @@ internal sealed class CoordinatorLink : IDisposable
         {
             Workers = silo.IsDraining ? 0 : silo.Workers,
             WorkerBytes = silo.WorkerBytes,
+            AssignmentSeconds = Math.Clamp(
+                ResponsesPerAssignment * (_responseTimes.Mean ?? 0), MinAssignmentSeconds, MaxAssignmentSeconds),
 
             // A request waits only without workers, which other campaigns can use in the meantime.
             WaitsForTasks = _ready == 0 && !silo.IsDraining,
@@ -142,7 +152,10 @@ internal sealed class CoordinatorLink : IDisposable
         Withdraw(response.Withdrawn);
         foreach (var (worker, assignment) in workers.Zip(assignments))
         {
-            var run = new AssignmentRun(_campaign, assignment, worker, _outbox, _services);
+            var run = new AssignmentRun(_campaign, assignment, worker, _outbox, _services)
+            {
+                MaxDuration = TimeSpan.FromSeconds(4 * request.AssignmentSeconds),
+            };
             _held[assignment.Id] = (run, RunAsync(run, worker));
         }
 
@@ -154,10 +167,16 @@ internal sealed class CoordinatorLink : IDisposable
         try
         {
             _closed.ThrowIfCancellationRequested();
+            var start = _services.Time.GetTimestamp();
             var response = await _services.Runtime
                 .CallCoordinator(_campaign.GetCoordinatorKey(), grain => grain.Take(request)).WaitAsync(_closed);
             _lastResponse = _services.Time.GetTimestamp();
             _hasWarned = false;
+            if (!request.WaitsForTasks)
+            {
+                _responseTimes.Add(_services.Time.GetElapsedTime(start).TotalSeconds);
+            }
+
             return response;
         }
         catch (Exception e)
