@@ -38,7 +38,10 @@ internal sealed class SteppedCoordinator
     /// <summary>Requests tasks for a silo whose workers are all free, except for those with held assignments.</summary>
     public async Task<Assignment[]> Take(string silo, int free = 1, long memory = 0, params Assignment[] held)
     {
-        var request = new TakeRequest(silo, ++_sequence, free, held) { Workers = 4, WorkerBytes = memory };
+        var request = new TakeRequest(silo, ++_sequence, free, held)
+        {
+            Workers = 4, WorkerBytes = memory, AssignmentSeconds = 0.5,
+        };
         await Tracker.ReconcileAsync(request);
         await Ledger.OpenCellsAsync(_selector.CellsWanted);
         Tracker.ReclaimLostTasks();
