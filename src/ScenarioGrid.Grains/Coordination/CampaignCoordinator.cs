@@ -17,6 +17,9 @@ internal enum CoordinatorExit
 
     /// <summary>Its silo has another engine, is fenced or is faulty.</summary>
     UnsuitableHost,
+
+    /// <summary>Its silo is far slower than another, and would delay every response and the decision.</summary>
+    SlowHost,
 }
 
 /// <summary>The scheduler of one campaign, which <see cref="CampaignGrain"/> hosts.</summary>
@@ -37,6 +40,10 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     /// <summary>A gap between checks that shows that the store was down or this process was suspended.</summary>
     private static readonly TimeSpan MinInterruption = TimeSpan.FromSeconds(2);
 
+    /// <summary>The time before a coordinator may leave a slow silo. It bounds the cost of needless moves.</summary>
+    private static readonly TimeSpan MinStay = TimeSpan.FromSeconds(10);
+
+    private readonly long _startedAt = services.Time.GetTimestamp();
     private readonly WakeSignal _wake = new(services.Time);
     private readonly List<PendingTake> _takes = [];
     private readonly List<PendingReport> _reports = [];
@@ -56,6 +63,11 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
 
     private bool IsHostSuitable => _writer.Campaign.Engine == services.Silo.Engine && !services.Silo.Fence.IsFenced
         && !_ledger.FaultySilos.Contains(services.Silo.Name);
+
+    private bool IsHostSlow => services.Time.GetElapsedTime(_startedAt) > MinStay
+        && _tracker.Silos.TryGetValue(services.Silo.Name, out var host)
+        && _tracker.Silos.Values.Any(other => other is { IsResponsive: true, Workers: > 0 }
+            && host.IsFarSlowerThan(other));
 
     /// <inheritdoc cref="ICampaignGrain.Take"/>
     public Task<TakeResponse> TakeAsync(TakeRequest request)
@@ -124,7 +136,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         {
             if (await LoadCampaignAsync() && !await ScheduleAsync(stop))
             {
-                return CoordinatorExit.UnsuitableHost;
+                return IsHostSuitable ? CoordinatorExit.SlowHost : CoordinatorExit.UnsuitableHost;
             }
         }
         catch (CoordinatorReplacedException)
@@ -146,7 +158,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     private async Task<bool> LoadCampaignAsync() =>
         await _writer.LoadAsync() && _writer.Campaign.GetCoordinatorKey() == key && _writer.Campaign.IsActive;
 
-    /// <summary>Runs the campaign to its end. Returns false if this silo must not coordinate it.</summary>
+    /// <summary>Runs the campaign to its end. Returns false if another silo should coordinate it.</summary>
     private async Task<bool> ScheduleAsync(CancellationToken stop)
     {
         _ledger = new ResultLedger(_writer, services.Store, services.Log);
@@ -166,7 +178,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         await (_writer.Campaign.IsRetrying
             ? _lifecycle.BeginRetryAsync()
             : _tracker.RestoreAsync(storage?.State ?? new ScheduleState()));
-        while (IsHostSuitable)
+        while (IsHostSuitable && !IsHostSlow)
         {
             stop.ThrowIfCancellationRequested();
             await RunRoundAsync();

@@ -39,7 +39,8 @@ internal sealed class CampaignGrain(CoordinatorServices services, CampaignStorag
 
     public Task<TakeResponse> Take(TakeRequest request)
     {
-        if (_coordinator?.Exit == CoordinatorExit.UnsuitableHost && request.Silo != services.Silo.Name)
+        if (_coordinator is { Exit: CoordinatorExit.UnsuitableHost or CoordinatorExit.SlowHost }
+            && request.Silo != services.Silo.Name)
         {
             // The request carries a placement hint that names the caller's silo.
             MigrateOnIdle();
@@ -75,7 +76,7 @@ internal sealed class CampaignGrain(CoordinatorServices services, CampaignStorag
     /// <summary>Returns the coordinator, and starts one if necessary. A campaign that ended may be retried.</summary>
     private CampaignCoordinator GetCoordinator()
     {
-        if (_coordinator is { Exit: null or CoordinatorExit.Replaced })
+        if (_coordinator is { Exit: null or CoordinatorExit.Replaced or CoordinatorExit.SlowHost })
         {
             return _coordinator;
         }

@@ -15,5 +15,11 @@ internal sealed class RecentDurations
     /// <summary>The maximum, or null before the first measurement.</summary>
     public double? Max => _count == 0 ? null : _seconds.Max();
 
+    /// <summary>The minimum, or null before the first measurement.</summary>
+    public double? Min => _count == 0 ? null : _seconds.Take((int)Math.Min(_count, Capacity)).Min();
+
+    /// <summary>True if there are enough durations for a stable mean.</summary>
+    public bool IsRepresentative => _count >= Capacity / 2;
+
     public void Add(double seconds) => _seconds[_count++ % Capacity] = seconds;
 }

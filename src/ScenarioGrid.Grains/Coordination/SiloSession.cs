@@ -8,6 +8,8 @@ internal sealed class SiloSession(string name, TimeProvider time)
     /// <summary>The time without a call after which other silos may compute this silo's tasks as well.</summary>
     public static readonly TimeSpan UnresponsiveAfter = TimeSpan.FromSeconds(3);
 
+    private const double SlownessFactor = 5;
+
     private readonly RecentDurations _cells = new();
     private readonly RecentDurations _cases = new();
     private long _lastSeen = time.GetTimestamp();
@@ -30,6 +32,10 @@ internal sealed class SiloSession(string name, TimeProvider time)
 
     /// <summary>Restarts <see cref="SinceSeen"/>.</summary>
     public void MarkSeen() => _lastSeen = time.GetTimestamp();
+
+    /// <summary>Returns true if all recent cells of this silo took many times as long as those of another.</summary>
+    public bool IsFarSlowerThan(SiloSession other) =>
+        other._cells.IsRepresentative && _cells.Min > SlownessFactor * other._cells.Mean;
 
     /// <summary>Returns the silo's recent times for a shard's kind of task: per cell, or per path of a case.</summary>
     public RecentDurations GetDurations(OpenShard shard) => shard.IsCase ? _cases : _cells;

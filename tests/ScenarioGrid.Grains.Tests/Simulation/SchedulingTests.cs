@@ -99,6 +99,20 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void The_coordinator_leaves_a_slow_silo()
+    {
+        var simulation = Start(1, Sweep with { MinCells = 1500, MaxCells = 1500 }, tasks: 1);
+        var slow = GetSilo(simulation, isCoordinator: true);
+        slow.Node.Slowness = 10;
+
+        Assert.Null(simulation.RunUntil(() => !slow.Local.IsCoordinating));
+
+        Assert.Equal(0, simulation.Store.Checker.Completed);
+        Assert.Null(simulation.Run());
+        Assert.InRange(simulation.Store.Checker.LongestStall, 0, 5);
+    }
+
+    [Fact]
     public void A_joining_silo_works_at_once()
     {
         var simulation = Start(1, Sweep, tasks: 20);
