@@ -213,6 +213,8 @@ async function runKill(cluster, number) {
     + `${kill.cases} stored cases lost`);
   console.log(`  blocks repeated: ${stored.filter(isRepeated).length} of ${stored.length} from earlier steps, `
     + `${finished.filter(isRepeated).length} of all ${finished.length} that had finished`);
+  const { repeated = 0, repeatedCases = 0 } = run.status.counts;
+  console.log(`  second results: ${repeated} of cells, ${repeatedCases} of cases`);
   if (run.isComplete && run.status.resultHash !== undisturbed.status.resultHash) throw new Error('The hashes differ.');
 }
 
