@@ -45,8 +45,10 @@ internal sealed class CampaignLifecycle(
 
         static void Reopen(OpenShard shard)
         {
-            shard.Record.Verification.ReopenDisputes();
-            shard.Record.Reopen([.. shard.Record.Failed.Indices]);
+            // A disputed task keeps its votes, so that only a third silo can settle it.
+            var verification = shard.Record.Verification;
+            verification.ReopenDisputes();
+            shard.Record.Reopen([.. shard.Record.Failed.Indices.Where(index => !verification.IsDisputed(index))]);
         }
 
         var shards = Enumerable.Range(0, Shard.CountShards(Campaign.Cells)).Select(shard => (long)shard);
@@ -162,7 +164,7 @@ internal sealed class CampaignLifecycle(
             return;
         }
 
-        await (writer.GetCounter(CounterNames.Disputed) > 0 ? DropCasesOfFaultySilosAsync() : Task.CompletedTask);
+        await (writer.GetCounter(CounterNames.Disputed) > 0 ? DropUnusedCasesAsync() : Task.CompletedTask);
         if (audit.Evidence is { } evidence)
         {
             writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
@@ -189,11 +191,11 @@ internal sealed class CampaignLifecycle(
             "campaign {Campaign} is completed: {Cells} cells, sha256 {Hash}", Campaign.Id, audit.Done, audit.Hash);
     }
 
-    /// <summary>Ends the disputes with faulty silos over cases that the corrected decision did not ask for.</summary>
-    private async Task DropCasesOfFaultySilosAsync()
+    /// <summary>Ends the disputes over cases that the corrected decision did not ask for.</summary>
+    private async Task DropUnusedCasesAsync()
     {
-        void Drop(OpenShard shard) =>
-            shard.Record.Reopen(shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : []);
+        void Drop(OpenShard shard) => shard.Record.Reopen(
+            shard.Case is null || shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : []);
 
         var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
         await ledger.RewriteAsync(cases, Drop, GetProgress());

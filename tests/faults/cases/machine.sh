@@ -73,7 +73,6 @@ case_F19() {
   start_reference_campaign
   echo "${pid_of[silo$target]}" >"/sys/fs/cgroup/cpu/$net/cgroup.procs" || abort "silo $target was not limited"
   ! has_ended || abort "the campaign ended before the fault"
-  allow_failover "$target"
   faults=1
   await_end
   local percent

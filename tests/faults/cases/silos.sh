@@ -126,6 +126,7 @@ case_F05() {
   # On few cores, three silos need longer than the bound to start at all. Recovery must then be no slower than that.
   cold_seconds=$(($(recovery_ms "$started_ms") / 1000))
   [ "$cold_seconds" -le "$recovery_bound" ] || recovery_bound=$cold_seconds stall_bound=$((cold_seconds + 4))
+  expect_max "cold start in s" "$cold_seconds" 30
   note="$note cold-start=${cold_seconds}s"
   for k in 1 2 3; do kill_silo "$k"; done
   sleep 3
