@@ -175,6 +175,11 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         Started?.Invoke();
         services.Log.LogInformation("this silo coordinates campaign {Campaign}", _writer.Campaign.Id);
         await UseStorageAsync(state => state.ReadStateAsync());
+        if (storage is { RecordExists: true })
+        {
+            _writer.Log($"{services.Silo.Name} takes over as coordinator; stored tasks are not computed again");
+        }
+
         await (_writer.Campaign.IsRetrying
             ? _lifecycle.BeginRetryAsync()
             : _tracker.RestoreAsync(storage?.State ?? new ScheduleState()));

@@ -15,12 +15,15 @@ internal sealed class CampaignLifecycle(
     ResultLedger ledger, FencedWriter writer, CoordinatorServices services, WakeSignal wake, CancellationToken stop)
     : ICaseQueue
 {
+    private const string AuditStep = "audit";
+
     private readonly ConcurrentQueue<CaseTask[]> _requested = new();
     private readonly List<(CaseTask Task, OpenShard Shard)> _awaited = [];
     private Task<AuditOutcome>? _audit;
     private int _auditedRevision;
 
-    public string Step { get; set; } = TaskProgress.Sweep;
+    public string Step { get; set; } =
+        writer.Campaign.State == CampaignState.Auditing ? AuditStep : TaskProgress.Sweep;
 
     private CampaignRecord Campaign => writer.Campaign;
 
@@ -43,12 +46,13 @@ internal sealed class CampaignLifecycle(
     {
         var failed = writer.GetCounter(CounterNames.Failed);
 
-        static void Reopen(OpenShard shard)
+        void Reopen(OpenShard shard)
         {
             // A disputed task keeps its votes, so that only a third silo can settle it.
             var verification = shard.Record.Verification;
             verification.ReopenDisputes();
-            shard.Record.Reopen([.. shard.Record.Failed.Indices.Where(index => !verification.IsDisputed(index))]);
+            var undisputed = shard.Record.Failed.Indices.Where(index => !verification.IsDisputed(index));
+            shard.Record.Reopen([.. undisputed], ledger.IsVerified);
         }
 
         var shards = Enumerable.Range(0, Shard.CountShards(Campaign.Cells)).Select(shard => (long)shard);
@@ -88,7 +92,7 @@ internal sealed class CampaignLifecycle(
         }
         else if (_audit is null && ledger.IsComplete)
         {
-            Step = "audit";
+            Step = AuditStep;
             writer.Update(Campaign with { State = CampaignState.Auditing });
             await ledger.WriteAsync(GetProgress());
             _auditedRevision = ledger.Revision;
@@ -159,7 +163,8 @@ internal sealed class CampaignLifecycle(
             writer.Count(CounterNames.Reopened, cells);
             writer.Log($"audit: {cells} cells have no valid result and are computed again");
             await ledger.RewriteAsync(
-                audit.Invalid.Keys, shard => shard.Record.Reopen(audit.Invalid[shard.Number].Indices), GetProgress());
+                audit.Invalid.Keys, shard => shard.Record.Reopen(audit.Invalid[shard.Number].Indices, ledger.IsVerified),
+                GetProgress());
             writer.Update(Campaign with { State = CampaignState.Running });
             return;
         }
@@ -195,7 +200,8 @@ internal sealed class CampaignLifecycle(
     private async Task DropUnusedCasesAsync()
     {
         void Drop(OpenShard shard) => shard.Record.Reopen(
-            shard.Case is null || shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : []);
+            shard.Case is null || shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : [],
+            ledger.IsVerified);
 
         var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
         await ledger.RewriteAsync(cases, Drop, GetProgress());

@@ -15,8 +15,9 @@ internal sealed class RecentDurations
     /// <summary>The maximum, or null before the first measurement.</summary>
     public double? Max => _count == 0 ? null : _seconds.Max();
 
-    /// <summary>The minimum, or null before the first measurement.</summary>
-    public double? Min => _count == 0 ? null : _seconds.Take((int)Math.Min(_count, Capacity)).Min();
+    /// <summary>The minimum of the last three durations, or null before the first measurement.</summary>
+    public double? LatestMin =>
+        Enumerable.Range(1, (int)Math.Min(_count, 3)).Min(age => (double?)_seconds[(_count - age) % Capacity]);
 
     /// <summary>True if there are enough durations for a stable mean.</summary>
     public bool IsRepresentative => _count >= Capacity / 2;

@@ -49,6 +49,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>A number that increases whenever an accepted result may have proved wrong.</summary>
     public int Revision { get; private set; }
 
+    /// <summary>True if replica verification is on. It then covers every task that is reopened.</summary>
+    public bool IsVerified => writer.Campaign.VerifiedShare > 0;
+
     /// <summary>The number of cells without a result.</summary>
     public long OpenCells => Math.Max(0, writer.Campaign.Cells - writer.GetCounter(CounterNames.Done));
 
@@ -95,7 +98,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             shard.CaseResult ??= (await writer.RetryAsync(() => _reader.ReadResultsAsync(task.Key)))[0];
             if (!shard.Record.IsValid(0, shard.CaseResult, _faultySilos))
             {
-                Change(shard, record => record.Reopen([0]));
+                Change(shard, record => record.Reopen([0], IsVerified));
                 shard.CaseResult = null;
             }
         }

@@ -94,8 +94,9 @@ internal sealed class ShardRecord(int count, IEnumerable<int>? tasksToVerify = n
     }
 
     /// <summary>Reopens tasks whose results are lost or untrusted, or failed tasks that are to be retried.</summary>
-    /// <remarks>A second silo verifies each new result. Otherwise reopening a task could erase a dispute.</remarks>
-    public void Reopen(IEnumerable<int> indices)
+    /// <param name="indices">The indices of the tasks.</param>
+    /// <param name="mustVerify">True if a second silo must verify each new result.</param>
+    public void Reopen(IEnumerable<int> indices, bool mustVerify)
     {
         foreach (var index in indices)
         {
@@ -104,7 +105,10 @@ internal sealed class ShardRecord(int count, IEnumerable<int>? tasksToVerify = n
             Quarantined.Remove(index);
             _hashes[index] = 0;
             Verification.Clear(index);
-            Verification.Pending.Add(index);
+            if (mustVerify)
+            {
+                Verification.Pending.Add(index);
+            }
         }
     }
 

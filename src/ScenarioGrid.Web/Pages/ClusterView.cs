@@ -56,7 +56,7 @@ public sealed class ClusterView(
     {
         Workers = $"{silo.Slots.Count(worker => worker != IdleWorker)} of {silo.Slots.Length}",
         Throughput = FormatRate(silo.PathTicksPerSecond),
-        CellsDone = FormattableString.Invariant($"{silo.Cells:N0}"),
+        TasksDone = FormattableString.Invariant($"{silo.Cells:N0}"),
         ReportAge = RunStatusView.FormatDuration(silo.ReportAgeMs / 1000.0),
         Uptime = RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.StartedMs) / 1000.0),
     };
@@ -76,7 +76,7 @@ public sealed class ClusterView(
 
         public required string Throughput { get; init; }
 
-        public required string CellsDone { get; init; }
+        public required string TasksDone { get; init; }
 
         public required string ReportAge { get; init; }
 

@@ -49,7 +49,7 @@ public sealed class ShardRecordTests
         record.Commit(index: 0, hash: 7, isFailed: true, "ann");
         record.Commit(index: 0, hash: 8, isFailed: false, "bob");
 
-        record.Reopen([0]);
+        record.Reopen([0], mustVerify: true);
         record.Commit(index: 0, hash: 8, isFailed: false, "bob");
 
         Assert.False(record.IsComplete);
@@ -61,7 +61,7 @@ public sealed class ShardRecordTests
         switch (kind)
         {
             case 0:
-                record.Reopen([index]);
+                record.Reopen([index], mustVerify: true);
                 break;
             case 1 when !record.Done.Contains(index):
                 record.Quarantine(index, QuarantineHash);

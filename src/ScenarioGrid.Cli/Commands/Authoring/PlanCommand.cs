@@ -95,7 +95,7 @@ internal static class PlanCommand
     private static string DescribeUsefulWorkers(RunForecast cost)
     {
         var useful = cost.CountUsefulWorkers();
-        return Text($"up to {useful:N0} can be used, for about {Terminal.FormatDuration(cost.GetSeconds(useful))}; ")
+        return Text($"up to {useful:N0} are useful, for about {Terminal.FormatDuration(cost.GetSeconds(useful))}; ")
             + Text($"more would save at most {RunForecast.MinSaving:P0}");
     }
 
