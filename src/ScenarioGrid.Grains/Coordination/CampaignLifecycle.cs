@@ -163,7 +163,8 @@ internal sealed class CampaignLifecycle(
             writer.Count(CounterNames.Reopened, cells);
             writer.Log($"audit: {cells} cells have no valid result and are computed again");
             await ledger.RewriteAsync(
-                audit.Invalid.Keys, shard => shard.Record.Reopen(audit.Invalid[shard.Number].Indices, ledger.IsVerified),
+                audit.Invalid.Keys,
+                shard => shard.Record.Reopen(audit.Invalid[shard.Number].Indices, ledger.IsVerified),
                 GetProgress());
             writer.Update(Campaign with { State = CampaignState.Running });
             return;
