@@ -94,13 +94,14 @@ class Cluster {
   }
 
   // Returns the blocks of paths that have finished since a time, oldest first.
+  // Returns the blocks that began after a time. A hedge of the previous campaign may end after it.
   readBlocks(since) {
     return this.silos.flatMap(silo => {
       const file = join(this.folder, `sleep-${silo.child.pid}.log`);
       const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
       return lines.map(line => line.split(' '))
         .map(([ended, slept, key]) => ({ silo, ended: Number(ended), seconds: slept / 1000, key }));
-    }).filter(block => block.ended >= since).sort((a, b) => a.ended - b.ended);
+    }).filter(block => block.ended - 1000 * block.seconds >= since).sort((a, b) => a.ended - b.ended);
   }
 }
 
