@@ -28,7 +28,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
     /// <summary>The timestamp of the latest result, or of the coordinator's start.</summary>
     public long LastResultAt { get; private set; } = services.Time.GetTimestamp();
 
-    /// <summary>True while a silo of the previous coordinator has yet to say which tasks it is computing.</summary>
+    /// <summary>True while a silo of the previous coordinator has not yet reported its running tasks.</summary>
     public bool AwaitsSilos => _silos.Values.Any(silo => silo is { Request: null, IsResponsive: true });
 
     /// <summary>Returns true if a silo gets no tasks and its results are ignored.</summary>
@@ -66,7 +66,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
         };
     }
 
-    /// <summary>Matches a silo's assignments with those that it says it holds. A delayed request is ignored.</summary>
+    /// <summary>Matches a silo's assignments with those that it reports. A delayed request is ignored.</summary>
     public async Task ReconcileAsync(TakeRequest request)
     {
         if (IsExcluded(request.Silo) || GetSession(request.Silo).Request?.Sequence >= request.Sequence)

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// </summary>
 internal sealed class Dispatcher(CampaignRepository campaigns, PlanCache plans, WorkerServices services)
 {
-    /// <summary>The time that workers have to finish their tasks after the silo is told to stop.</summary>
+    /// <summary>The time that workers have to finish their tasks after shutdown is requested.</summary>
     public static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>The time after that for handing unfinished tasks back.</summary>
@@ -27,7 +27,7 @@ internal sealed class Dispatcher(CampaignRepository campaigns, PlanCache plans, 
     /// <summary>Reads the active campaigns at once, because one has started or ended.</summary>
     public void NotifyChanged() => _changed.Set();
 
-    /// <summary>Works until the silo is told to stop, and then finishes or hands back the running tasks.</summary>
+    /// <summary>Works until shutdown is requested, and then finishes or hands back the running tasks.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
