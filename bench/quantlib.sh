@@ -4,6 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_MaxVectorTBitWidth=${DOTNET_MaxVectorTBitWidth:-512} # .NET stops at 256 bits unless asked
+export DOTNET_PreferredVectorBitWidth=${DOTNET_PreferredVectorBitWidth:-512}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 g++ -O3 -march=native -std=c++17 bench/quantlib.cpp -o "$work/quantlib" -lQuantLib

@@ -5,6 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_MaxVectorTBitWidth=${DOTNET_MaxVectorTBitWidth:-512} # .NET stops at 256 bits unless asked
+export DOTNET_PreferredVectorBitWidth=${DOTNET_PreferredVectorBitWidth:-512}
 cpp=${1:-}
 rounds=${ROUNDS:-5}
 paths=${PATHS:-655360}

@@ -14,11 +14,11 @@ Starts a fresh cluster for each number of workers (a multiple of 4), and runs th
   mixed      eight cells of 2 to 8 s per worker
   decision   serial-decision.yaml
   kill       the same, and the coordinator is killed during the decision; it must be last, after 'decision'
-Environment: TOOL (the folder of ScenarioGrid.Silo.dll), LIMIT (seconds per case, 300), KEEP (keeps the logs).
+Environment: TOOL (the folder of ScenarioGrid.Server.dll), LIMIT (seconds per case, 300), KEEP (keeps the logs).
 Build the solution with -c Release first.`;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Silo/bin/Release/net10.0'));
+const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Server/bin/Release/net10.0'));
 const sleeper = join(root, 'bench/ScenarioGrid.Sleeper');
 const plugin = join(sleeper, 'bin/Release/net10.0/ScenarioGrid.Sleeper.dll');
 const limitSeconds = Number(process.env.LIMIT ?? 300);
@@ -57,7 +57,7 @@ class Cluster {
         redis: `127.0.0.1:${this.port}`, 'silo-port': port, 'gateway-port': port + 5, http,
         workers: workers / siloCount, 'verified-percent': 0,
       };
-      const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Silo.dll')], options, environment);
+      const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Server.dll')], options, environment);
       this.silos.push({ port, http, child });
       const deadline = Date.now() + 120_000;
       while (!await fetch(`${http}/health/ready`).then(response => response.ok, () => false)) {

@@ -20,6 +20,7 @@ COPY src/ScenarioGrid.Import/ScenarioGrid.Import.csproj src/ScenarioGrid.Import/
 COPY src/ScenarioGrid.Monitoring/ScenarioGrid.Monitoring.csproj src/ScenarioGrid.Monitoring/packages.lock.json src/ScenarioGrid.Monitoring/
 COPY src/ScenarioGrid.Web/ScenarioGrid.Web.csproj src/ScenarioGrid.Web/packages.lock.json src/ScenarioGrid.Web/
 COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packages.lock.json src/ScenarioGrid.Silo/
+COPY src/ScenarioGrid.Server/ScenarioGrid.Server.csproj src/ScenarioGrid.Server/packages.lock.json src/ScenarioGrid.Server/
 
 # The lock files name no runtime identifier, so that an ordinary restore downloads no runtime packs. Locked mode needs a
 # section for the target runtime. The sed command appends an empty one, which is enough because no package has
@@ -27,7 +28,7 @@ COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packag
 RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
     && echo "$rid" >rid \
     && sed -i 's|^  }$|, "net10.0/'"$rid"'": {} }|' src/*/packages.lock.json \
-    && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Silo
+    && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Server
 
 COPY src/ src/
 # The editor and the reference pages embed the example campaigns.
@@ -35,7 +36,7 @@ COPY examples/ examples/
 # The reference pages embed the definitions of terms.
 COPY docs/concepts.md docs/
 RUN dotnet publish --no-restore -c Release -r "$(cat rid)" --self-contained false -p:PublishReadyToRun=true \
-    -o /app src/ScenarioGrid.Silo
+    -o /app src/ScenarioGrid.Server
 
 # The chiseled base image has no shell and no package manager, and runs as a non-root user.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled AS final
@@ -45,7 +46,8 @@ COPY --from=build /app ./
 ENV DOTNET_EnableDiagnostics=0
 # By default, .NET limits Vector<T> to 256 bits.
 ENV DOTNET_MaxVectorTBitWidth=512
+ENV DOTNET_PreferredVectorBitWidth=512
 EXPOSE 8080 11111 30000
 STOPSIGNAL SIGTERM
 USER $APP_UID
-ENTRYPOINT ["/app/ScenarioGrid.Silo"]
+ENTRYPOINT ["/app/ScenarioGrid.Server"]

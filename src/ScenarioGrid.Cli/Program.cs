@@ -1,6 +1,8 @@
 using ScenarioGrid.Cli;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Silo.Hosting;
 
+WideVectors.RestartIfUnused();
 using var encoding = new ConsoleEncoding();
 var exitCode = await ConsoleApp.RunAsync(args);
 Interruption.ExitIfWorkWasAbandoned(exitCode);

@@ -100,7 +100,8 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
                 return status;
             }
 
-            await backoff.WaitAsync(results.Count > countBefore, stop);
+            // Polling a grid in this process is cheap, and a pause would delay its first and its last result.
+            await backoff.WaitAsync(address is null || results.Count > countBefore, stop);
         }
     }
 
@@ -161,6 +162,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     private static async Task ReadAsync(
         ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)
     {
+        reader.ReadEarly(status.FirstCells ?? []);
         await foreach (var page in reader.ReadAsync(status.Cells, status.HasEnded, stop))
         {
             results.Add(page);
@@ -213,7 +215,20 @@ internal sealed class ResultReader(
     ICampaignService service, string campaign, Caller caller, Func<int, bool>? canSkip = null)
 {
     private readonly SortedDictionary<int, long> _readPositions = [];
+    private readonly HashSet<int> _earlyShards = [];
     private int _nextShard;
+
+    /// <summary>Reads the shards of some cells from now on, without waiting for the shards before them.</summary>
+    public void ReadEarly(IEnumerable<long> cells)
+    {
+        foreach (var shard in cells.Select(cell => (int)(cell / Shard.Capacity)))
+        {
+            if (shard >= _nextShard && _earlyShards.Add(shard) && canSkip?.Invoke(shard) != true)
+            {
+                _readPositions[shard] = 0;
+            }
+        }
+    }
 
     /// <summary>Reads the results that have arrived since the previous call.</summary>
     /// <param name="cells">Number of cells in the campaign.</param>
@@ -234,7 +249,7 @@ internal sealed class ResultReader(
         for (var isEmpty = false; _nextShard < Shard.CountShards(cells) && (hasEnded || !isEmpty);)
         {
             var shard = _nextShard++;
-            if (canSkip?.Invoke(shard) == true)
+            if (_earlyShards.Contains(shard) || canSkip?.Invoke(shard) == true)
             {
                 continue;
             }

@@ -275,6 +275,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             CampaignState.Cancelled => "cancelled",
             _ => "interrupted",
         };
+        folder.Work.Reset(status.GetPhases());
         folder.End(state, _clock.Elapsed.TotalSeconds, status.DisputedCells);
     }
 

@@ -108,6 +108,11 @@ internal sealed class ResultStore : IDisposable
         }
     }
 
+    /// <inheritdoc cref="RunFolder.Find"/>
+    public CellResult? Find(long cell) => _index.Contains(cell) && !(IsLarge && _runPath is null)
+        ? GetShardResults((int)(cell / RunFolder.CellsPerShard)).GetValueOrDefault(cell)
+        : null;
+
     /// <inheritdoc cref="RunFolder.IsSettled"/>
     public bool IsSettled(int shard)
     {

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -28,6 +29,7 @@ public sealed class RunFolder : IDisposable
         _path = path;
         Campaign = campaign;
         Manifest = manifest;
+        Work.Add(manifest.Phases ?? []);
         Grid = new CellGrid(campaign.Sweep, campaign.Seed);
         _store = new ResultStore(path, manifest, campaign, Grid) { MaxBytes = maxResultBytes };
     }
@@ -47,6 +49,9 @@ public sealed class RunFolder : IDisposable
 
     /// <summary>The cells of the campaign.</summary>
     public CellGrid Grid { get; }
+
+    /// <summary>The counter of the run's work, which <see cref="End"/> records in the manifest.</summary>
+    public WorkMeter Work { get; } = new();
 
     /// <summary>True if this instance holds the lock and may write the run.</summary>
     public bool HasLock => _lock is not null;
@@ -160,6 +165,9 @@ public sealed class RunFolder : IDisposable
     /// <exception cref="RunFolderException">A part is damaged.</exception>
     public IEnumerable<CellResult> Read() => _store.Read();
 
+    /// <summary>Returns the result of a cell, or null if it is not available.</summary>
+    public CellResult? Find(long cell) => _store.Find(cell);
+
     /// <summary>
     /// Returns true if every cell of a shard has a result without an error, so that none will be replaced.
     /// </summary>
@@ -247,6 +255,7 @@ public sealed class RunFolder : IDisposable
             ResultHash = summary?.Hash,
             DisputedCells = disputed,
             Attempts = [.. Manifest.Attempts.SkipLast(1), last],
+            Phases = Work.End(),
         });
         if (state == "completed")
         {

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
@@ -74,6 +75,10 @@ public sealed record RunManifest
 
     /// <summary>Every attempt to compute the run, oldest first.</summary>
     public IReadOnlyList<RunAttempt> Attempts { get; init; } = [];
+
+    /// <summary>The work of each phase, summed over the attempts that have ended.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PhaseWork>? Phases { get; init; }
 
     /// <summary>Reads a manifest file.</summary>
     /// <exception cref="RunFolderException">The file is missing, is damaged or has another schema version.</exception>

@@ -51,7 +51,11 @@ public sealed class StoredCaseRunner : ICaseRunner, IDisposable
     }
 
     /// <inheritdoc/>
-    public void BeginStep(string name) => _inner.BeginStep(name);
+    public void BeginStep(string name)
+    {
+        _folder.Work.Begin(name);
+        _inner.BeginStep(name);
+    }
 
     /// <summary>Closes the file. The cases stay in it until the decision is stored.</summary>
     public void Dispose()

@@ -23,7 +23,7 @@ public static class StoredDecision
     public static DecisionEvidence GetOrCompute(RunFolder folder, string resultHash, ParallelOptions? options = null)
     {
         options ??= new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
-        var runner = new LocalCaseRunner(folder.Campaign, options);
+        var runner = new LocalCaseRunner(folder.Campaign, options) { Work = folder.Work };
         return GetOrCompute(folder, resultHash, runner, options.CancellationToken);
     }
 
@@ -38,7 +38,7 @@ public static class StoredDecision
     {
         if (folder.Count < folder.Grid.Count)
         {
-            return DecisionEvidence.None;
+            return DecisionEvidence.Pending;
         }
 
         if (Read(folder, resultHash) is { } stored)
@@ -49,7 +49,7 @@ public static class StoredDecision
         var isLeftToCluster = folder.Manifest is { Cluster: not null, State: "interrupted" or "cancelled" };
         if (isLeftToCluster || (!folder.HasLock && !folder.Manifest.IsFinished))
         {
-            return DecisionEvidence.None;
+            return DecisionEvidence.Pending;
         }
 
         DecisionEvidence evidence;

@@ -28,13 +28,14 @@ public class ArchitectureTests
         ["Web"] = ["Reporting", "Client"],
         ["Silo"] = ["Web", "Monitoring", "Models"],
         ["Query"] = [],
+        ["Server"] = ["Silo"],
         ["Store"] = [],
         ["Cli"] = ["Silo", "Import", "Query", "Store"],
     };
 
     /// <summary>The projects that have folders and are loaded into this test process.</summary>
     public static TheoryData<string> ProjectsWithFolders { get; } =
-        [.. AllowedReferences.Keys.Except(["Query", "Store", "Testing"])];
+        [.. AllowedReferences.Keys.Except(["Query", "Server", "Store", "Testing"])];
 
     [Fact]
     public void Every_project_references_only_the_layers_below_it() => Violations.AssertNone(

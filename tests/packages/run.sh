@@ -39,10 +39,13 @@ grep -qF "<ScenarioGridVersion>$release<" samples/Directory.Build.props || fail 
 quietly dotnet pack -c Release --no-build -o "$feed" -p:PackageVersion="$version" -p:PublishDir="$work/publish/"
 
 step "install the tool"
-quietly dotnet tool install ScenarioGrid.Cli --version "$version" --source "$feed" --tool-path "$work/tool"
-for system in linux-x64 linux-arm64 osx win-x64 win-arm64; do
-  [ -n "$(find "$work/tool" -path "*/runtimes/$system/native/*duckdb*")" ] || fail "the tool lacks DuckDB for $system"
-done
+# Only a pack that builds the tool precompiles it.
+quietly dotnet pack src/ScenarioGrid.Cli -c Release -o "$work/tool-feed" -p:BuildProjectReferences=false
+quietly dotnet tool install ScenarioGrid.Cli --source "$work/tool-feed" --tool-path "$work/tool"
+engine=$(find "$work/tool" -name ScenarioGrid.Engine.dll)
+grep -qaP 'RTR\x00' "$engine" || fail "the tool has no ReadyToRun header"
+unused=$(find "$work/tool" -name 'Microsoft.CodeAnalysis*' -o -name 'Kubernetes*' -o -name 'Orleans.Dashboard*')
+[ -z "$unused" ] || fail "the tool contains $unused"
 [ -n "$(find "$work/tool" -name THIRD-PARTY.md)" ] || fail "the tool lacks the third-party notices"
 
 step "build and test the samples"

@@ -58,7 +58,7 @@ public static class DiagnosticReruns
     {
         var monitored = ServiceMonitor.AddTo(campaign);
         var requests = CreateRequests(campaign, monitored, frontier).ToArray();
-        runner.BeginStep("report");
+        runner.BeginStep(WorkMeter.Report);
         var simulated = CellPaths.Simulate([.. requests.Select(r => r.Case)], ScenarioPlan.DefaultBlockPaths, runner);
         Dictionary<long, CellPaths> GetPaths(Purpose purpose) => requests.Zip(simulated)
             .Where(run => run.First.Purpose == purpose && run.Second.Error is null)

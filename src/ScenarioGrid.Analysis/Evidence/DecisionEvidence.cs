@@ -11,8 +11,14 @@ namespace ScenarioGrid.Analysis.Evidence;
 /// </remarks>
 public sealed record DecisionEvidence : ICellEvidence
 {
-    /// <summary>The evidence of a run whose sweep is unfinished.</summary>
+    /// <summary>The empty evidence, from which a decision starts.</summary>
     public static DecisionEvidence None { get; } = new();
+
+    /// <summary>The evidence of an unfinished run. No configuration may be shown as passing.</summary>
+    public static DecisionEvidence Pending { get; } = new() { IsPending = true };
+
+    /// <summary>True if the checks after the sweep have yet to run.</summary>
+    public bool IsPending { get; private init; }
 
     /// <summary>The settings of added configurations. They are numbered after the cells of the campaign.</summary>
     public IReadOnlyList<double[]> ExtraCells { get; init; } = [];
@@ -71,6 +77,11 @@ public sealed record DecisionEvidence : ICellEvidence
 
     private EvaluatedCell ApplyChecks(Campaign campaign, EvaluatedCell cell)
     {
+        if (IsPending)
+        {
+            return cell with { AwaitsChecks = true };
+        }
+
         if (ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change)
         {
             cell = cell with { Change = change };

@@ -87,6 +87,9 @@ public sealed record EvaluatedCell(
     /// <summary>True if fresh paths did not confirm the pass in the sweep. The cell is then undecided.</summary>
     public bool LacksConfirmation { get; init; }
 
+    /// <summary>True if the run is unfinished, so that the checks which can overturn a pass have not run.</summary>
+    public bool AwaitsChecks { get; init; }
+
     /// <summary>True if the cell passes the required number of stress cases.</summary>
     public bool PassesRequiredCases { get; init; } = true;
 

@@ -63,7 +63,7 @@ public sealed class ReverseStressTest
     /// <inheritdoc cref="RunAsync"/>
     public static async Task<ReverseStressResult?> RunAndAssessAsync(
         Campaign campaign, long? cell, RoundRunner runRound, Action<ReverseStressProgress>? progress = null,
-        FollowUpRunner? cluster = null)
+        FollowUpRunner? cluster = null, ParallelOptions? options = null)
     {
         var result = await RunAsync(campaign, cell, runRound, progress);
         if (result is null)
@@ -74,8 +74,9 @@ public sealed class ReverseStressTest
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithAllCells().WithoutRacing();
         var number = cell is { } position ? campaign.Sweep.Only?[(int)position] ?? position : 0;
         var results = await runRound(evaluated, [number], SearchPhase.RequiredStressCases);
+        options ??= new ParallelOptions();
         var evidence = cluster is null
-            ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, new()), CancellationToken.None)
+            ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, options), options.CancellationToken)
             : await cluster(evaluated, [number], FollowUp.Assessment);
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
         var state = new DecisionState(evaluated with { Current = number }, results, evidence with { TimeStep = null });

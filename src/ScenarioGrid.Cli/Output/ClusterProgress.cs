@@ -33,6 +33,7 @@ internal sealed class ClusterProgress(Terminal terminal)
             Step = status is { State: CampaignState.Auditing, Tasks: { } tasks }
                 ? tasks.Step
                 : FormatState(status.State),
+            Fraction = GetCompletedFraction(status),
             IsLoggedByDefault = true,
         });
     }
@@ -79,7 +80,7 @@ internal sealed class ClusterProgress(Terminal terminal)
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
     private static double GetCompletedFraction(CampaignStatus status) =>
-        status.Cells == 0 ? 1 : (double)status.Done / status.Cells;
+        ProgressUpdate.GetShare(status.Done + (status.Tasks?.PartialCells ?? 0), status.Done, status.Cells);
 
     private string FormatProgress(CampaignStatus status, int? silos)
     {
@@ -104,7 +105,7 @@ internal sealed class ClusterProgress(Terminal terminal)
         var state = status.State == CampaignState.Running ? "" : $"  {FormatState(status.State)}";
         var cells = Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
         return status is { State: CampaignState.Auditing, Tasks: not null }
-            ? $"{cells}  {status.DescribeTasks()}{count}{failed}"
+            ? $"{cells}  {status.DescribeTasks()}{rate}{count}{failed}"
             : cells + rate + eta + count + failed + state;
     }
 

@@ -1,43 +1,69 @@
 using System.Diagnostics;
-using System.Globalization;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Storage;
+using static System.FormattableString;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Shows the progress of a local run.</summary>
+/// <summary>Shows the progress and the preliminary figures of a local run.</summary>
 /// <param name="terminal">The output.</param>
-/// <param name="initialCells">The number of cells that were complete before this run started.</param>
-/// <param name="ticks">The number of ticks per path.</param>
-internal sealed class LocalProgress(Terminal terminal, long initialCells, int ticks)
+/// <param name="run">The run, before this attempt has added a result.</param>
+internal sealed class LocalProgress(Terminal terminal, RunFolder run)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly PreliminaryPrinter _preliminary = new(terminal, run);
+    private readonly long _initialCells = run.Count;
+    private readonly Lock _lock = new();
+    private RunProgress _shown;
+    private string _phase = WorkMeter.Sweep;
+    private double _completedCells;
+
+    private bool IsSweepShown => _shown.Cells > 0 && _shown.Done == _shown.Cells;
 
     /// <summary>Shows the latest progress.</summary>
     public void Show(RunProgress progress)
     {
-        var seconds = _clock.Elapsed.TotalSeconds;
-        var share = progress.Cells == 0 ? 1 : (double)progress.Done / progress.Cells;
-        var text = $"cells {FormatProgress(progress, share, seconds)}";
-        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, progress.Done, progress.Cells)
+        lock (_lock)
         {
-            IsLoggedByDefault = share >= 0.1,
-        });
-        if (progress.Done == progress.Cells)
-        {
-            terminal.ShowProgress(ProgressUpdate.Deciding);
+            _preliminary.PrintNew();
+            if (!IsSweepShown)
+            {
+                ShowSweep(progress);
+            }
+
+            _shown = progress with { PathTicks = Math.Max(progress.PathTicks, _shown.PathTicks) };
+            ShowPhase(_phase);
         }
     }
 
-    private string FormatProgress(RunProgress progress, double share, double seconds)
+    /// <summary>Shows the phase that has begun. Any thread may call this.</summary>
+    public void ShowPhase(string phase)
     {
-        var computed = progress.Done - initialCells;
-        var secondsLeft = computed > 0 ? (progress.Cells - progress.Done) * seconds / computed : double.NaN;
-        var eta = double.IsNaN(secondsLeft) ? "" : $"  ETA {Terminal.FormatDuration(secondsLeft)}";
-        var failed = progress.Failed > 0
-            ? string.Create(CultureInfo.InvariantCulture, $"  failed {progress.Failed}")
-            : "";
-        var rate = Terminal.FormatCount(progress.PathTicks / (double)ticks / Math.Max(seconds, 1e-3));
-        return string.Create(CultureInfo.InvariantCulture,
-            $"{progress.Done}/{progress.Cells}: {share:0 %}  {rate} paths/s{eta}{failed}");
+        lock (_lock)
+        {
+            _phase = phase;
+            if (IsSweepShown && phase != WorkMeter.Sweep)
+            {
+                terminal.ShowProgress(ProgressUpdate.ForStep(phase, _shown.PathTicks));
+            }
+        }
+    }
+
+    private void ShowSweep(RunProgress progress)
+    {
+        // The share of a cell in progress is an estimate, and the bar must not move back.
+        _completedCells = Math.Max(_completedCells, progress.Done + progress.PartialCells);
+        var share = ProgressUpdate.GetShare(_completedCells, progress.Done, progress.Cells);
+        var seconds = Math.Max(_clock.Elapsed.TotalSeconds, 1e-3);
+        var secondsLeft = (progress.Cells - _completedCells) * seconds / (_completedCells - _initialCells);
+        var eta = double.IsFinite(secondsLeft) ? $"  ETA {Terminal.FormatDuration(Math.Max(secondsLeft, 0))}" : "";
+        var failed = progress.Failed > 0 ? Invariant($"  failed {progress.Failed}") : "";
+        var rate = Terminal.FormatCount(progress.PathTicks / seconds / run.Campaign.Ticks);
+        var text = Invariant($"cells {progress.Done}/{progress.Cells}: {share:0 %}  {rate} paths/s{eta}{failed}");
+        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, progress.Done, progress.Cells)
+        {
+            Fraction = share,
+            IsLoggedByDefault = share >= 0.1,
+        });
     }
 }

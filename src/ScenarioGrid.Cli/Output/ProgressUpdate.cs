@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Simulation;
+
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>A kind of long work. JSON progress contains its name in lower case.</summary>
@@ -22,10 +24,6 @@ internal enum ProgressPhase
 /// <param name="Total">The number of all items, or null if it is unknown.</param>
 internal sealed record ProgressUpdate(ProgressPhase Phase, string Text, long? Done = null, long? Total = null)
 {
-    /// <summary>The checks that follow the sweep of a run.</summary>
-    public static ProgressUpdate Deciding { get; } =
-        new(ProgressPhase.Decide, "testing the recommendation") { IsLoggedByDefault = true };
-
     /// <summary>The completed fraction, or null if it is unknown.</summary>
     public double? Fraction { get; init; } = Total == 0 ? 1 : (double?)Done / Total;
 
@@ -34,4 +32,21 @@ internal sealed record ProgressUpdate(ProgressPhase Phase, string Text, long? Do
 
     /// <summary>Whether redirected output contains the update even without <c>--progress</c>.</summary>
     public bool IsLoggedByDefault { get; init; }
+
+    /// <summary>Creates the progress of a step after the sweep, whose total work is unknown.</summary>
+    /// <param name="step">The name of the step.</param>
+    /// <param name="pathTicks">The path-ticks of the whole run so far, or 0 if they are not counted.</param>
+    public static ProgressUpdate ForStep(string step, long pathTicks = 0)
+    {
+        var activity = step == WorkMeter.Report ? "preparing the report" : $"checking: {step}";
+        var work = pathTicks > 0 ? $"  {Terminal.FormatCount(pathTicks)} path-ticks so far" : "";
+        return new ProgressUpdate(ProgressPhase.Decide, activity + work) { Step = step, IsLoggedByDefault = true };
+    }
+
+    /// <summary>Returns the completed share of a sweep. It reaches 1 only when every cell is done.</summary>
+    /// <param name="estimate">The finished cells plus the estimated shares of those in progress.</param>
+    /// <param name="done">The finished cells.</param>
+    /// <param name="cells">All cells.</param>
+    public static double GetShare(double estimate, long done, long cells) =>
+        done == cells ? 1 : Math.Min(estimate / cells, 0.99);
 }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Storage;
@@ -18,6 +19,8 @@ internal static class RunCompletion
         {
             return null;
         }
+
+        folder.Work.Begin(WorkMeter.Report);
 
         // Only the analysis may be abandoned, because nothing may be written after the folder is unlocked.
         var disputed = folder.Manifest.DisputedCells;

@@ -36,6 +36,9 @@ public sealed record CampaignDocument(
     /// <summary>The ready and running tasks, or null if the campaign has ended.</summary>
     public TaskProgress? Tasks { get; init; }
 
+    /// <summary>The cells that are computed before all others, or null.</summary>
+    public long[]? FirstCells { get; init; }
+
     /// <summary>Creates the document for a status.</summary>
     public static CampaignDocument From(CampaignStatus status)
     {
@@ -47,6 +50,7 @@ public sealed record CampaignDocument(
             status.Undecided, status.Status, status.Layout)
         {
             Tasks = status.Tasks,
+            FirstCells = status.FirstCells,
         };
     }
 
@@ -56,6 +60,7 @@ public sealed record CampaignDocument(
         Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status, Layout)
     {
         Tasks = Tasks,
+        FirstCells = FirstCells,
     };
 }
 

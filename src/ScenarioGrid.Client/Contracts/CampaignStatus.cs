@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Client.Contracts;
@@ -63,11 +64,15 @@ public sealed record CampaignStatus(
     [Id(17)]
     public TaskProgress? Tasks { get; init; }
 
+    /// <summary>The cells that are computed before all others, or null.</summary>
+    [Id(18)]
+    public long[]? FirstCells { get; init; }
+
     /// <summary>The verdict of the campaign.</summary>
     public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, DisputedCells);
 
-    /// <summary>Number of path-ticks computed for accepted results.</summary>
-    public long PathTicks => Counts.GetValueOrDefault(CounterNames.PathTicks);
+    /// <summary>Number of path-ticks computed for accepted results and running tasks, in all phases.</summary>
+    public long PathTicks => GetPhases().Sum(phase => phase.PathTicks) + (Tasks?.UnfinishedPathTicks ?? 0);
 
     /// <summary>Number of cells computed more than once because a worker was slow or was lost.</summary>
     public long Repeated => Counts.GetValueOrDefault(CounterNames.Repeated);
@@ -79,6 +84,15 @@ public sealed record CampaignStatus(
 
     /// <summary>True if the campaign is completed or cancelled.</summary>
     public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;
+
+    /// <summary>Returns the work for the accepted results of each phase, largest first.</summary>
+    public IEnumerable<PhaseWork> GetPhases() =>
+        from counter in Counts
+        where counter.Key.StartsWith(CounterNames.PathTicksPrefix, StringComparison.Ordinal)
+        orderby counter.Value descending, counter.Key
+        let phase = counter.Key[CounterNames.PathTicksPrefix.Length..]
+        let microseconds = Counts.GetValueOrDefault(CounterNames.MicrosecondsPrefix + phase)
+        select new PhaseWork(phase, counter.Value, microseconds / 1e6);
 
     /// <summary>Returns the current step and its tasks as text. It is empty if the campaign has ended.</summary>
     public string DescribeTasks()

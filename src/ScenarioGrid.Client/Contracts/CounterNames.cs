@@ -13,8 +13,11 @@ public static class CounterNames
     /// </summary>
     public const string Failed = "failed";
 
-    /// <summary>Path-ticks computed for accepted results.</summary>
-    public const string PathTicks = "pathTicks";
+    /// <summary>Path-ticks computed for accepted results. The name of a phase follows.</summary>
+    public const string PathTicksPrefix = "pathTicks.";
+
+    /// <summary>Time that workers took for accepted results. The name of a phase follows.</summary>
+    public const string MicrosecondsPrefix = "microseconds.";
 
     /// <summary>Cells computed more than once.</summary>
     public const string Repeated = "repeated";

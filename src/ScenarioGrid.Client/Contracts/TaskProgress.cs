@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Simulation;
+
 namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>The tasks of an active campaign: its cells, their verification and the cases of its decision.</summary>
@@ -13,5 +15,13 @@ public sealed record TaskProgress(
     [property: Id(3)] string? Coordinator)
 {
     /// <summary>The step in which the cells are computed.</summary>
-    public const string Sweep = "sweep";
+    public const string Sweep = WorkMeter.Sweep;
+
+    /// <summary>The path-ticks that the running tasks have computed so far.</summary>
+    [Id(4)]
+    public long UnfinishedPathTicks { get; init; }
+
+    /// <summary>The estimated work in the unfinished cells, as a number of cells.</summary>
+    [Id(5)]
+    public double PartialCells { get; init; }
 }

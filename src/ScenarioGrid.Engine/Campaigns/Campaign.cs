@@ -105,6 +105,9 @@ public sealed record Campaign
     /// <summary>The cell of the preset named "proposal", which is the change under discussion, or null.</summary>
     public long? Proposal => Sweep.Presets.FirstOrDefault(preset => preset.IsProposal)?.Cell;
 
+    /// <summary>The cells that are computed first: the current configuration and the proposal.</summary>
+    public long[] FirstCells => [.. new[] { Current, Proposal }.OfType<long>().Distinct()];
+
     /// <summary>The proposal if there are limits to judge it by, or else null. The status describes it.</summary>
     public long? JudgedProposal => Limits.Count > 0 ? Proposal : null;
 

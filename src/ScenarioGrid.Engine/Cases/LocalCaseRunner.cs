@@ -13,11 +13,15 @@ public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) 
     /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
     public RecordingStore? Recordings { get; init; } = RecordingStore.Shared;
 
+    /// <summary>The counter of the simulated path-ticks, or null.</summary>
+    public WorkMeter? Work { get; init; }
+
     /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
 
     /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report) =>
         LocalWorkers.Run(
-            requests.Count, index => CaseSimulator.CreatePlan(campaign, requests[index]), Recordings, options, report);
+            requests.Count, index => CaseSimulator.CreatePlan(campaign, requests[index]), Recordings, options, report,
+            Work);
 }

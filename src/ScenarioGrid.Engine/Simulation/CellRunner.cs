@@ -69,6 +69,9 @@ public sealed class CellRunner
     /// <summary>Total number of path-ticks that this runner has simulated or received from other workers.</summary>
     public long PathTicks => _pathTicks + (Splitter?.ReceivedPathTicks ?? 0);
 
+    /// <summary>The part of <see cref="PathTicks"/> that belongs to cells with a result.</summary>
+    public long FinishedPathTicks { get; private set; }
+
     /// <summary>Returns the results completed since the last call.</summary>
     public IReadOnlyList<CellResult> TakeResults()
     {
@@ -190,13 +193,13 @@ public sealed class CellRunner
 
         var ticks = (int)Math.Clamp(pathTicks / paths, 1, _plan.Campaign.Ticks - block.TicksDone);
         block.Run(ticks);
+        _pathTicks += (long)ticks * paths;
         if (block.TicksDone == _plan.Campaign.Ticks)
         {
             ReadBlock();
             NextBlock();
         }
 
-        _pathTicks += (long)ticks * paths;
         return (long)ticks * paths;
     }
 
@@ -269,6 +272,7 @@ public sealed class CellRunner
     private void Finish(CellResult result)
     {
         _results.Add(result);
+        FinishedPathTicks = PathTicks;
         Cell = -1;
         _block = null;
         _requested = null;

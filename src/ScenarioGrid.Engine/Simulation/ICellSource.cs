@@ -21,4 +21,8 @@ public interface ICellSource
 /// <param name="Done">Cells with a result.</param>
 /// <param name="Failed">Cells whose result is an error. Cells that only fail a limit are not counted.</param>
 /// <param name="PathTicks">Path-ticks computed in this attempt.</param>
-public readonly record struct RunProgress(long Cells, long Done, long Failed, long PathTicks);
+public readonly record struct RunProgress(long Cells, long Done, long Failed, long PathTicks)
+{
+    /// <summary>The estimated work in the unfinished cells, as a number of cells.</summary>
+    public double PartialCells { get; init; }
+}

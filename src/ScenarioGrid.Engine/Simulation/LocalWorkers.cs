@@ -36,10 +36,11 @@ public sealed class LocalWorkers
     /// <param name="recordings">The store through which cases share identical work, or null.</param>
     /// <param name="options">The number of workers and the cancellation token.</param>
     /// <param name="report">Receives each position and its result as soon as it is known, on any thread.</param>
+    /// <param name="work">Counts the path-ticks, or null.</param>
     /// <returns>The results, by position.</returns>
     public static CellResult[] Run(
         int count, Func<int, ScenarioPlan> getPlan, RecordingStore? recordings, ParallelOptions options,
-        Action<int, CellResult>? report = null)
+        Action<int, CellResult>? report = null, WorkMeter? work = null)
     {
         var workers = new LocalWorkers(count, index => (getPlan(index), 0), recordings, options.CancellationToken)
         {
@@ -48,7 +49,7 @@ public sealed class LocalWorkers
         var threads = options.MaxDegreeOfParallelism > 0 ? options.MaxDegreeOfParallelism : Environment.ProcessorCount;
         Parallel.For(0, threads, options, _ =>
         {
-            foreach (var wait in workers.Work(report: null))
+            foreach (var wait in workers.Work((_, pathTicks) => work?.Add(pathTicks)))
             {
                 wait.Wait(options.CancellationToken);
             }
@@ -81,10 +82,10 @@ public sealed class LocalWorkers
     }
 
     /// <summary>Runs one worker. After each step, it returns the task to wait for before the next step.</summary>
-    private IEnumerable<Task> Work(Action<IReadOnlyList<CellResult>, long>? report) =>
+    private IEnumerable<Task> Work(Action<IReadOnlyList<CellResult>, long> report) =>
         RunCells(report).Concat(RunRanges());
 
-    private IEnumerable<Task> RunCells(Action<IReadOnlyList<CellResult>, long>? report)
+    private IEnumerable<Task> RunCells(Action<IReadOnlyList<CellResult>, long> report)
     {
         ScenarioPlan? lastPlan = null;
         Instance[] instances = [];
@@ -112,7 +113,7 @@ public sealed class LocalWorkers
                     }
 
                     var pathTicks = runner.PathTicks;
-                    report?.Invoke(finished, pathTicks - reported);
+                    report(finished, pathTicks - reported);
                     reported = pathTicks;
                     yield return Task.CompletedTask;
                 }

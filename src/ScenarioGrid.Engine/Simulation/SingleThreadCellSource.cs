@@ -7,7 +7,8 @@ namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>A source of results that runs cells on one thread, for campaigns too small to be worth a silo.</summary>
 /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
-public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null) : ICellSource
+/// <param name="work">Counts the path-ticks. May be null.</param>
+public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, WorkMeter? work = null) : ICellSource
 {
     /// <summary>
     /// Most steps of one instance on one path. At the usual 100 to 500 ns per step, they take less than the two
@@ -34,15 +35,17 @@ public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null) :
         Action<RunProgress> progress, CancellationToken stop)
     {
         List<CellResult> results = [.. known];
-        var missing = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell)
-            .Except(known.Select(result => result.Cell));
+        var cells = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
+        var missing = plan.Campaign.FirstCells.Concat(cells).Except(known.Select(result => result.Cell));
         var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues)
         {
             Recordings = RecordingStore.Shared,
         };
         while (!runner.IsDone)
         {
+            var counted = runner.FinishedPathTicks;
             await Task.Run(() => runner.RunTimeSlice(TimeProvider.System), stop).ConfigureAwait(false);
+            work?.Add(runner.FinishedPathTicks - counted);
             if (runner.TakeResults() is { Count: > 0 } finished)
             {
                 results.AddRange(finished);

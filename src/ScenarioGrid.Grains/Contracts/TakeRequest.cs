@@ -30,4 +30,8 @@ internal sealed record TakeRequest(
     /// <summary>The time that an assignment of several cells should take, in seconds.</summary>
     [Id(7)]
     public double AssignmentSeconds { get; init; }
+
+    /// <summary>The path-ticks of the tasks in progress.</summary>
+    [Id(8)]
+    public long UnfinishedPathTicks { get; init; }
 }

@@ -16,7 +16,7 @@ internal sealed record TaskOutcome(
     [Id(4)]
     public double Seconds { get; init; }
 
-    /// <summary>The number of path-ticks computed since the worker's previous outcome.</summary>
+    /// <summary>The path-ticks of the task. Of tasks that end in the same time slice, the first has all.</summary>
     [Id(5)]
     public long PathTicks { get; init; }
 

@@ -14,4 +14,8 @@ internal sealed record WorkReport([property: Id(0)] byte[][] Results, [property:
     /// </summary>
     [Id(2)]
     public IReadOnlyDictionary<long, string[]>? PartitionHosts { get; init; }
+
+    /// <summary>The path-ticks of the cell in progress, including those of earlier reports.</summary>
+    [Id(3)]
+    public long UnfinishedPathTicks { get; init; }
 }

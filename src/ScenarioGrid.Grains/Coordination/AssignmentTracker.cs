@@ -22,6 +22,9 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
     /// <summary>The number of assignments.</summary>
     public int Count => _silos.Values.Sum(silo => silo.Assignments.Count);
 
+    /// <summary>The path-ticks that the running tasks have computed so far.</summary>
+    public long UnfinishedPathTicks => _silos.Values.Sum(silo => silo.Request?.UnfinishedPathTicks ?? 0);
+
     /// <summary>True if the <see cref="ScheduleState"/> must be saved before any silo gets a response.</summary>
     public bool MustSave { get; private set; }
 

@@ -209,7 +209,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         // Results are written before the schedule, which forgets the failures of the tasks that have ended.
         if (isCheckDue || _writer.HasChanges || _ledger.ChangedShards.Any())
         {
-            await _ledger.WriteAsync(_lifecycle.GetProgress(_tracker.Count));
+            await _ledger.WriteAsync(_lifecycle.GetProgress(_tracker.Count, _tracker.UnfinishedPathTicks));
         }
 
         if (_tracker.MustSave && storage is not null)

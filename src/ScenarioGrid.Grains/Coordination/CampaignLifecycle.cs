@@ -35,10 +35,16 @@ internal sealed class CampaignLifecycle(
 
     /// <summary>Returns the state of the queue.</summary>
     /// <param name="running">The number of tasks that workers are computing.</param>
-    public TaskProgress GetProgress(int running = 0)
+    /// <param name="pathTicks">The path-ticks that they have computed so far.</param>
+    public TaskProgress GetProgress(int running = 0, long pathTicks = 0)
     {
         var others = ledger.ShardsWithWork.Sum(shard => shard.IsCase ? 1 : shard.Record.Unverified.Count);
-        return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, Step, services.Silo.Name);
+        var cellPathTicks = Math.Max(1.0, Campaign.Size.PathTicks) * (1 + Campaign.Size.StressCases);
+        return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, Step, services.Silo.Name)
+        {
+            UnfinishedPathTicks = pathTicks,
+            PartialCells = Math.Min(pathTicks / cellPathTicks, Math.Min(running, ledger.OpenCells)),
+        };
     }
 
     /// <summary>Reopens the failed tasks, and requests further verification of the disputed ones.</summary>

@@ -42,7 +42,8 @@ internal sealed class DecisionService(PlanCache plans, RunFolder? localRun = nul
                 return result;
             }
 
-            CaseTask[] cases = [.. requests.Select(request => new CaseTask(request.ToJson(), request.Paths))];
+            CaseTask[] cases =
+                [.. requests.Select(request => new CaseTask(request.ToJson(), request.Paths, queue.Step))];
             queue.Enqueue(cases);
             return Task.WhenAll(cases.Select(AwaitAsync)).WaitAsync(stop).GetAwaiter().GetResult();
         }

@@ -33,7 +33,8 @@ internal interface ICaseQueue
 /// <summary>A case that the decision waits for.</summary>
 /// <param name="Request">The request as JSON.</param>
 /// <param name="Paths">The number of paths, from which its duration is estimated.</param>
-internal sealed record CaseTask(string Request, int Paths)
+/// <param name="Step">The step of the decision, to which its work is attributed.</param>
+internal sealed record CaseTask(string Request, int Paths, string Step)
 {
     /// <summary>The key within the campaign: the hash of the request, with the sign bit set.</summary>
     public long Key { get; } = (long)PackedResults.ComputeHash(Encoding.UTF8.GetBytes(Request)) | long.MinValue;

@@ -31,6 +31,8 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>The changed shards, each with its new results.</summary>
     private readonly Dictionary<OpenShard, List<byte[]>> _unwritten = [];
 
+    private readonly List<long> _firstCells = [.. writer.Campaign.FirstCells ?? []];
+
     /// <summary>The first shard that was not read yet. All earlier ones are complete or open.</summary>
     private int _nextShard;
 
@@ -39,6 +41,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
 
     /// <summary>The shards for which the campaign waits.</summary>
     public IEnumerable<OpenShard> ShardsWithWork => Shards.Where(shard => shard.HasWork);
+
+    /// <summary>The cells that are computed first and have no result yet. Their shards are open.</summary>
+    public IReadOnlyList<long> FirstCells => _firstCells;
 
     /// <summary>The shards that have changed since the last write.</summary>
     public IEnumerable<OpenShard> ChangedShards => _unwritten.Keys;
@@ -75,6 +80,8 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>Opens further shards until enough cells are free or no shard is left.</summary>
     public async Task OpenCellsAsync(long wanted)
     {
+        await OpenAsync(_firstCells.Select(cell => cell / Shard.Capacity));
+        _firstCells.RemoveAll(cell => _open[cell / Shard.Capacity].Record.Done.Contains(ShardRecord.GetIndex(cell)));
         while (_nextShard < _shardCount && Shards.Sum(shard => shard.FreshTasks.Count) < wanted)
         {
             var count = Math.Min(PageSize, _shardCount - _nextShard);
@@ -91,7 +98,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         var shard = _open[task.Key];
 
         // The copy does not keep the result in memory.
-        shard.Case = new CaseTask(task.Request, task.Paths);
+        shard.Case = new CaseTask(task.Request, task.Paths, task.Step);
         _cases[task.Key] = shard.Case;
         if (shard.Record.Done.Count > 0)
         {
@@ -159,7 +166,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         switch (commit)
         {
             case CommitOutcome.Stored:
-                writer.Count(CounterNames.PathTicks, shard.IsCase ? 0 : outcome.PathTicks);
+                CountWork(shard, outcome);
                 Store(shard, result, outcome.Result);
                 break;
             case CommitOutcome.Corrected:
@@ -245,12 +252,21 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         for (var position = _open.Count - 1; position >= 0; position--)
         {
             var shard = _open.GetAt(position).Value;
-            var isNeeded = (shard.HasWork && shard.Number < _nextShard) || _unwritten.ContainsKey(shard);
+            var isNeeded = (shard.HasWork && shard.Number < _nextShard) || _unwritten.ContainsKey(shard)
+                || _firstCells.Exists(cell => cell / Shard.Capacity == shard.Number);
             if (!isNeeded && shard is { Assignments.Count: 0, Failures.Count: 0 })
             {
                 _open.RemoveAt(position);
             }
         }
+    }
+
+    private void CountWork(OpenShard shard, TaskOutcome outcome)
+    {
+        // A new coordinator can receive a case before its decision has asked for it again.
+        var phase = shard.IsCase ? shard.Case?.Step ?? "takeover" : TaskProgress.Sweep;
+        writer.Count(CounterNames.PathTicksPrefix + phase, outcome.PathTicks);
+        writer.Count(CounterNames.MicrosecondsPrefix + phase, (long)(outcome.Seconds * 1e6));
     }
 
     private void Store(OpenShard shard, CellResult result, byte[] bytes)

@@ -69,7 +69,7 @@ internal sealed class TaskSelector(
             shards.SelectMany(shard => FindVerifications(silo, shard)),
             failed[false],
             suspects.Take(isolated),
-            shards.SelectMany(shard => Batch(silo, shard, shard.FreshTasks.Indices)),
+            FindFreshTasks(silo, shards),
             mayOverlap ? suspects.Skip(isolated) : [],
         ];
 
@@ -122,6 +122,25 @@ internal sealed class TaskSelector(
         shard.ExceptAssigned(new CellSet(shard.Failures.Keys)).Indices
             .Where(index => MayAttempt(silo, shard, index, capable))
             .Select(index => new TaskOffer(shard, [index]));
+
+    /// <summary>Returns the tasks that were never attempted. The current configuration and the proposal lead.</summary>
+    private IEnumerable<TaskOffer> FindFreshTasks(SiloSession silo, List<OpenShard> shards)
+    {
+        var others = shards.SelectMany(shard => Batch(
+            silo, shard, shard.FreshTasks.Indices.Where(index => !ledger.FirstCells.Contains(shard.GetCell(index)))));
+        var first = ledger.FirstCells
+            .Select(cell => new TaskOffer(ledger[cell / Shard.Capacity], [ShardRecord.GetIndex(cell)]))
+            .Where(offer => offer.Shard.FreshTasks.Contains(offer.Indices[0])).ToList();
+        var held = ledger.FirstCells.Count(cell => silo.Assignments.Values.Any(a => a.Granted.Cells.Contains(cell)));
+        if (first.Count + held == 0)
+        {
+            return others;
+        }
+
+        // Workers without a task take blocks of the cells on their silo, so those that can help get no other cell.
+        var helpers = (first.Count + held) * campaign.Size.MaxHelpers;
+        return first.Concat(others.Take(silo.Workers - silo.Assignments.Count - first.Count - helpers));
+    }
 
     private IEnumerable<TaskOffer> FindVerifications(SiloSession silo, OpenShard shard)
     {

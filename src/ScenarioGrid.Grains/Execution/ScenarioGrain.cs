@@ -102,7 +102,10 @@ internal sealed class ScenarioGrain(
         // Spare workers also add path-ticks between time slices.
         var pathTicks = runner.PathTicks - _reportedPathTicks;
         _reportedPathTicks += pathTicks;
-        return new WorkReport(results, pathTicks);
+        return new WorkReport(results, pathTicks)
+        {
+            UnfinishedPathTicks = _reportedPathTicks - runner.FinishedPathTicks,
+        };
     }
 
     public void Dispose() => DropRunner();

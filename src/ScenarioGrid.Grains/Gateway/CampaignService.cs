@@ -50,10 +50,14 @@ internal sealed class CampaignService(
             var problem = WorkerMemory.CheckBudget(plan, host.WorkerBytes);
             Require(problem is null, problem!);
             var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
+            size = submission.IsPartitioned ? size with { MaxHelpers = 0 } : size;
             var layout = ResultLayout.ComputeHash(plan.Campaign);
+
+            // The rounds of a search show no preliminary result.
+            var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
             response = await GuardAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
-                contentHash, layout));
+                contentHash, layout, firstCells));
             plans.Add(response.Campaign, contentHash, submission, plan);
 
             // From here on, a store that loses the campaign is reported as having lost data.

@@ -29,11 +29,16 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
         var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);
         await client.SubmitAsync(submission, plan.Campaign.Tables);
         using var results = new StreamingSink(known, arrived);
+        CampaignStatus? latest = null;
         try
         {
             await client.FollowAsync(campaign, results, status =>
             {
-                progress(new RunProgress(status.Cells, status.Done, status.Failed, status.PathTicks));
+                latest = status;
+                progress(new RunProgress(status.Cells, status.Done, status.Failed, status.PathTicks)
+                {
+                    PartialCells = status.Tasks?.PartialCells ?? 0,
+                });
                 return Task.CompletedTask;
             }, stop);
         }
@@ -42,9 +47,14 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
             await client.CancelAsync(campaign, "interrupted");
             throw;
         }
+        finally
+        {
+            // The CPU time of this process is measured directly.
+            folder.Work.Add(latest?.GetPhases().Select(phase => phase with { CpuSeconds = 0 }) ?? []);
+        }
 
         // The caller repeats a failed decision to get its exception, but an endless case would hang it.
-        if ((await client.GetStatusAsync(campaign)).Reason is { } reason
+        if (latest?.Reason is { } reason
             && reason.Contains(ComputePool.ThreadAbandoned, StringComparison.Ordinal))
         {
             throw new GridException(GridErrorCode.Stuck, "a simulation after the sweep did not finish a time slice in "

@@ -24,6 +24,9 @@ public sealed record CampaignRecord(
     /// <summary>Size of one cell. It is stored so that cells can be assigned without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 
+    /// <summary>The cells that are computed before all others.</summary>
+    public long[]? FirstCells { get; init; }
+
     /// <summary>Hash of the names and order of the values in each result.</summary>
     public string? Layout { get; init; }
 
@@ -99,7 +102,10 @@ public sealed record CampaignRecord(
         var failed = counts.GetValueOrDefault(CounterNames.Failed);
         return new CampaignStatus(
             Id, Owner, State, Cells, done, failed, counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
-            Passing, Undecided, AuditedStatus, Layout);
+            Passing, Undecided, AuditedStatus, Layout)
+        {
+            FirstCells = FirstCells,
+        };
     }
 }
 
@@ -141,6 +147,12 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>Memory that the store needs for the cases and the evidence of the whole campaign, in bytes.</summary>
     public long DecisionBytes { get; init; }
 
+    /// <summary>Number of stress cases. Each has as many path-ticks as the base case.</summary>
+    public int StressCases { get; init; }
+
+    /// <summary>Number of further workers that can take blocks of the cell.</summary>
+    public int MaxHelpers { get; init; }
+
     /// <summary>Estimates the resources of a campaign's cells.</summary>
     /// <param name="plan">The campaign.</param>
     /// <param name="hasCases">False if nothing is simulated after the sweep.</param>
@@ -162,6 +174,8 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
         return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan))
         {
             DecisionBytes = hasCases && criteria > 0 ? decisionBytes : 0,
+            StressCases = campaign.StressCases.All.Count,
+            MaxHelpers = (campaign.InitialPaths - 1) / plan.BlockPaths,
         };
     }
 

@@ -16,7 +16,6 @@ internal sealed class AssignmentRun(
 
     private readonly PlanReference _plan = new(campaign.Id, campaign.ContentHash, assignment.Case);
     private int _finished;
-    private long _pathTicks;
     private long _lastResultAt;
 
     /// <summary>The assignment, without the request of its case.</summary>
@@ -30,6 +29,9 @@ internal sealed class AssignmentRun(
 
     /// <summary>True once the worker has stopped and the coordinator has stored all its outcomes.</summary>
     public bool IsReported { get; set; }
+
+    /// <summary>The path-ticks that no outcome includes yet.</summary>
+    public long UnreportedPathTicks { get; private set; }
 
     private bool IsDone => _finished == Assignment.Cells.Length;
 
@@ -95,7 +97,7 @@ internal sealed class AssignmentRun(
 
     private void AddOutcomes(WorkReport report)
     {
-        _pathTicks += report.PathTicks;
+        UnreportedPathTicks += report.PathTicks;
         GridMeter.PathTicks.Add(report.PathTicks);
         if (report.Results.Length == 0)
         {
@@ -110,10 +112,10 @@ internal sealed class AssignmentRun(
             outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, Cell, result)
             {
                 Seconds = seconds,
-                PathTicks = _pathTicks,
+                PathTicks = UnreportedPathTicks - report.UnfinishedPathTicks,
                 PartitionHosts = report.PartitionHosts?.GetValueOrDefault(Cell),
             });
-            _pathTicks = 0;
+            UnreportedPathTicks = report.UnfinishedPathTicks;
             _finished++;
         }
     }

@@ -128,6 +128,7 @@ internal sealed class CoordinatorLink : IDisposable
         {
             Workers = silo.IsDraining ? 0 : silo.Workers,
             WorkerBytes = silo.WorkerBytes,
+            UnfinishedPathTicks = _held.Values.Sum(entry => entry.Run.UnreportedPathTicks),
             AssignmentSeconds = Math.Clamp(
                 ResponsesPerAssignment * (_responseTimes.Mean ?? 0), MinAssignmentSeconds, MaxAssignmentSeconds),
 

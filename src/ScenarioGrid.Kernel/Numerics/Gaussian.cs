@@ -100,6 +100,7 @@ public static class Gaussian
     /// Returns the Mills ratio, P(Z &gt; a) divided by the density at a, for non-negative a. Arguments above 39 are
     /// treated as 39.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Mills(Vec a)
     {
         const double RootOfTwoPi = 2.5066282746310002;

@@ -234,9 +234,13 @@ internal sealed class CallPlanner
         var payment = offer.Debt * factors.GetMarketValues(legs, i).Debt;
         var transactions = accounts * terms.Calls;
         var cost = payment * _costPerDollar + transactions * scan.GasCost;
-        var byCash = _loans.BookRows.GetMaxWithdrawal(position, selection, i) / offer.Collateral;
-        var isWanted = mayLiquidate & terms.IsAllowed & !collateral.IsUsedUp & (byCash > 0);
-        var byProfit = factors.FindProfitableShare(offer, cost, DepthScope.Tick, isWanted, i);
+        var isWanted = mayLiquidate & terms.IsAllowed & !collateral.IsUsedUp;
+        var byProfit = isWanted.None ? 0 : factors.FindProfitableShare(offer, cost, DepthScope.Tick, isWanted, i);
+
+        // Most planned calls are unprofitable, so the cash of the reserves is looked up only for the others.
+        var maxWithdrawal = (byProfit > 0).None ? 0 : _loans.BookRows.GetMaxWithdrawal(position, selection, i);
+        var byCash = maxWithdrawal / offer.Collateral;
+        byProfit = Vec.Where(byCash > 0, byProfit);
         var takesAll = exhaustsCollateral & !collateral.LeavesOthers;
         return new PlannedCall
         {

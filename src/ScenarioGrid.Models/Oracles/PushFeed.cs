@@ -42,6 +42,11 @@ namespace ScenarioGrid.Models.Oracles;
 /// the honest votes.
 /// </para>
 /// <para>
+/// Single nodes are simulated only where they can matter. The median is modelled directly (<see cref="MedianVote"/>) if
+/// nine or more nodes are up, all are honest and observe the market, half of them observe a price within 12 s, and
+/// the probability of having no quorum is below one in a billion.
+/// </para>
+/// <para>
 /// Reports are sent and included in substeps of a tick (<see cref="Substeps"/>). The nodes vote at the end of the tick.
 /// Earlier reports follow a Brownian bridge from the previous vote, with the market's jump kept as a jump
 /// (<see cref="IntratickPath"/>). A substep of d seconds that is longer than a block of b seconds narrows the deviation
@@ -82,6 +87,8 @@ namespace ScenarioGrid.Models.Oracles;
 public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
     private const int MaxNodes = 63;
+    private const int MinNodesForMedian = 9;
+    private const double NegligibleQuorumRisk = 1e-9;
     private const int UpDraw = MaxNodes;
     private const int BiasDraw = 0;
     private const int FirstSubstepDraw = 100;
@@ -103,6 +110,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     private readonly int[] _sortComparisons = SortingNetwork.CreateComparisons((int)p.Nodes);
     private readonly Substeps _substeps =
         new(p.Latency > 0 ? Math.Clamp(p.Latency, 1, Substeps.BaseSeconds) : Substeps.BaseSeconds);
+
+    private readonly int _quorum = CountQuorum(p);
+    private readonly bool _nodesMatter = DoNodesMatter(p);
 
     private double _failureProbability;
     private double _recoveryProbability;
@@ -228,6 +238,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Venues that the nodes observe.</summary>
     public FeedVenues FeedVenues { get; } = new(p.Sources);
 
+    /// <summary>Median of the votes, where single nodes do not matter.</summary>
+    public MedianVote MedianVote { get; } =
+        new(p.Nodes * p.NodeAvailability, Ln2 * p.NodeDelay, p.NodeBias, p.NodeNoise);
+
     /// <summary>Gas cost of a push.</summary>
     public GasCost GasCost { get; } = new();
 
@@ -330,6 +344,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Time at which the heartbeat is due. It is updated only if the feed reads venues.</summary>
     [Bounds(0)] public Lane<Second> HeartbeatTime { get; } = Lane.Output<Second>(p.Heartbeat);
 
+    /// <summary>True if each node is simulated. An attacker can move a venue too briefly for most nodes.</summary>
+    internal bool SimulatesNodes => _nodesMatter || FeedVenues.Count > 0;
+
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => FeedVenues.CheckStart();
 
@@ -349,6 +366,12 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         OracleAnswer.Price[i] = price;
         TimeSinceOutage[i] = p.GracePeriod;
         FeedVenues.Start(i, price);
+        if (!SimulatesNodes)
+        {
+            MedianVote.Start(tick, i);
+            return;
+        }
+
         for (var j = 0; j < Bias.Rows; j++)
         {
             Bias[j, i] = p.NodeBias * Gaussian.Inverse(tick.PathUniform(BiasDraw + j, i));
@@ -374,10 +397,16 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         var observed = readsVenues ? FeedVenues.Observe(i, MarketPrice[i], out hasSource) : MarketPrice[i];
         var logPrice = LaneMath.Log(observed / InitialPrice[i]);
         var market = IntratickPath.Advance(tick, i, logPrice);
-        var report = Report(tick, i, logPrice, market, out var voters);
+        Vec voters = p.Nodes.Value;
+        var median = SimulatesNodes
+            ? FindMedianOfNodes(tick, i, logPrice, market, out voters)
+            : MedianVote.Draw(tick, i, logPrice, market);
+
+        // The cap on the log price keeps the report finite if no node is up and the median is the sentinel.
+        var report = Vec.Min(Vec.Max(InitialPrice[i] * LaneMath.Exp(Vec.Min(median, 40)), p.MinAnswer), p.MaxAnswer);
         Hosting.Pay(i);
         report = Hosting.GetReportedPrice(i, report);
-        var hasQuorum = Hosting.Agrees(i) & (voters >= Math.Ceiling(p.Quorum * p.Nodes - 1e-9)) & (voters > 0);
+        var hasQuorum = Hosting.Agrees(i) & (voters >= _quorum);
         WithoutQuorum[i] = !hasQuorum;
         var isOpen = OracleAnswer.IsOpen(i);
         var isUp = isOpen & ChainIsUp[i];
@@ -393,9 +422,16 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         }
     }
 
-    /// <summary>Returns the median vote of the nodes that are up, clamped to the minimum and maximum answers.</summary>
+    private static int CountQuorum(Parameters p) => Math.Max(1, (int)Math.Ceiling(p.Quorum * p.Nodes - 1e-9));
+
+    private static bool DoNodesMatter(Parameters p) =>
+        p.ByzantineNodes > 0 || p.Nodes * p.NodeAvailability < MinNodesForMedian
+        || Ln2 * p.NodeDelay > Substeps.BaseSeconds
+        || BinomialTail.AtMost((int)p.Nodes, CountQuorum(p) - 1, p.NodeAvailability) > NegligibleQuorumRisk;
+
+    /// <summary>Returns the median vote of the nodes that are up, as a log price.</summary>
     [SkipLocalsInit]
-    private Vec Report(in Tick tick, int i, Vec logPrice, in TickPath market, out Vec voters)
+    private Vec FindMedianOfNodes(in Tick tick, int i, Vec logPrice, in TickPath market, out Vec voters)
     {
         Span<Vec> votes = stackalloc Vec[(int)p.Nodes];
         Span<Vec> ages = stackalloc Vec[votes.Length];
@@ -422,9 +458,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             median = Vec.Select(medianRank >= j, votes[j], median);
         }
 
-        // The cap on the log price keeps the report finite if no node is up and the median is the sentinel.
-        var report = InitialPrice[i] * LaneMath.Exp(Vec.Min(median, 40));
-        return Vec.Min(Vec.Max(report, p.MinAnswer), p.MaxAnswer);
+        return median;
     }
 
     /// <summary>

@@ -151,6 +151,24 @@ public sealed class AggregatorVenue : Venue
     /// <summary>Depth of the asks that buyers have consumed, before scaling.</summary>
     public Lane<Usd> ConsumedAsks { get; } = Lane.State<Usd>();
 
+    /// <summary>Spot price divided by the market price.</summary>
+    public Lane<Number> RelativeSpot { get; } = Lane.State<Number>(1);
+
+    /// <summary>Output of all remaining bids, before scaling.</summary>
+    public Lane<Usd> RemainingBids { get; } = Lane.State<Usd>();
+
+    /// <summary>Output of all remaining asks, before scaling.</summary>
+    public Lane<Usd> RemainingAsks { get; } = Lane.State<Usd>();
+
+    /// <summary>Output of the bids within 1 % of the spot price, before scaling.</summary>
+    public Lane<Usd> NearBids { get; } = Lane.State<Usd>();
+
+    /// <summary>Input that moves the bid to each point of the ladder, before scaling.</summary>
+    public Lane<Usd> BidLadder { get; } = Lane.State<Usd>(rows: LiquidityLadder.ExtendedBins);
+
+    /// <summary>Input that moves the ask to each point of the ladder, before scaling.</summary>
+    public Lane<Usd> AskLadder { get; } = Lane.State<Usd>(rows: LiquidityLadder.ExtendedBins);
+
     /// <summary>Initial market price.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
@@ -160,6 +178,7 @@ public sealed class AggregatorVenue : Venue
         InitialPrice[i] = market;
         Fee[i] = _p.Fee;
         VenuePorts.PublishHalfLife(i, _p.RefillHalfLife.Value);
+        UpdateRemainingDepth(i);
         Publish(i, _p.DepthScale.Value);
         VenuePorts.AverageSellPrice[i] = market * (_bids.BestRate * (1 - _p.Fee));
         VenuePorts.AverageBuyPrice[i] = market / (_asks.BestRate * (1 - _p.Fee));
@@ -190,6 +209,7 @@ public sealed class AggregatorVenue : Venue
     {
         var scale = GetScale(i);
         var recovery = VenuePorts.RefillPorts.GetRecovery(tick, i);
+        var consumedBefore = ConsumedBids[i] + ConsumedAsks[i];
         DepthUsed[i] = 0;
         var flows = ExecuteOrders(i, scale, recovery);
 
@@ -197,6 +217,11 @@ public sealed class AggregatorVenue : Venue
         var stillConsumed = Vec.Select(recovery.LaterBlocks > 0, 1 - recovery.Share, _shareStillConsumed);
         ConsumedBids[i] *= stillConsumed;
         ConsumedAsks[i] *= stillConsumed;
+        if ((consumedBefore + ConsumedBids[i] + ConsumedAsks[i] > 0).Any)
+        {
+            UpdateRemainingDepth(i);
+        }
+
         var baseAfterOrders = VenuePorts.ReserveBase[i] - flows.BaseOut;
         var quoteAfterOrders = VenuePorts.ReserveQuote[i] - flows.QuoteOut;
         Publish(i, scale);
@@ -268,29 +293,43 @@ public sealed class AggregatorVenue : Venue
     /// <summary>Returns the spot price divided by the market price, given the marginal rates of both sides.</summary>
     private Vec SpotRatio(Vec bidRate, Vec askRate) => bidRate / _bids.BestRate * (_asks.BestRate / askRate);
 
-    /// <summary>Publishes the spot price, the remaining reserves and the depth ladders.</summary>
-    private void Publish(int i, Vec scale)
+    /// <summary>Computes the depth that remains, before scaling. It changes only with the consumed depth.</summary>
+    private void UpdateRemainingDepth(int i)
     {
-        var market = VenuePorts.MarketPrice[i];
         var bids = _bids.At(ConsumedBids[i]);
         var asks = _asks.At(ConsumedAsks[i]);
         var ratio = SpotRatio(bids.Rate, asks.Rate);
-        var tokenScale = scale / market;
-        VenuePorts.Spot[i] = market * ratio;
-        VenuePorts.RefillPorts.SellConsumed[i] = ConsumedBids[i] * tokenScale;
-        VenuePorts.RefillPorts.BuyConsumed[i] = ConsumedAsks[i] * scale;
-        VenuePorts.ReserveQuote[i] = Vec.Max(_bids.MaxOutput - bids.Output, 0) * scale;
-        VenuePorts.ReserveBase[i] = Vec.Max(_asks.MaxOutput - asks.Output, 0) * tokenScale;
+        RelativeSpot[i] = ratio;
+        RemainingBids[i] = Vec.Max(_bids.MaxOutput - bids.Output, 0);
+        RemainingAsks[i] = Vec.Max(_asks.MaxOutput - asks.Output, 0);
         for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             var bidsReached = _bids.InputUntil(ratio * LiquidityLadder.SellPrices[point]);
             var asksReached = _asks.InputUntil(1 / (ratio * LiquidityLadder.BuyPrices[point]));
-            VenuePorts.SellDepths[point, i] = Vec.Max(bidsReached - ConsumedBids[i], 0) * tokenScale;
-            VenuePorts.BuyDepths[point, i] = Vec.Max(asksReached - ConsumedAsks[i], 0) * scale;
+            BidLadder[point, i] = Vec.Max(bidsReached - ConsumedBids[i], 0);
+            AskLadder[point, i] = Vec.Max(asksReached - ConsumedAsks[i], 0);
             if (point == LiquidityLadder.OnePercentIndex)
             {
-                Depth100[i] = Vec.Max(_bids.At(bidsReached).Output - bids.Output, 0) * scale;
+                NearBids[i] = Vec.Max(_bids.At(bidsReached).Output - bids.Output, 0);
             }
+        }
+    }
+
+    /// <summary>Publishes the spot price, the remaining reserves and the depth ladders.</summary>
+    private void Publish(int i, Vec scale)
+    {
+        var market = VenuePorts.MarketPrice[i];
+        var tokenScale = scale / market;
+        VenuePorts.Spot[i] = market * RelativeSpot[i];
+        VenuePorts.RefillPorts.SellConsumed[i] = ConsumedBids[i] * tokenScale;
+        VenuePorts.RefillPorts.BuyConsumed[i] = ConsumedAsks[i] * scale;
+        VenuePorts.ReserveQuote[i] = RemainingBids[i] * scale;
+        VenuePorts.ReserveBase[i] = RemainingAsks[i] * tokenScale;
+        Depth100[i] = NearBids[i] * scale;
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
+        {
+            VenuePorts.SellDepths[point, i] = BidLadder[point, i] * tokenScale;
+            VenuePorts.BuyDepths[point, i] = AskLadder[point, i] * scale;
         }
     }
 }

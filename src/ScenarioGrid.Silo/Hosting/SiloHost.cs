@@ -8,7 +8,6 @@ using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using Orleans.Configuration;
-using Orleans.Dashboard;
 using Orleans.Storage;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Grains.Execution;
@@ -43,25 +42,33 @@ internal static class SiloHost
     /// <param name="catalog">The kinds that instances may have.</param>
     /// <param name="options">The Redis options, with which Orleans opens its own connections.</param>
     /// <param name="redis">The connection for the job store. The host takes ownership of it.</param>
+    /// <param name="features">The features of the image, or null if the settings need none.</param>
     public static IHost Build(
-        SiloSettings settings, ComponentCatalog catalog, ConfigurationOptions options, IConnectionMultiplexer redis)
+        SiloSettings settings, ComponentCatalog catalog, ConfigurationOptions options, IConnectionMultiplexer redis,
+        IServerFeatures? features = null)
     {
         if (settings.Http is not { } http)
         {
             var hostBuilder = Host.CreateEmptyApplicationBuilder(new() { DisableDefaults = true });
-            AddServices(hostBuilder, settings, catalog, options, redis);
+            AddServices(hostBuilder, settings, catalog, options, redis, features);
             return hostBuilder.Build();
         }
 
         var builder = WebApplication.CreateEmptyBuilder(new());
-        AddServices(builder, settings, catalog, options, redis);
+        AddServices(builder, settings, catalog, options, redis, features);
         builder.AddSiloHttp(http);
-        return builder.Build().UseSiloHttp();
+        var app = builder.Build().UseSiloHttp();
+        if (http.HasDashboard)
+        {
+            features!.MapDashboard(app);
+        }
+
+        return app;
     }
 
     private static void AddServices(
         IHostApplicationBuilder builder, SiloSettings settings, ComponentCatalog catalog, ConfigurationOptions options,
-        IConnectionMultiplexer redis)
+        IConnectionMultiplexer redis, IServerFeatures? features)
     {
         builder.Logging.AddSiloConsole(settings.LogFormat, TimeProvider.System);
         builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
@@ -76,7 +83,7 @@ internal static class SiloHost
         builder.Services.AddHostedService<RetentionService>();
         builder.Services.AddSingleton<WarmUp>();
         builder.Services.AddHostedService<WarmUpService>();
-        builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options)
+        builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options, features)
             .AddScenarioGrid(catalog, settings.Workers, settings.TimeSliceTimeout)
             .AddDurableCampaigns()
             .AddMonitoring(settings.Monitoring));
@@ -89,11 +96,12 @@ internal static class SiloHost
         AddTelemetry(builder.Services, settings);
     }
 
-    private static ISiloBuilder ConfigureOrleans(ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options)
+    private static ISiloBuilder ConfigureOrleans(
+        ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options, IServerFeatures? features)
     {
         if (settings.Kubernetes)
         {
-            silo.UseKubernetesHosting();
+            features!.UseKubernetes(silo);
         }
 
         silo.UseRedisClustering(o => o.ConfigurationOptions = options.Clone());
@@ -130,7 +138,7 @@ internal static class SiloHost
         silo.Configure<ClusterMembershipOptions>(ConfigureMembership);
         if (settings.Http is { HasDashboard: true })
         {
-            silo.AddDashboard();
+            features!.AddDashboard(silo);
         }
 
         silo.AddIncomingGrainCallFilter<ClientFilter>();

@@ -6,7 +6,7 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>The HTTP server of a silo: the API and pages, plus the health checks and the Orleans dashboard.</summary>
+/// <summary>The HTTP server of a silo: the API and pages, plus the health checks.</summary>
 internal static class SiloHttp
 {
     /// <summary>Registers the services of the HTTP server.</summary>
@@ -21,11 +21,6 @@ internal static class SiloHttp
     {
         app.UseHttpApi();
         app.MapHealth();
-        if (app.Services.GetRequiredService<HttpSettings>().HasDashboard)
-        {
-            app.MapDashboard();
-        }
-
         return app;
     }
 }

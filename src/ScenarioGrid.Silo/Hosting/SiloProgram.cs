@@ -28,8 +28,9 @@ public static class SiloProgram
     /// <summary>Runs a silo.</summary>
     /// <param name="args">The command-line arguments.</param>
     /// <param name="catalog">The built-in kinds. The kinds of plug-ins are added to them.</param>
+    /// <param name="features">The features of the image, or null if this program lacks them.</param>
     /// <returns>An exit code from <see cref="SiloExitCode"/>.</returns>
-    public static async Task<int> RunAsync(string[] args, ComponentCatalog catalog)
+    public static async Task<int> RunAsync(string[] args, ComponentCatalog catalog, IServerFeatures? features = null)
     {
         if (args is ["--help" or "-h"])
         {
@@ -55,8 +56,15 @@ public static class SiloProgram
                 return SiloExitCode.Ok;
             }
 
+            if (features is null && settings is { Kubernetes: true } or { Http.HasDashboard: true })
+            {
+                var setting = settings.Kubernetes ? Setting.Kubernetes : Setting.OrleansDashboard;
+                throw new SettingException($"{setting.Key} ({setting.Environment}) is not part of the command-line "
+                    + "tool; set it to false, or run the silo's image or the project src/ScenarioGrid.Server");
+            }
+
             PortCheck.EnsureFree(settings);
-            return await StartAsync(settings, catalog);
+            return await StartAsync(settings, catalog, features);
         }
         catch (Exception e) when (e is SettingException or PluginException)
         {
@@ -65,7 +73,8 @@ public static class SiloProgram
         }
     }
 
-    private static async Task<int> StartAsync(SiloSettings settings, ComponentCatalog catalog)
+    private static async Task<int> StartAsync(
+        SiloSettings settings, ComponentCatalog catalog, IServerFeatures? features)
     {
         var options = settings.CreateRedisOptions();
         var redis = await RedisStartupWait.ConnectAsync(options, TimeProvider.System, Console.Error.WriteLine);
@@ -90,7 +99,7 @@ public static class SiloProgram
             return SiloExitCode.StoreDown;
         }
 
-        using var host = SiloHost.Build(settings, catalog, options, redis);
+        using var host = SiloHost.Build(settings, catalog, options, redis, features);
         try
         {
             await host.StartAsync();

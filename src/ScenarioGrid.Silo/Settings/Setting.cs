@@ -62,7 +62,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "submits-per-minute", "10", "campaigns and model checks that one token may submit to this silo in a minute");
 
     public static Setting OrleansDashboard { get; } = new(
-        "orleans-dashboard", "false", "true to serve the Orleans dashboard to operators at /orleans");
+        "orleans-dashboard", "false", "true to serve the Orleans dashboard to operators at /orleans (image only)");
 
     public static Setting Workers { get; } = new("workers", null, "number of worker threads; default: one per core");
 
@@ -122,7 +122,8 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "plugin", null, "assemblies with more components, separated as in PATH; the flag can be repeated",
         PluginLoader.EnvironmentVariable);
 
-    public static Setting Kubernetes { get; } = new("kubernetes", "false", "true for a silo in a Kubernetes pod");
+    public static Setting Kubernetes { get; } = new(
+        "kubernetes", "false", "true for a silo in a Kubernetes pod (image only)");
 
     public static Setting Telemetry { get; } = new(
         "otlp-endpoint", null, "URL of the OpenTelemetry collector for metrics", "OTEL_EXPORTER_OTLP_ENDPOINT");

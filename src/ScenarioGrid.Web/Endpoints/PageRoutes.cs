@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
@@ -52,13 +53,7 @@ internal static class PageRoutes
         app.MapReference(cache.Source.Catalog);
         app.MapClusterPage(cache);
         app.MapMonitorPages(cache);
-        app.MapRun(cache, "", (http, run, revision) =>
-        {
-            var canCancel = http.Caller().Role >= Role.Submitter;
-            var status = new RunStatusView(run.Summary, cache.NowUtc);
-            var view = new RunView(status, cache.GetDisplayedVersion(run), revision, canCancel);
-            return Task.FromResult(http.Page<RunPage, RunView>(view));
-        });
+        app.MapRun(cache, "", (http, run, revision) => ShowRunAsync(cache, http, run, revision));
         app.MapPost("/runs/{id}/cancel", async (HttpContext http, string id) =>
         {
             http.RequireSubmitter();
@@ -130,6 +125,22 @@ internal static class PageRoutes
     /// <summary>Returns the cache key of a page, which consists of the caller and the URL.</summary>
     private static string GetPageKey(HttpContext http) =>
         $"{http.Caller()} {http.Request.Path}{http.Request.QueryString}";
+
+    private static async Task<IResult> ShowRunAsync(RunCache cache, HttpContext http, RunSnapshot run, long revision)
+    {
+        static string[][] Describe(RunFolder folder) =>
+            [.. folder.Campaign.FirstCells.Select(cell => PreliminaryText.Describe(folder, cell))];
+
+        var status = new RunStatusView(run.Summary, cache.NowUtc);
+        var preliminary = status is { IsRunning: true, HasReport: true }
+            ? await cache.GetOrComputeAsync(run, "preliminary", http.Caller(), Describe, http.RequestAborted)
+            : [];
+        var canCancel = http.Caller().Role >= Role.Submitter;
+        return http.Page<RunPage, RunView>(new RunView(status, cache.GetDisplayedVersion(run), revision, canCancel)
+        {
+            Preliminary = Array.FindAll(preliminary, lines => lines.Length > 0),
+        });
+    }
 
     /// <summary>An endpoint filter that turns expected exceptions into error pages.</summary>
     internal static async ValueTask<object?> HandleErrorsAsync(

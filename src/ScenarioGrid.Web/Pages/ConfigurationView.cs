@@ -45,7 +45,7 @@ public sealed class ConfigurationView
     {
         get
         {
-            if (_data.Campaign.Limits.Count == 0 || _cell.StressCases.Count == 0)
+            if (_data.Campaign.Limits.Count == 0 || _cell.StressCases.Count == 0 || _cell.AwaitsChecks)
             {
                 return "";
             }
@@ -75,7 +75,7 @@ public sealed class ConfigurationView
                 var bound = Figures.FormatExact(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
                 var row = CreateResultRow(
                     campaign.Objectives.Count + i, limit.Measure, limit.Statistic, $"{limit.Sign} {bound}");
-                yield return row with { Verdict = BadgeView.FromVerdict(_cell.Limits[i].Verdict) };
+                yield return row with { Verdict = BadgeView.FromLimit(_cell, _cell.Limits[i].Verdict) };
             }
         }
     }

@@ -10,4 +10,7 @@ namespace ScenarioGrid.Web.Pages;
 public sealed record RunView(RunStatusView Run, string? ReportVersion, long Revision, bool CanCancel) : IPageView
 {
     public PageFrame Frame => PageFrame.ForRun(Run.Id, "") with { Revision = Run.IsRunning ? Revision : null };
+
+    /// <summary>The heading and the figures of each configuration with a preliminary result.</summary>
+    public IReadOnlyList<string[]> Preliminary { get; init; } = [];
 }

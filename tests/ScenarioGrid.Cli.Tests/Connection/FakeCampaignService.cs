@@ -211,7 +211,7 @@ internal sealed class FakeCampaign
         {
             Submission = submission,
             Status = new CampaignStatus(submission.Id ?? "small-01", "ada", CampaignState.Running,
-                cells, 0, 0, new() { ["pathTicks"] = 0 }, null, null,
+                cells, 0, 0, [], null, null,
                 1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal,
                 Layout: ResultLayout.ComputeHash(campaign)),
         };

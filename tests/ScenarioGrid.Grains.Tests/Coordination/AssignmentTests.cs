@@ -37,6 +37,22 @@ public sealed class AssignmentTests
         Assert.Empty(await coordinator.Take("bob", free: 3, held: takeover));
     }
 
+    [Theory]
+    [InlineData(0, new long[] { 9_000, 7, 0, 1 })]
+    [InlineData(1, new long[] { 9_000, 7 })]
+    public async Task The_first_cells_lead_and_keep_the_workers_that_can_help_them(int helpers, long[] expected)
+    {
+        var coordinator = await Start(cells: 10_000, firstCells: [9_000, 7], helpers: helpers);
+
+        var first = await coordinator.Take("ann", free: 4);
+
+        Assert.Equal(expected, first.SelectMany(assignment => assignment.Cells));
+        Assert.Empty(await coordinator.Take("ann", free: 2, held: first));
+        Assert.Equal(4, (await coordinator.Take("bob", free: 4)).Length);
+        await coordinator.Finish("ann", first);
+        Assert.Equal(4, (await coordinator.Take("ann", free: 4)).Length);
+    }
+
     [Fact]
     public async Task The_third_engine_error_quarantines_a_cell()
     {
@@ -149,12 +165,14 @@ public sealed class AssignmentTests
         }
     }
 
-    private async Task<SteppedCoordinator> Start(long cells, double verifiedShare = 0, long workerBytes = 0)
+    private async Task<SteppedCoordinator> Start(
+        long cells, double verifiedShare = 0, long workerBytes = 0, long[]? firstCells = null, int helpers = 0)
     {
         _grid.Runtime.Members.AddRange(["ann", "bob", "cid"]);
         var campaign = await _grid.Accept(cells) with
         {
-            VerifiedShare = verifiedShare, Size = new CellSize { WorkerBytes = workerBytes },
+            VerifiedShare = verifiedShare, Size = new CellSize { WorkerBytes = workerBytes, MaxHelpers = helpers },
+            FirstCells = firstCells,
         };
         await _grid.Campaigns.UpdateAsync("job", (_, _) => (campaign, []));
         return await _grid.Coordinate(campaign);

@@ -22,7 +22,8 @@ internal sealed class SimulatedDecision(Simulation simulation, PlanCache plans) 
         var isRight = true;
         foreach (var round in Enumerable.Range(1, simulation.Options.Cases).Chunk(CasesPerRound))
         {
-            var tasks = Array.ConvertAll(round, n => new CaseTask(n.ToString(CultureInfo.InvariantCulture), Paths: 16));
+            var tasks = Array.ConvertAll(
+                round, n => new CaseTask(n.ToString(CultureInfo.InvariantCulture), Paths: 16, Step: "test"));
             cases.Enqueue(tasks);
             foreach (var (number, task) in round.Zip(tasks))
             {

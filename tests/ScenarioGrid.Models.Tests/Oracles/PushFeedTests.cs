@@ -102,6 +102,65 @@ public class PushFeedTests
     }
 
     [Fact]
+    public void Single_nodes_are_simulated_only_where_they_can_matter()
+    {
+        Parameters[] detailed =
+        [
+            new() { ByzantineNodes = new(1) }, new() { NodeAvailability = new(0.9) }, new() { Quorum = new(1) },
+            new() { Nodes = new(7), NodeAvailability = new(1) }, new() { NodeDelay = new(60) },
+        ];
+
+        Assert.False(Make(new()).Feed.SimulatesNodes);
+        Assert.All(detailed, parameters => Assert.True(Make(parameters).Feed.SimulatesNodes));
+    }
+
+    [Theory]
+    [InlineData(0.4, 0)]
+    [InlineData(2, 0)]
+    [InlineData(12, 0)]
+    [InlineData(12, 0.005)]
+    [InlineData(120, 0.005)]
+    public void The_modelled_median_lags_and_pushes_like_the_median_of_single_nodes(double seconds, double deviation)
+    {
+        // A quorum of all nodes makes the feed simulate each of them, although hardly any fails.
+        (double Lag, double Pushes) Simulate(double quorum)
+        {
+            var parameters = new Parameters
+            {
+                Quorum = new(quorum),
+                NodeAvailability = new(1 - 1e-8),
+                Deviation = new(deviation),
+                Latency = new(0),
+            };
+            var (feed, harness) = Make(parameters, seconds, paths: 64);
+            Assert.Equal(quorum == 1, feed.SimulatesNodes);
+            var lag = 0.0;
+            var pushes = 0.0;
+            for (var tick = 0; tick < 200; tick++)
+            {
+                for (var i = 0; i < harness.Tick.Vectors; i++)
+                {
+                    var noise = 1.5e-4 * Math.Sqrt(seconds) * harness.Tick.Normal(900, i);
+                    feed.MarketPrice[i] *= LaneMath.Exp(noise - 2e-4 * seconds);
+                }
+
+                harness.Step();
+                lag += feed.OracleAnswer.Lag.Mean();
+                pushes += feed.Pushes.Mean();
+            }
+
+            return (lag, pushes);
+        }
+
+        var nodes = Simulate(quorum: 1);
+        var median = Simulate(quorum: 0.5);
+
+        // Where the noise of the votes is as large as the move, the delay of their median is nearer to the mean age.
+        Assert.Equal(1, median.Lag / nodes.Lag, 0.15);
+        Assert.Equal(1, median.Pushes / nodes.Pushes, 0.02);
+    }
+
+    [Fact]
     public void Nothing_is_pushed_without_a_quorum_and_the_price_goes_stale()
     {
         var (feed, harness) = Make(

@@ -205,7 +205,7 @@ public sealed class SiloProgramTests : IDisposable
     private Process Start(string[] flags)
     {
         var silo = Process.Start(new ProcessStartInfo(
-            "dotnet", [Path.Combine(AppContext.BaseDirectory, "ScenarioGrid.Silo.dll"), .. flags])
+            "dotnet", [Path.Combine(AppContext.BaseDirectory, "ScenarioGrid.Server.dll"), .. flags])
         {
             RedirectStandardError = true, RedirectStandardOutput = true, WorkingDirectory = _folder,
         })!;

@@ -115,8 +115,18 @@ internal static class SubmitCommand
             var progress = new ClusterProgress(terminal);
             var silos = new SiloCount(link);
             var run = new RemoteRun(link.Client, folder);
-            var status = await run.FollowAsync(
-                RunWriter.Write, async s => progress.Show(s, await silos.GetAsync()), stop);
+            var preliminary = new PreliminaryPrinter(terminal, folder);
+            async Task ShowAsync(CampaignStatus latest)
+            {
+                if (!latest.HasEnded)
+                {
+                    preliminary.PrintNew();
+                }
+
+                progress.Show(latest, await silos.GetAsync());
+            }
+
+            var status = await run.FollowAsync(RunWriter.Write, ShowAsync, stop);
             terminal.HideProgress();
             var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
             RunCompletion.PrintNextSteps(folder, ClusterProgress.Summarise(status), terminal);

@@ -1,12 +1,14 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
 using ScenarioGrid.Query;
+using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Doctor;
@@ -35,9 +37,9 @@ internal static class MachineChecks
         }
 
         var detail = FormattableString.Invariant($"{Vector<byte>.Count * 8}-bit SIMD");
-        return Vector512.IsHardwareAccelerated && Vector<byte>.Count < Vector512<byte>.Count
+        return Avx512F.IsSupported && Vector<byte>.Count < Vector512<byte>.Count
             ? Diagnosis.Warn($"{detail}, but the processor supports 512 bits",
-                "Set DOTNET_MaxVectorTBitWidth=512 for faster runs with the same results.")
+                $"Set {string.Join(" and ", WideVectors.Variables)} to 512 for faster runs with the same results.")
             : Diagnosis.Pass(detail);
     }
 

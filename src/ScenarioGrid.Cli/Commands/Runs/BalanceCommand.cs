@@ -43,11 +43,7 @@ internal static class BalanceCommand
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var options = new ParallelOptions
-                {
-                    MaxDegreeOfParallelism = parsed.GetValue(search.Workers),
-                    CancellationToken = stop,
-                };
+                var options = search.GetParallelOptions(parsed, stop);
                 var found = await SearchAsync(rounds, campaign, options);
                 var results = found.Results;
                 using var folder = RunFolder.Create(
@@ -56,7 +52,7 @@ internal static class BalanceCommand
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
                 rounds.CopyDecisionTo(folder);
-                terminal.ShowProgress(ProgressUpdate.Deciding);
+                folder.Work.PhaseBegan += step => terminal.ShowProgress(ProgressUpdate.ForStep(step));
                 await RunCompletion.DecideAsync(folder, parsed.GetValue(search.Workers), stop);
                 terminal.HideProgress();
                 var reverseStress = await rounds.SearchAsync(

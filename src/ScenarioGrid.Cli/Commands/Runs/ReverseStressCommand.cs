@@ -38,12 +38,13 @@ internal static class ReverseStressCommand
             var number = parsed.GetValue(cell) ?? campaign.Current ?? (grid.Count == 1 ? 0 : null);
             CommonOptions.Require(number is null || (number >= 0 && number < grid.Count),
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
+            var options = search.GetParallelOptions(parsed, stop);
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var display = new ReverseStressDisplay(terminal, StressDirection.FromCampaign(campaign));
                 var found = await rounds.SearchAsync(
                     runRound => ReverseStressTest.RunAndAssessAsync(
-                        campaign, number, runRound, display.Show, rounds.GetFollowUpRunner(stop)), stop);
+                        campaign, number, runRound, display.Show, rounds.GetFollowUpRunner(stop), options), stop);
                 CommonOptions.Require(found is not null,
                     "there is nothing to test: the campaign needs 'limits', and levels under 'uncertainties' such as "
                     + "'SHOCK.severity: [1.2]'; cases with judgedBy give no direction to search");

@@ -40,6 +40,8 @@ internal static class RunCommand
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, blockPaths), workerCount);
             using var folder = RunFolder.Create(
                 parsed.GetValue(runs)!, parsed.GetValue(id), campaign, blockPaths, DateTime.UtcNow);
+            var startUpSeconds = Environment.CpuUsage.TotalTime.TotalSeconds;
+            folder.Work.Add([new PhaseWork(WorkMeter.StartUp, PathTicks: 0, startUpSeconds)]);
             var terminal = new Terminal(parsed.GetValue(noColor));
             return await ExecuteAsync(folder, workerCount, parsed.GetValue(output)!, terminal, stop);
         });
@@ -59,7 +61,8 @@ internal static class RunCommand
     {
         var clock = Stopwatch.StartNew();
         var initialCells = folder.Count;
-        var progress = new LocalProgress(terminal, initialCells, folder.Campaign.Ticks);
+        var progress = new LocalProgress(terminal, folder);
+        folder.Work.PhaseBegan += progress.ShowPhase;
         var resumeNote = initialCells > 0 ? FormattableString.Invariant($", {initialCells} cells already done") : "";
         terminal.WriteMessage(FormattableString.Invariant(
             $"{folder.Id}: {Prose.Count(folder.Grid.Count, "cell")} x {folder.Campaign.PathsText} paths x ")
@@ -106,9 +109,10 @@ internal static class RunCommand
         var clock = Stopwatch.StartNew();
         try
         {
+            folder.Work.Begin(WorkMeter.Sweep);
             var paths = new PathTable(folder, earlier);
             ICellSource cells = SingleThreadCellSource.IsSuitable(folder.Campaign, folder.Grid.Count)
-                ? new SingleThreadCellSource(paths)
+                ? new SingleThreadCellSource(paths, folder.Work)
                 : new EmbeddedCellSource(folder, workers, paths);
             var plan = new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths);
             await cells.RunAsync(plan, folder.Results, folder.Add, progress, stop);

@@ -26,6 +26,13 @@ internal sealed class SearchOptions
     /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command) => CommonOptions.AddTo(command, Runs, Cluster, Block, Workers, _noColor);
 
+    /// <summary>Returns the options for the simulations that run in this process outside a silo.</summary>
+    public ParallelOptions GetParallelOptions(ParseResult parsed, CancellationToken stop) => new()
+    {
+        MaxDegreeOfParallelism = CommonOptions.CheckWorkers(parsed.GetValue(Workers)),
+        CancellationToken = stop,
+    };
+
     /// <summary>Runs a search.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="campaign">The campaign to search.</param>

@@ -20,32 +20,18 @@ internal readonly record struct BinWindow(int First, int Last)
             return new BinWindow(0, starts.Length - 1);
         }
 
-        var min = double.PositiveInfinity;
-        var max = double.NegativeInfinity;
-        for (var path = 0; path < Vec.Width; path++)
+        var first = 0;
+        for (var length = starts.Length; length > 1; length -= length / 2)
         {
-            min = double.MinNumber(min, values[path]);
-            max = double.MaxNumber(max, values[path]);
+            first += (values <= starts[first + length / 2]).None ? length / 2 : 0;
         }
 
-        var first = FindLastBelow(starts, min);
         var last = first;
-        while (last + 1 < starts.Length && starts[last + 1] <= max)
+        while (last + 1 < starts.Length && (values >= starts[last + 1]).Any)
         {
             last++;
         }
 
         return new BinWindow(first, last);
-    }
-
-    private static int FindLastBelow(ReadOnlySpan<double> starts, double value)
-    {
-        var bin = 0;
-        for (var length = starts.Length; length > 1; length -= length / 2)
-        {
-            bin += starts[bin + length / 2] < value ? length / 2 : 0;
-        }
-
-        return bin;
     }
 }

@@ -27,8 +27,14 @@ internal static class Black76
     {
         var d1 = logMoneyness / stdDev + 0.5 * stdDev;
         var otmSign = Vec.Select(logMoneyness > 0, -1, 1);
-        var probability = Gaussian.Cdf(otmSign * d1);
-        var value = otmSign * (forward * probability - strike * Gaussian.Cdf(otmSign * (d1 - stdDev)));
+        var d2 = d1 - stdDev;
+
+        // F * density(d1) equals K * density(d2), so both tail probabilities need only one exponential.
+        var density = Gaussian.DensityAtZero * LaneMath.Exp(-0.5 * d1 * d1);
+        var tail = density * Gaussian.Mills(Vec.Abs(d1));
+        var strikeTail = forward * (density * Gaussian.Mills(Vec.Abs(d2)));
+        var probability = Vec.Select(otmSign * d1 > 0, 1 - tail, tail);
+        var value = otmSign * (forward * probability - Vec.Select(otmSign * d2 > 0, strike - strikeTail, strikeTail));
 
         // Put-call parity: call - put = F - K, and the two deltas differ by 1.
         var isInTheMoney = otmSign * callPutSign < 0;

@@ -55,11 +55,17 @@ internal sealed class CohortSorter
 
     private void ExchangeNeighbours(int i)
     {
-        var isSorted = false;
-        for (var last = _rows - 1; last > 0 && !isSorted; last--)
+        // A pair can be out of order only if one of its rows has moved, so a pass visits only the rows near the swaps
+        // of the previous pass and follows its own.
+        var firstSwap = 0;
+        var lastSwap = _rows;
+        for (var last = _rows - 1; last > 0 && lastSwap >= 0; last--)
         {
-            isSorted = true;
-            for (var row = 0; row < last; row++)
+            var start = Math.Max(firstSwap - 1, 0);
+            var end = lastSwap;
+            firstSwap = _rows;
+            lastSwap = -1;
+            for (var row = start; row < last && row <= Math.Max(end, lastSwap + 1); row++)
             {
                 var debt = _debt[row, i];
                 var nextDebt = _debt[row + 1, i];
@@ -70,7 +76,8 @@ internal sealed class CohortSorter
                     continue;
                 }
 
-                isSorted = false;
+                firstSwap = Math.Min(firstSwap, row);
+                lastSwap = row;
                 foreach (var column in _columns)
                 {
                     var current = column[row, i];

@@ -98,11 +98,18 @@ internal sealed class RowHoldings : Part
         for (var asset = 0; asset < assets.Length; asset++)
         {
             ref var leg = ref legs[_legOfAsset[row][asset]];
-            var supplied = Vec.Where(selection.Collaterals[asset], SuppliedLeft[_offsets[row] + asset, i]);
-            var borrowed = Vec.Where(selection.Debts[asset], BorrowedLeft[_offsets[row] + asset, i]);
-            leg.Collateral += supplied * assets[asset].Supplied;
-            leg.Limit += supplied * assets[asset].Limit;
-            leg.Debt += borrowed * assets[asset].Borrowed;
+            if (assets[asset].Supplied > 0)
+            {
+                var supplied = Vec.Where(selection.Collaterals[asset], SuppliedLeft[_offsets[row] + asset, i]);
+                leg.Collateral += supplied * assets[asset].Supplied;
+                leg.Limit += supplied * assets[asset].Limit;
+            }
+
+            if (assets[asset].Borrowed > 0)
+            {
+                var borrowed = Vec.Where(selection.Debts[asset], BorrowedLeft[_offsets[row] + asset, i]);
+                leg.Debt += borrowed * assets[asset].Borrowed;
+            }
         }
     }
 

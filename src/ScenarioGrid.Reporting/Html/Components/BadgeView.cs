@@ -13,12 +13,16 @@ public sealed record BadgeView(string Text, string Style = "plain")
     public static BadgeView FromVerdict(Verdict verdict) =>
         new(ReportData.FormatVerdict(verdict), verdict.ToString().ToLowerInvariant());
 
+    /// <summary>Returns the badge of a limit in a configuration. It shows no pass before the run's checks.</summary>
+    public static BadgeView FromLimit(EvaluatedCell cell, Verdict verdict) =>
+        cell.AwaitsChecks && verdict == Verdict.Pass ? new("? not yet checked", "undecided") : FromVerdict(verdict);
+
     /// <summary>Returns the badge of a configuration, including the checks that can withhold its pass.</summary>
     public static BadgeView FromCell(EvaluatedCell cell) => cell switch
     {
         { IsConditional: true } => new("? conditional", "undecided"),
         { Passes: true, IsTested: false } => new("? not tested", "undecided"),
-        _ => FromVerdict(cell.Verdict),
+        _ => FromLimit(cell, cell.Verdict),
     };
 
     /// <summary>Returns the badge that marks a configuration as recommended, on the frontier or dominated.</summary>

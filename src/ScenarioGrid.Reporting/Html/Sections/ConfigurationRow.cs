@@ -49,7 +49,7 @@ public sealed record ConfigurationRow(
     private static BadgeView CreateVerdict(ReportData data, EvaluatedCell cell)
     {
         var badge = BadgeView.FromCell(cell);
-        if (cell.Passes)
+        if (cell.Passes || cell.AwaitsChecks)
         {
             return data.PassesOnlyAtStatedValues(cell) ? new BadgeView("\u2713 at stated values") : badge;
         }

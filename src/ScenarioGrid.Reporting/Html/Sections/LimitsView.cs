@@ -20,7 +20,7 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
     private Table CreateTable(EvaluatedCell cell)
     {
         BadgeView GetBadge(LimitRow line) =>
-            cell.Passes ? BadgeView.FromCell(cell) : BadgeView.FromVerdict(line.Verdict);
+            cell.Passes ? BadgeView.FromCell(cell) : BadgeView.FromLimit(cell, line.Verdict);
         var limitRows = VerdictText.GetLimitRows(data, cell);
         var total = data.Cells.Count;
         var rows = limitRows.Zip(data.Campaign.Limits, (line, limit) => new Row(

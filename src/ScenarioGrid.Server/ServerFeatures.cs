@@ -2,12 +2,13 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Orleans.Dashboard;
+using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Hosting;
+namespace ScenarioGrid.Server;
 
-/// <summary>The routes of the Orleans dashboard, which only operators may open.</summary>
-internal static class DashboardRoutes
+/// <summary>Kubernetes hosting, and the Orleans dashboard, which only operators may open.</summary>
+internal sealed class ServerFeatures : IServerFeatures
 {
     /// <summary>
     /// The content security policy. The dashboard needs inline styles for its charts and an icon font.
@@ -16,7 +17,11 @@ internal static class DashboardRoutes
         "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; connect-src 'self'; "
         + "img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
-    public static void MapDashboard(this IEndpointRouteBuilder app)
+    public void UseKubernetes(ISiloBuilder silo) => silo.UseKubernetesHosting();
+
+    public void AddDashboard(ISiloBuilder silo) => silo.AddDashboard();
+
+    public void MapDashboard(IEndpointRouteBuilder app)
     {
         IEndpointConventionBuilder pages = app.MapOrleansDashboard(HttpSettings.DashboardPath)
             .RequireAuthorization(Callers.Operator)

@@ -1,0 +1,60 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The figures of the current configuration and the proposal, before the run has checked them.</summary>
+/// <remarks>They have no verdict, because tactics, assumptions and the time step can still change it.</remarks>
+public static class PreliminaryText
+{
+    /// <summary>Returns a heading and a line for each limit or, without limits, each objective.</summary>
+    /// <returns>The lines, or none if the cell has no result yet or the campaign has no criteria.</returns>
+    public static string[] Describe(RunFolder run, long cell)
+    {
+        var campaign = run.Campaign;
+        var criteria = campaign.CriterionStatistics().Count;
+        if (criteria == 0 || run.Find(cell) is not { } result)
+        {
+            return [];
+        }
+
+        var subject = cell == campaign.Current ? "current configuration" : "proposal";
+        var shown = Enumerable.Range(0, criteria).Skip(campaign.Limits.Count > 0 ? campaign.Objectives.Count : 0);
+        var lines = result.Error is { } error
+            ? [$"It could not be computed: {error}"]
+            : shown.Select(criterion => DescribeCriterion(campaign, result, criterion));
+        return [$"Preliminary figures of the {subject} (not yet checked):", .. lines];
+    }
+
+    private static string DescribeCriterion(Campaign campaign, CellResult result, int criterion)
+    {
+        var (measure, position) = campaign.CriterionStatistics()[criterion];
+        var statistic = campaign.Statistics[position];
+        var unit = campaign.GetUnit(measure, statistic);
+        var limits = Figures.GetLimits(campaign, measure, statistic);
+        var estimate = result.At(measure, position, campaign.Statistics.Count);
+        var interval = Figures.FormatInterval(estimate, unit, limits);
+        var figure = estimate.HasData ? $"{Figures.Format(estimate.Value, unit, limits)} ({interval})" : interval;
+        var text = $"{MeasureLabels.Get(campaign, measure, statistic)}: {figure}";
+        if (criterion < campaign.Objectives.Count)
+        {
+            return text;
+        }
+
+        var limit = campaign.Limits[criterion - campaign.Objectives.Count];
+        var direction = limit.Sign[0] == '<' ? 1 : -1;
+        var worst = result.StressCases.Zip(campaign.StressCases.All)
+            .Where(pair => pair.First.Length > 0 && pair.First[criterion].HasData)
+            .OrderByDescending(pair => direction * pair.First[criterion].Value);
+        foreach (var (estimates, stressCase) in worst.Take(1))
+        {
+            var isMedian = stressCase.UsesMedians && StressCase.ToMedian(statistic) != statistic;
+            text += $"; worst stress case {Figures.Format(estimates[criterion].Value, unit, limits)}";
+            text += isMedian ? " (median)" : "";
+        }
+
+        return $"{text}; limit {limit.Sign} {Figures.FormatExact(limit.Limit, unit)}";
+    }
+}

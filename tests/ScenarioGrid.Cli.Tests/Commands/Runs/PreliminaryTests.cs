@@ -1,0 +1,54 @@
+using ScenarioGrid.Cli.Tests.Pages;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Runs;
+
+/// <summary>The figures that a run shows before its checks.</summary>
+[Trait("Length", "Long")]
+public sealed class PreliminaryTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public PreliminaryTests() => File.WriteAllText(Campaign, File.ReadAllText(SmallRun.File) + """
+        current: {twap.window: 30m, pool.fee: 60 bps}
+        presets:
+          proposal: {twap.window: 10m, pool.fee: 60 bps}
+        limits: [twap.lag.mean < 50 %]
+        """);
+
+    private string Campaign => _folder["campaign.yaml"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("64")]
+    [InlineData("256")]
+    public async Task A_run_prints_both_configurations_before_its_checks_and_without_a_verdict(string paths)
+    {
+        var ended = await ConsoleRun.RunAsync("run", Campaign, "--runs", _folder.Path, "--paths", paths);
+
+        var early = ended.ErrorLines.TakeWhile(line => !line.StartsWith("checking", StringComparison.Ordinal));
+        Assert.Equal(2, early.Count(line => line.EndsWith("limit < 50 %", StringComparison.Ordinal)));
+        Assert.DoesNotMatch("(?i)pass|adopt", ended.Error);
+    }
+
+    [Fact]
+    public async Task The_pages_of_a_run_in_progress_show_its_first_figures_and_no_pass()
+    {
+        await using var site = await PageSite.StartAsync();
+        var campaign = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog);
+        using var run = RunFolder.Create(site.Root, "early", campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
+        run.Add(CellRunner.Run(new ScenarioPlan(campaign), campaign.FirstCells));
+
+        Assert.Matches("(?s)Preliminary.*current.*50 %.*proposal", await site.Client.GetStringAsync("/runs/early"));
+        foreach (var page in new[] { "report", $"configurations/{campaign.Proposal}" })
+        {
+            var html = await site.Client.GetStringAsync($"/runs/early/{page}");
+            Assert.Contains("not yet checked", html, StringComparison.Ordinal);
+            Assert.DoesNotMatch("(?i)>(\u2713 )?(pass|adopt)[ :<]", html);
+        }
+    }
+}
