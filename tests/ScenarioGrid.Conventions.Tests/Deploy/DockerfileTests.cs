@@ -25,7 +25,8 @@ public partial class DockerfileTests
     [Fact]
     public void The_entry_point_matches_the_silo_project_and_only_the_image_restores_runtime_packs()
     {
-        var project = XDocument.Load(Path.Combine(Repository.Root, "src/ScenarioGrid.Server/ScenarioGrid.Server.csproj"));
+        var project = XDocument.Load(
+            Path.Combine(Repository.Root, "src/ScenarioGrid.Server/ScenarioGrid.Server.csproj"));
         Assert.Empty(project.Descendants("AssemblyName"));
         Assert.Equal("""ENTRYPOINT ["/app/ScenarioGrid.Server"]""", LastStage.Single(i => i.StartsWith("ENTRYPOINT")));
         Assert.Empty(project.Descendants("RuntimeIdentifiers"));
