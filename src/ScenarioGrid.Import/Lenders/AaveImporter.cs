@@ -152,13 +152,13 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         }
     }
 
-    /// <summary>Adds the rates of the reserve with the most debt, because the model has one rate for all.</summary>
+    /// <summary>Adds the rates of the reserve with the most debt, for reserves without their own.</summary>
     private static void AddInterest(ImportResult result, ValueList parameters, AaveBook book)
     {
         var debts = book.Reserves
             .Zip(book.Book.Assets, (item, asset) => (Reserve: item, Value: item.Debt * asset.Price)).ToArray();
         var reserve = debts.MaxBy(debt => debt.Value).Reserve;
-        var source = $"the value of {reserve.Token.Symbol}, which has the most debt, is used for all reserves";
+        var source = $"the value of {reserve.Token.Symbol}, which has the most debt, is used where a reserve has none";
         var deposits = reserve.Debt + reserve.Token.ToTokens(reserve.Cash);
         var utilisation = Math.Max(deposits > 0 ? reserve.Debt / deposits : 0, MinUtilisation);
         parameters.Estimate("initialUtilisation", ValueText.Precise(utilisation), source)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
@@ -29,6 +30,7 @@ public readonly record struct RateCurve(double Base, double Kink, double Slope, 
         new(rateBase, kink, low * kink, high * (1 - kink));
 
     /// <summary>Returns the rate at a utilisation between 0 and 1.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec At(Vec utilisation) =>
         Base + Vec.Min(utilisation, Kink) * _slopeBelowKink + Vec.Max(utilisation - Kink, 0) * _slopeAboveKink;
 
@@ -36,6 +38,7 @@ public readonly record struct RateCurve(double Base, double Kink, double Slope, 
     /// Returns the relative growth of a debt at an annual rate that is compounded every second. Like Aave, it uses the
     /// first three terms of the binomial expansion.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Growth(Vec rate, double seconds)
     {
         var quadraticCoefficient = seconds * Math.Max(seconds - 1, 0) / 2;

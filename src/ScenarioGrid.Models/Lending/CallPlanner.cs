@@ -193,7 +193,7 @@ internal sealed class CallPlanner
         Mask hasAny = false;
         for (var asset = 0; asset < assets.Length; asset++)
         {
-            var hasCash = _loans.AssetCash.GetCash(assets[asset].Asset, i) > MinCash;
+            var hasCash = _loans.AssetReserves.GetPayableCollateral(assets[asset].Asset, i) > MinCash;
             Selection.Collaterals[asset] = hasCash & (_holdings.GetSupplied(position.Index, asset, i) > 0);
             hasAny |= Selection.Collaterals[asset];
         }

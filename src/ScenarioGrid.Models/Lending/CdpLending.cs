@@ -336,7 +336,8 @@ public sealed class CdpLending : Component, IPositionHolder
             var hasOwnFees = Rules != LendingRules.MorphoBlue && Loans.PricedBook is { } book
                 && ReserveParameters.HaveOwnFees(book, Loans.AssetSettings);
             const string Reason = "every collateral has its own value, which assets.NAME.protocolFee sets";
-            var overridden = RuleSets.GetOverridden(this);
+            var overridden = RuleSets.GetOverridden(this)
+                .Concat(Loans.PricedBook is null ? [] : ReserveParameters.GetOverridden(this));
             return hasOwnFees ? overridden.Append(("protocolFee", Reason)) : overridden;
         }
 

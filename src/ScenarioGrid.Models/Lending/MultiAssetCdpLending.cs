@@ -37,19 +37,21 @@ internal sealed class MultiAssetCdpLending : Component
     {
         _p = p.Resolve();
         AssetTerms ApplyRules(AssetTerms terms) => RuleSets.Apply(_p, terms);
+        var added = ReserveParameters.Read(_p.Loans.AssetSettings);
+        var reserves = new ReserveList(_p.Loans, lendsOneAsset: false)
+        {
+            ExitLoanShare = _p.Depositors.HasFlows ? added.ExitLoanShare : 0,
+        };
         _p = _p with { Loans = StartingLoans.Create(_p.Loans, _p.BorrowGap, ApplyRules) };
-        var book = new FactorBook(_p.Loans, _p.BorrowGap, ApplyRules);
-        var choice = ReserveParameters.Read(_p.Loans.AssetSettings).PairChoice;
-        MultiAssetLoans =
-            new MultiAssetLoans(_p.Loans, _p.LoanRules, book, row => CallPlanner.IsDivisible(book, row, choice));
-        Depositors = new Depositors(_p.Depositors);
+        var book = new FactorBook(_p.Loans, reserves, _p.BorrowGap, ApplyRules);
+        var choice = added.PairChoice;
+        MultiAssetLoans = new MultiAssetLoans(
+            _p.Loans, _p.Depositors, _p.LoanRules, book, row => CallPlanner.IsDivisible(book, row, choice));
         GracePeriods = new GracePeriods(_p.SentinelGrace, _p.PauseGrace);
         _planner = new CallPlanner(MultiAssetLoans, new CallLimits(_p, GracePeriods), _p.Loans.Liquidators, choice);
     }
 
     public MultiAssetLoans MultiAssetLoans { get; }
-
-    public Depositors Depositors { get; }
 
     public GracePeriods GracePeriods { get; }
 
@@ -63,19 +65,14 @@ internal sealed class MultiAssetCdpLending : Component
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 
-    protected override void Start(in Tick tick, int i)
-    {
-        MultiAssetLoans.Start(tick, i);
-        Depositors.Start(MultiAssetLoans, i);
-    }
+    protected override void Start(in Tick tick, int i) => MultiAssetLoans.Start(tick, i);
 
     protected override void Step(in Tick tick, int i)
     {
         var loans = MultiAssetLoans;
         loans.ReadPrices(tick, i);
-        Depositors.ProcessFlows(tick, loans, inventoryLoss: 0, i);
         loans.IsLendingSuspended = GracePeriods.Advance(tick, loans.KeeperBidding.Keepers, i);
-        loans.Begin(tick, i);
+        loans.Begin(tick, inventoryLoss: 0, i);
         var scan = default(RowScan);
         while (loans.MoveToNextLiquidatable(tick, ref scan, i))
         {
@@ -123,12 +120,24 @@ internal sealed class MultiAssetCdpLending : Component
 
         // Seizing the last collateral closes every debt. A share of a merged row stands for some of its accounts.
         var writesOff = call.TakesAll & ((share >= 1) | (loans.BookRows.RowAccounts[position.Index, i] > 1));
+        AddPendingLoss(position, -taken.Debt, writesOff, i);
         var closedLegs = _planner.SelectAllDebts(position, writesOff, i);
         var closedDebt = Vec.Select(writesOff, position.DebtShare * share, taken.Debt);
+        AddPendingLoss(position, closedDebt, writesOff, i);
         var closed = new Exchange(closedLegs, seized, closedDebt);
         var badDebt = Vec.Max(closed.Debt * loans.PriceFactors.GetMarketValues(closedLegs, i).Debt - paid, 0);
         loans.RecordLiquidation(ref position, share, closed, _planner.Selection, badDebt, i);
         return continues;
+    }
+
+    /// <summary>Adds a multiple of the selected debts to the loss, which is what is closed but not repaid.</summary>
+    private void AddPendingLoss(in RowPosition position, Vec multiple, Mask writesOff, int i)
+    {
+        if (writesOff.Any)
+        {
+            MultiAssetLoans.BookRows.AddDebtsTo(
+                MultiAssetLoans.Losses.Pending, position.Index, _planner.Selection, Vec.Where(writesOff, multiple), i);
+        }
     }
 
     /// <summary>Limits a share of a call to the rounds up to the one that makes the row healthy.</summary>

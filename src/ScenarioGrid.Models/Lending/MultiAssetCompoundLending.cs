@@ -26,6 +26,7 @@ namespace ScenarioGrid.Models.Lending;
 internal sealed class MultiAssetCompoundLending : Component
 {
     private readonly CompoundLending.Parameters _p;
+    private readonly int _debtAsset;
     private readonly int _debtFactor;
 
     /// <summary>
@@ -36,22 +37,21 @@ internal sealed class MultiAssetCompoundLending : Component
     public MultiAssetCompoundLending(CompoundLending.Parameters p)
     {
         double borrowGap = p.LiquidationThreshold - p.BorrowFactor;
+        var reserves = new ReserveList(p.Loans, lendsOneAsset: true);
         p = p with { Loans = StartingLoans.Create(p.Loans, borrowGap, terms => terms) };
-        var book = new FactorBook(p.Loans, borrowGap);
+        var book = new FactorBook(p.Loans, reserves, borrowGap);
         _p = p;
-        _debtFactor = book.MainDebtFactor;
+        _debtAsset = book.MainDebtAsset;
+        _debtFactor = book.GetFactor(_debtAsset);
         var purchases =
             book.AllFactors.Select((_, factor) => FactorLeg.Merge([new(factor, 1, 0), new(_debtFactor, 0, 1)]));
         _purchases = [.. purchases.Select(PathLeg.From)];
-        MultiAssetLoans = new MultiAssetLoans(p.Loans, p.Rules, book, isDivisible: _ => false);
-        Depositors = new Depositors(p.Depositors);
+        MultiAssetLoans = new MultiAssetLoans(p.Loans, p.Depositors, p.Rules, book, isDivisible: _ => false);
         InventoryCost = Lane.State<Usd>(0, _purchases.Length);
         InventoryAsk = Lane.State<Usd>(0, _purchases.Length);
     }
 
     public MultiAssetLoans MultiAssetLoans { get; }
-
-    public Depositors Depositors { get; }
 
     /// <summary>Amount that the protocol paid for the seized collateral of each factor, in units of debt.</summary>
     public Lane<Usd> InventoryCost { get; }
@@ -80,18 +80,13 @@ internal sealed class MultiAssetCompoundLending : Component
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 
-    protected override void Start(in Tick tick, int i)
-    {
-        MultiAssetLoans.Start(tick, i);
-        Depositors.Start(MultiAssetLoans, i);
-    }
+    protected override void Start(in Tick tick, int i) => MultiAssetLoans.Start(tick, i);
 
     protected override void Step(in Tick tick, int i)
     {
         var loans = MultiAssetLoans;
         loans.ReadPrices(tick, i);
-        Depositors.ProcessFlows(tick, loans, GetInventoryLoss(isFinal: false, i), i);
-        loans.Begin(tick, i);
+        loans.Begin(tick, GetInventoryLoss(isFinal: false, i), i);
         var scan = default(RowScan);
         while (loans.MoveToNextLiquidatable(tick, ref scan, i))
         {
@@ -149,12 +144,15 @@ internal sealed class MultiAssetCompoundLending : Component
         var loans = MultiAssetLoans;
         ref var position = ref scan.Position;
         var legs = position.Row.Legs;
+
+        // The legs of a credit line list one dollar of collateral. This is 1 for all other rows.
+        var size = loans.RowHoldings.GetSuppliedShare(position.Index, 0, i);
         var unitAsk = Vec.Zero;
         var unitCredit = Vec.Zero;
         foreach (var leg in legs)
         {
-            unitAsk += Factors.OracleRatio[leg.Factor, i] * (leg.Collateral * GetAskShare(leg));
-            unitCredit += Factors.OracleRatio[leg.Factor, i] * (leg.Collateral / (1 + leg.BonusRate));
+            unitAsk += size * Factors.OracleRatio[leg.Factor, i] * (leg.Collateral * GetAskShare(leg));
+            unitCredit += size * Factors.OracleRatio[leg.Factor, i] * (leg.Collateral / (1 + leg.BonusRate));
         }
 
         // The keeper's margin on buying the collateral from the store front must pay for the gas.
@@ -172,18 +170,19 @@ internal sealed class MultiAssetCompoundLending : Component
         }
 
         var closed = new Exchange(position.Legs, position.CollateralShare, position.DebtShare).Take(share);
-        var closedDebt = closed.Debt * position.Row.Total.Debt;
+        var closedDebt = closed.Debt * PathLeg.SumDebt(position.Legs);
         var badDebt = Vec.Max(closedDebt - closed.Collateral * unitValue / debtPrice, 0);
         var credit = Vec.Max(closed.Collateral * unitCredit / debtOracle - closedDebt, 0);
-        var costPerValue = (closedDebt + credit - badDebt) / unitValue;
+        var costPerValue = Vec.Where(share > 0, size * (closedDebt + credit - badDebt) / unitValue);
         foreach (var leg in legs)
         {
-            Factors.Balances[leg.Factor].Held[i] += closed.Collateral * leg.Collateral;
-            InventoryAsk[leg.Factor, i] += closed.Collateral * (leg.Collateral * GetAskShare(leg));
+            Factors.Balances[leg.Factor].Held[i] += size * closed.Collateral * leg.Collateral;
+            InventoryAsk[leg.Factor, i] += size * closed.Collateral * (leg.Collateral * GetAskShare(leg));
             InventoryCost[leg.Factor, i] += costPerValue * Factors.MarketRatio[leg.Factor, i] * leg.Collateral;
         }
 
-        loans.LoanPool.Deposits[i] += credit;
+        loans.AssetReserves.AddDeposits(_debtAsset, credit, i);
+        loans.Losses.Pending[_debtAsset] = badDebt;
         Credited[i] += credit * debtPrice;
         loans.BonusPaid[i] -= credit * debtPrice;
         Factors.KeeperProfit[i] -= share * accounts * scan.GasCost;
@@ -231,8 +230,10 @@ internal sealed class MultiAssetCompoundLending : Component
         InventoryCost[factor, i] -= costBasis;
         Recovered[i] += sold.Debt * debtPrice;
         loans.SettleWithKeepers(ref scan, sold, purchases * scan.GasCost, i);
+        loans.AssetReserves.AddCash(_debtAsset, sold.Debt, i);
         pool.Reserve[i] += Vec.Max(sold.Debt - costBasis, 0);
         var loss = Vec.Max(costBasis - sold.Debt, 0);
+        loans.Losses.Pending[_debtAsset] = loss;
         loans.RealiseLoss(loss, i);
         Factors.Balances[factor].BadDebt[i] += loss * debtPrice;
 

@@ -7,6 +7,14 @@ namespace ScenarioGrid.Models.Lending;
 internal sealed record ReserveParameters
 {
     private const string PairChoiceName = "pairChoice";
+    private const string ExitLoanShareName = "exitLoanShare";
+    private const double DefaultExitLoanShare = 0.25;
+
+    /// <summary>Difference up to which a lender's value repeats that of a reserve, as in an import.</summary>
+    private const double Tolerance = 1e-3;
+
+    /// <summary>The lowest initialUtilisation that can be stated.</summary>
+    private const double MinUtilisation = 0.05;
 
     /// <summary>
     /// The assets that keepers take from an account with several collaterals or debts. With most-profitable, each call
@@ -15,11 +23,54 @@ internal sealed record ReserveParameters
     /// </summary>
     public PairChoice PairChoice { get; init; }
 
-    /// <summary>Returns the values that a campaign gives.</summary>
-    public static ReserveParameters Read(AddedParameters settings) =>
-        new() { PairChoice = (PairChoice)(int)(settings.Find(PairChoiceName) ?? 0) };
+    /// <summary>
+    /// Share of the blocked withdrawals whose owners borrow other assets against their deposit, at its maximum LTV.
+    /// This spreads a run to other reserves (assumed).
+    /// </summary>
+    public double ExitLoanShare { get; init; }
 
-    /// <summary>Adds the choice of pairs, and the cash and the protocol fee of each asset.</summary>
+    /// <summary>Returns the values that a campaign gives.</summary>
+    public static ReserveParameters Read(AddedParameters settings) => new()
+    {
+        PairChoice = (PairChoice)(int)(settings.Find(PairChoiceName) ?? 0),
+        ExitLoanShare = settings.Find(ExitLoanShareName) ?? DefaultExitLoanShare,
+    };
+
+    /// <summary>Returns the lender's parameters that the values of its reserves replace.</summary>
+    public static IEnumerable<(string Parameter, string Reason)> GetOverridden(CdpLending.Parameters p)
+    {
+        var book = p.Loans.PricedBook!;
+        var lent = BookReserves.Get(book).All.Where(reserve => reserve.Borrowed > 0).ToList();
+        (BookTerm Term, double Value)[] rates =
+        [
+            (BookTerm.RateBase, p.RateBase), (BookTerm.RateKink, p.RateKink), (BookTerm.RateSlope, p.RateSlope),
+            (BookTerm.RateSlopeHigh, p.RateSlopeHigh), (BookTerm.ReserveFactor, p.ReserveFactor),
+        ];
+        foreach (var (term, value) in rates)
+        {
+            var own = lent.Select(reserve => new BookSetting(term, reserve.Asset.Name).GetValue(book));
+            if (own.All(other => other < Quantity.None && Math.Abs(other - value) > Tolerance))
+            {
+                var setting = new BookSetting(term, "NAME");
+                yield return (setting.TermName, $"every borrowed asset has its own value, which {setting.Key} sets");
+            }
+        }
+
+        if (p.Rules == LendingRules.MorphoBlue)
+        {
+            yield return (ExitLoanShareName, "the rules morpho-blue do not accept deposits as collateral");
+            yield break;
+        }
+
+        var shown = lent.Select(r => r.Borrowed / (r.Borrowed + r.Cash)).Select(u => Math.Max(u, MinUtilisation));
+        if (!ReserveList.FindAssumed(p.Loans).Any()
+            && shown.All(utilisation => Math.Abs(utilisation - p.Loans.LoanPool.InitialUtilisation) > Tolerance))
+        {
+            yield return ("initialUtilisation", "every reserve has its own cash, which assets.NAME.cash sets");
+        }
+    }
+
+    /// <summary>Adds the choice of pairs, the exit loans, and the cash and the protocol fee of each asset.</summary>
     public static void Add(PositionBook book, ParameterChanges changes)
     {
         var choice = new ParameterInfo(
@@ -27,10 +78,13 @@ internal sealed record ReserveParameters
             typeof(ReserveParameters).GetProperty(nameof(PairChoice))!);
         var hasChoice = book.Accounts.Any(account => account.Count == 1 && CountPairs(book, account) > 1);
         changes.Add(choice with { ExclusionReason = hasChoice ? null : "no single account has several pairs" });
+        changes.Add(new ParameterInfo(
+            ExitLoanShareName, Fraction.Info, Low: 0, High: 1, IsInteger: false, Choices: null, DefaultExitLoanShare,
+            typeof(ReserveParameters).GetProperty(nameof(ExitLoanShare))!));
         changes.Exclude("collateralCash", "each asset of the book has its own value, which assets.NAME.cash sets");
         foreach (var reserve in GetReserves(book).Where(reserve => reserve.IsHeld))
         {
-            // Cash limits seizures of a collateral, and the largest borrowers' new loans in a borrowed asset.
+            // Cash limits seizures of a collateral, and withdrawals and new loans of a borrowed asset.
             var cash = Create(reserve.Asset, nameof(AssetTerms.Cash), reserve.Cash, reason: null);
             var highest = Math.Max(1e12, reserve.Cash < Quantity.None ? reserve.Cash : 0);
             changes.Add(cash with { Unit = Usd.Info, High = highest });

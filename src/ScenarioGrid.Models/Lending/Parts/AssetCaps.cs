@@ -1,14 +1,12 @@
 namespace ScenarioGrid.Models.Lending.Parts;
 
-/// <summary>The supply and borrow caps of the assets of a book. Amounts are in dollars at the book's prices.</summary>
+/// <summary>The supply caps of the assets of a book. Amounts are in dollars at the book's prices.</summary>
 /// <remarks>
 /// <para>
-/// Each borrowed asset a is assumed to have the share w_a of the pool that it has of the initial debt. The lender's own
-/// supplyCap and borrowCap apply to the sums over all assets:
+/// The lender's own supplyCap applies to the sum over all assets. For the asset a:
 /// </para>
 /// <code>
 /// room to supply a   supplyCap_a * supplyCapMultiple - supplied_a
-/// lendable           sum of max(min(borrowCap_a * borrowCapMultiple, w_a * (cash + debt)) - borrowed_a, 0)
 /// </code>
 /// </remarks>
 /// <param name="book">The book.</param>
@@ -20,25 +18,20 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
     /// <summary>Amount of each asset that is pledged. It is only tracked if an asset has a cap.</summary>
     public Lane<Usd> AssetSupplied { get; } = Lane.State<Usd>(0, HasCaps(book) ? book.Terms.Length : 1);
 
-    /// <summary>Amount of each asset that accounts owe, per unit of the debt index.</summary>
-    public Lane<Usd> AssetBorrowed { get; } = Lane.State<Usd>(0, HasCaps(book) ? book.Terms.Length : 1);
-
     public void Start(int i)
     {
         foreach (var leg in _hasCaps ? book.Sum.Assets : [])
         {
             AssetSupplied[leg.Asset, i] = leg.Supplied;
-            AssetBorrowed[leg.Asset, i] = leg.Borrowed;
         }
     }
 
-    /// <summary>Records that collateral and scaled debt of an asset were added.</summary>
-    public void RecordChange(int asset, Vec collateral, Vec scaledDebt, int i)
+    /// <summary>Records that collateral in an asset was added.</summary>
+    public void RecordChange(int asset, Vec collateral, int i)
     {
         if (_hasCaps)
         {
             AssetSupplied[asset, i] += collateral;
-            AssetBorrowed[asset, i] += scaledDebt;
         }
     }
 
@@ -72,46 +65,5 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
         return false;
     }
 
-    /// <summary>Limits the multiple of a row's initial debt that is added to what fits the caps.</summary>
-    public Vec LimitLoan(BookRow row, Vec multiple, Vec debtIndex, int i)
-    {
-        foreach (var leg in _hasCaps ? row.Assets : [])
-        {
-            var cap = book.Terms[leg.Asset].BorrowCap;
-            if (leg.Borrowed > 0 && cap < Quantity.None)
-            {
-                var room = Vec.Max(cap * caps.BorrowCapMultiple[i] - AssetBorrowed[leg.Asset, i] * debtIndex, 0);
-                multiple = Vec.Min(multiple, room / leg.Borrowed);
-            }
-        }
-
-        return multiple;
-    }
-
-    /// <summary>Returns the amount that can be lent in addition to the debt of accounts and attackers.</summary>
-    public Vec GetLendable(Vec cash, Vec debt, Vec debtIndex, int i)
-    {
-        var lendable = caps.GetLendable(cash, debt, i);
-        if (!_hasCaps)
-        {
-            return lendable;
-        }
-
-        // Attackers' debt belongs to no asset, so the sum starts from all debt and adds that of the accounts back.
-        var room = -debt;
-        foreach (var leg in book.Sum.Assets)
-        {
-            if (leg.Borrowed > 0)
-            {
-                var cap = book.Terms[leg.Asset].BorrowCap;
-                var deposits = (cash + debt) * (leg.Borrowed / book.Sum.Total.Debt);
-                var limit = cap < Quantity.None ? Vec.Min(cap * caps.BorrowCapMultiple[i], deposits) : deposits;
-                room += Vec.Max(limit, AssetBorrowed[leg.Asset, i] * debtIndex);
-            }
-        }
-
-        return Vec.Clamp(room, 0, lendable);
-    }
-
-    private static bool HasCaps(FactorBook book) => book.Terms.Any(terms => terms.IsCapped);
+    private static bool HasCaps(FactorBook book) => book.Terms.Any(terms => terms.SupplyCap < Quantity.None);
 }

@@ -31,18 +31,11 @@ internal static class AssetParameters
 
         changes.Exclude("anticipatesOracle", "borrowers with several assets act only on current oracle prices");
         var holdings = GetHoldings(book);
-        var debt = 0.0;
-        var deposits = 0.0;
-        var unfunded = 0.0;
         foreach (var (index, asset) in book.Assets.Index())
         {
             var supplied = holdings[index].Sum(holding => holding.Supplied) * asset.Price;
             var borrowed = holdings[index].Sum(holding => holding.Borrowed) * asset.Price;
             var isAttackAsset = asset.Name == book.Pricing!.AttackAsset;
-            debt += borrowed;
-            var reserveSize = borrowed + asset.Cash * asset.Price ?? supplied;
-            deposits += borrowed > 0 ? Math.Max(reserveSize, borrowed) : 0;
-            unfunded += Math.Max(borrowed - reserveSize, 0);
             if (supplied + borrowed > 0 || isAttackAsset || BookParameters.IsNamed(book, asset))
             {
                 // An attacker's collateral is one more position on the asset's own terms.
@@ -52,8 +45,29 @@ internal static class AssetParameters
         }
 
         BookParameters.Add(book, changes);
-        LoanChecks.SetPoolDefaults(changes, unfunded < MaxUnfundedShare * debt ? debt / deposits : null);
+        LoanChecks.SetPoolDefaults(changes, FindUtilisation(book));
     }
+
+    /// <summary>Returns the listed debt divided by its deposits, or null if the files omit depositors.</summary>
+    public static double? FindUtilisation(PositionBook book)
+    {
+        var debt = 0.0;
+        var deposits = 0.0;
+        var unfunded = 0.0;
+        foreach (var (_, asset, supplied, owed) in BookReserves.Get(book).All.Where(r => r.ListedDebt > 0))
+        {
+            var borrowed = owed * asset.Price;
+            var reserveSize = borrowed + asset.Cash * asset.Price ?? supplied * asset.Price;
+            debt += borrowed;
+            deposits += Math.Max(reserveSize, borrowed);
+            unfunded += Math.Max(borrowed - reserveSize, 0);
+        }
+
+        return unfunded < MaxUnfundedShare * debt ? debt / deposits : null;
+    }
+
+    /// <summary>Returns true if the listed deposits of an asset cover its listed loans.</summary>
+    public static bool IsFunded(double supplied, double borrowed) => borrowed - supplied < MaxUnfundedShare * borrowed;
 
     /// <summary>Adds the parameters of the two assets of a pair.</summary>
     public static void Adapt(PairBook book, ParameterChanges changes)
@@ -125,7 +139,7 @@ internal static class AssetParameters
         return book.Assets.SelectMany((asset, index) => GetWarnings(loans, asset, [.. holdings[index]]));
     }
 
-    /// <summary>Returns a warning if large deposits are outside the pool from which attackers borrow.</summary>
+    /// <summary>Returns a warning if large deposits may be lent, although the files do not say so.</summary>
     public static IEnumerable<(string Parameter, string Message)> WarnOfIdleDeposits(PositionBook? book)
     {
         if (book?.Pricing?.AttackAsset is not { } attackAsset)
@@ -135,15 +149,14 @@ internal static class AssetParameters
 
         var holdings = GetHoldings(book);
         var debt = book.Assets.Select((asset, index) => holdings[index].Sum(h => h.Borrowed) * asset.Price).Sum();
-        bool IsIdle(BookAsset asset, int index) => asset.Name != attackAsset && asset.BorrowCap != 0
-            && holdings[index].All(holding => holding.Borrowed == 0)
+        bool IsIdle(BookAsset asset, int index) => asset.Name != attackAsset && !BookReserves.Get(book).IsLent(index)
+            && asset is { IsBorrowable: null, IsFrozen: false }
             && holdings[index].Sum(holding => holding.Supplied) * asset.Price > MinIdleShare * debt;
 
         if (book.Assets.Where(IsIdle).FirstOrDefault() is { } idle)
         {
             yield return (FactorPricing.AttackAssetKey, $"no account borrows {idle.Name}, so attackers cannot borrow "
-                + "its deposits. If the protocol lends it, lower initialUtilisation to include them; otherwise set "
-                + "its borrowCap to 0 in the file of assets");
+                + "its deposits. State in the column borrowable of the file of assets whether the protocol lends it");
         }
     }
 
@@ -221,9 +234,8 @@ internal static class AssetParameters
             return Quantity.None;
         }
 
-        var isFunded = borrowed - supplied < MaxUnfundedShare * borrowed;
         var utilisation = new LoanPool.Parameters().InitialUtilisation.Value;
-        return isFunded ? Math.Max(supplied - borrowed, 0) : borrowed * (1 / utilisation - 1);
+        return IsFunded(supplied, borrowed) ? Math.Max(supplied - borrowed, 0) : borrowed * (1 / utilisation - 1);
     }
 
     /// <summary>Returns the holdings of all accounts by the index of their asset.</summary>

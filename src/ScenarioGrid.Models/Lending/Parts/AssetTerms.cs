@@ -73,9 +73,6 @@ internal sealed record AssetTerms
     /// <summary>True if the bonus of each position follows from its threshold, as in Morpho Blue.</summary>
     public bool BonusFollowsThreshold { get; init; }
 
-    /// <summary>True if the asset has a supply cap or a borrow cap.</summary>
-    public bool IsCapped => SupplyCap < Quantity.None || BorrowCap < Quantity.None;
-
     /// <summary>Returns the terms of an asset: those of the book, changed by a campaign's settings.</summary>
     public static AssetTerms Read(BookAsset asset, AddedParameters settings)
     {

@@ -59,7 +59,7 @@ internal enum RowGroup
 
 /// <summary>The initial composition of an account, or of a sum of accounts.</summary>
 /// <param name="Legs">The holdings by price factor, in the order of the factors.</param>
-/// <param name="Assets">The holdings by asset, in the order of the assets.</param>
+/// <param name="Assets">The holdings by asset.</param>
 /// <param name="Accounts">The number of accounts. Each costs one transaction to liquidate.</param>
 internal sealed record BookRow(FactorLeg[] Legs, AssetLeg[] Assets, int Accounts)
 {
@@ -77,4 +77,7 @@ internal sealed record BookRow(FactorLeg[] Legs, AssetLeg[] Assets, int Accounts
 
     /// <summary>The accounts that the row represents.</summary>
     public RowGroup Group { get; init; }
+
+    /// <summary>True for the row of a <see cref="CreditLine"/>, which lists one dollar of each asset.</summary>
+    public bool IsCreditLine { get; init; }
 }

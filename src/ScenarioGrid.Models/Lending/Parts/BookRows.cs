@@ -4,48 +4,47 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <remarks>
 /// <para>
 /// Row r has the amounts C_rf of collateral, W_rf of collateral times threshold and D_rf of debt in each
-/// factor f. On a path it has the shares c and d of them. x_f is the factor's oracle ratio, and I the debt index:
+/// factor f. On a path it has the shares c and d of them. x_f is the factor's oracle ratio. D_rf includes interest:
 /// </para>
 /// <code>
-/// health factor   HF = c * sum(W_rf * x_f) / (d * I * sum(D_rf * x_f))
+/// health factor   HF = c * sum(W_rf * x_f) / (d * sum(D_rf * x_f))
 /// </code>
 /// </remarks>
 /// <param name="book">The book.</param>
 /// <param name="factors">The prices and balances of its factors.</param>
 /// <param name="caps">The usage of its assets' caps.</param>
 /// <param name="holdings">The composition of the rows.</param>
-/// <param name="cash">The cash of its assets' reserves.</param>
+/// <param name="reserves">The reserves of its assets.</param>
 internal sealed class BookRows(
-    FactorBook book, PriceFactors factors, AssetCaps caps, RowHoldings holdings, AssetCash cash) : Part
+    FactorBook book, PriceFactors factors, AssetCaps caps, RowHoldings holdings, AssetReserves reserves) : Part
 {
     private readonly BookRow[] _rows = book.Rows;
 
     /// <summary>Multiple of each row's initial collateral that is pledged.</summary>
     public Lane<Number> CollateralShare { get; } = Lane.State<Number>(1, book.Rows.Length);
 
-    /// <summary>Multiple of each row's initial debt that is owed, per unit of the debt index.</summary>
-    public Lane<Number> ScaledDebtShare { get; } = Lane.State<Number>(1, book.Rows.Length);
+    /// <summary>Multiple of each row's initial debt that is owed, before interest.</summary>
+    public Lane<Number> DebtShare { get; } = Lane.State<Number>(1, book.Rows.Length);
 
     /// <summary>Number of accounts in each row.</summary>
     public Lane<Count> RowAccounts { get; } = Lane.State<Count>(1, book.Rows.Length);
-
-    /// <summary>Factor by which debts have grown since the start.</summary>
-    public Lane<Number> DebtIndex { get; } = Lane.State<Number>(1);
 
     public void Start(int i)
     {
         foreach (var leg in book.Sum.Legs)
         {
             factors.Balances[leg.Factor].Pledged[i] = leg.Collateral;
-            factors.Balances[leg.Factor].ScaledDebt[i] = leg.Debt;
+            factors.Balances[leg.Factor].Owed[i] = leg.Debt;
         }
+
+        holdings.Start(i);
     }
 
     /// <summary>Starts a row with a share of its accounts.</summary>
     public void StartRow(int row, Vec share, int i)
     {
         CollateralShare[row, i] = share;
-        ScaledDebtShare[row, i] = share;
+        DebtShare[row, i] = share;
         RowAccounts[row, i] = Vec.Max(_rows[row].Accounts * share, 1);
     }
 
@@ -56,7 +55,7 @@ internal sealed class BookRows(
         position.Row = _rows[row];
         position.Legs = holdings.GetLegs(row, i);
         position.CollateralShare = CollateralShare[row, i];
-        position.DebtShare = ScaledDebtShare[row, i] * DebtIndex[i];
+        position.DebtShare = DebtShare[row, i];
         var unit = factors.GetOracleValues(position.Legs, i);
         position.UnitValue = unit.Value;
         position.UnitLimit = unit.Limit;
@@ -87,8 +86,8 @@ internal sealed class BookRows(
 
         var seizedShare = Vec.Where(closed.Collateral > 0, Vec.Min(closed.Collateral / position.CollateralShare, 1));
         var closedShare = Vec.Where(closed.Debt > 0, Vec.Min(closed.Debt / position.DebtShare, 1));
-        var scaledDebt = closedShare * ScaledDebtShare[position.Index, i];
-        RecordBalances(position, selection, new Exchange(closed.Legs, -closed.Collateral, -scaledDebt), i);
+        var debt = closedShare * position.DebtShare;
+        RecordBalances(position, selection, new Exchange(closed.Legs, -closed.Collateral, -debt), i);
         holdings.Remove(position.Index, selection, seizedShare, closedShare, i);
         Load(ref position, position.Index, i);
     }
@@ -101,7 +100,7 @@ internal sealed class BookRows(
         {
             var supplied = Vec.Where(selection.Collaterals[asset], holdings.GetSupplied(position.Index, asset, i));
             var borrowed = Vec.Where(selection.Debts[asset], holdings.GetBorrowed(position.Index, asset, i));
-            cash.RecordPayments(assets[asset].Asset, pledged * supplied, repaid * borrowed, i);
+            reserves.RecordPayments(assets[asset].Asset, pledged * supplied, repaid * borrowed, i);
         }
     }
 
@@ -115,10 +114,10 @@ internal sealed class BookRows(
         var assets = position.Row.Assets;
         for (var asset = 0; asset < assets.Length; asset++)
         {
-            if (assets[asset].Supplied > 0 && cash.IsLimited(assets[asset].Asset))
+            if (assets[asset].Supplied > 0 && reserves.All[assets[asset].Asset].HoldsCollateral)
             {
                 var supplied = Vec.Where(selection.Collaterals[asset], holdings.GetSupplied(position.Index, asset, i));
-                var payable = Vec.Min(multiple, cash.GetCash(assets[asset].Asset, i) / supplied);
+                var payable = Vec.Min(multiple, reserves.AssetCash[assets[asset].Asset, i] / supplied);
                 multiple = Vec.Select(supplied > 0, payable, multiple);
             }
         }
@@ -126,11 +125,37 @@ internal sealed class BookRows(
         return multiple;
     }
 
+    /// <summary>Limits the multiple of a row's debt that is added to what each reserve can lend.</summary>
+    public Vec LimitLoan(in RowPosition position, Vec multiple, int i)
+    {
+        var assets = position.Row.Assets;
+        for (var asset = 0; asset < assets.Length; asset++)
+        {
+            var borrowed = holdings.GetBorrowed(position.Index, asset, i);
+            var lendable = reserves.GetLendable(reserves.All[assets[asset].Asset], i);
+            multiple = Vec.Select(borrowed > 0, Vec.Min(multiple, lendable / borrowed), multiple);
+        }
+
+        return multiple;
+    }
+
+    /// <summary>Adds a multiple of a row's selected debts to amounts that are kept by asset.</summary>
+    public void AddDebtsTo(Span<Vec> amounts, int row, HoldingSelection selection, Vec multiple, int i)
+    {
+        var assets = _rows[row].Assets;
+        for (var asset = 0; asset < assets.Length; asset++)
+        {
+            var debt = multiple * holdings.GetBorrowed(row, asset, i);
+            amounts[assets[asset].Asset] += Vec.Where(selection.Debts[asset], debt);
+        }
+    }
+
     /// <summary>Returns the debt of a row in excess of its collateral, in dollars.</summary>
     /// <param name="row">Index of the row.</param>
     /// <param name="collateralRatios">Price of each factor for collateral, relative to the book's.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    public Vec GetShortfall(int row, ReadOnlySpan<Vec> collateralRatios, int i)
+    /// <param name="byAsset">Amounts to which the same share of each debt is added, unless it is empty.</param>
+    public Vec GetShortfall(int row, ReadOnlySpan<Vec> collateralRatios, int i, Span<Vec> byAsset = default)
     {
         var collateral = Vec.Zero;
         var debt = Vec.Zero;
@@ -140,29 +165,33 @@ internal sealed class BookRows(
             debt += factors.MarketRatio[leg.Factor, i] * leg.Debt;
         }
 
-        return Vec.Max(ScaledDebtShare[row, i] * DebtIndex[i] * debt - CollateralShare[row, i] * collateral, 0);
+        var shortfall = Vec.Max(DebtShare[row, i] * debt - CollateralShare[row, i] * collateral, 0);
+        if (!byAsset.IsEmpty && (shortfall > 0).Any)
+        {
+            AddDebtsTo(byAsset, row, holdings.All, Vec.Where(shortfall > 0, shortfall / debt), i);
+        }
+
+        return shortfall;
     }
 
     private void ChangeShares(ref RowPosition position, Vec collateral, Vec debt, int i)
     {
-        ref var scaledDebt = ref ScaledDebtShare[position.Index, i];
-
         // Removing the whole debt leaves exactly zero, which excludes the row from all later ticks.
-        var scaledChange = Vec.Select(position.DebtShare + debt > 0, debt / DebtIndex[i], -scaledDebt);
-        scaledDebt += scaledChange;
+        debt = Vec.Select(position.DebtShare + debt > 0, debt, -position.DebtShare);
         position.CollateralShare = Vec.Max(position.CollateralShare + collateral, 0);
-        position.DebtShare = scaledDebt * DebtIndex[i];
+        position.DebtShare += debt;
+        DebtShare[position.Index, i] = position.DebtShare;
         CollateralShare[position.Index, i] = position.CollateralShare;
-        RecordBalances(position, holdings.All, new Exchange(position.Legs, collateral, scaledChange), i);
+        RecordBalances(position, holdings.All, new Exchange(position.Legs, collateral, debt), i);
     }
 
-    /// <summary>Adds collateral and scaled debt to the totals of the factors and of the assets.</summary>
+    /// <summary>Adds collateral and debt to the totals of the factors and of the assets.</summary>
     private void RecordBalances(in RowPosition position, HoldingSelection selection, in Exchange added, int i)
     {
         foreach (ref readonly var leg in added.Legs.AsSpan())
         {
             factors.Balances[leg.Factor].Pledged[i] += added.Collateral * leg.Collateral;
-            factors.Balances[leg.Factor].ScaledDebt[i] += added.Debt * leg.Debt;
+            factors.Balances[leg.Factor].Owed[i] += added.Debt * leg.Debt;
         }
 
         var assets = position.Row.Assets;
@@ -170,7 +199,8 @@ internal sealed class BookRows(
         {
             var supplied = Vec.Where(selection.Collaterals[asset], holdings.GetSupplied(position.Index, asset, i));
             var borrowed = Vec.Where(selection.Debts[asset], holdings.GetBorrowed(position.Index, asset, i));
-            caps.RecordChange(assets[asset].Asset, added.Collateral * supplied, added.Debt * borrowed, i);
+            caps.RecordChange(assets[asset].Asset, added.Collateral * supplied, i);
+            reserves.AddDebt(assets[asset].Asset, added.Debt * borrowed, position.Row.IsCreditLine, i);
         }
     }
 }

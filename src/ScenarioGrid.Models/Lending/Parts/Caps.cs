@@ -65,7 +65,10 @@ public sealed class Caps(Caps.Parameters p) : Part
     /// <summary>Tokens of collateral that the market still accepts.</summary>
     [Bounds(0)] public Lane<Token> SupplyRoom { get; } = Lane.Output<Token>(Unlimited);
 
-    /// <summary>Amount available to borrow: the cash, limited by the borrow cap.</summary>
+    /// <summary>
+    /// Amount available to borrow: the cash, limited by the borrow cap. With several assets, it is the amount that can
+    /// be borrowed against the attackAsset.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Lendable { get; } = Lane.Output<Usd>();
 
     /// <summary>

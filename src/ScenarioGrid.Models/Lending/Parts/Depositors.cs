@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </remarks>
 public sealed class Depositors(Depositors.Parameters p) : Part
 {
-    private readonly bool _isEnabled = p.DepositTurnover + p.DepositRunSpeed > 0;
+    private readonly bool _isEnabled = p.HasFlows;
 
     public sealed record Parameters : PartParameters
     {
@@ -55,6 +55,9 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         /// Utilisation above which depositors start to fear that they cannot withdraw (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 0.99)] public Quantity<Fraction> LockInUtilisation { get; init; } = new(0.9);
+
+        /// <summary>True if deposits change at all.</summary>
+        internal bool HasFlows => DepositTurnover + DepositRunSpeed > 0;
     }
 
     /// <summary>Deposits made this tick.</summary>
@@ -69,14 +72,14 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     /// <summary>Net share of the initial deposits that has been withdrawn.</summary>
     [Bounds(0, 1)] public Lane<Fraction> DepositFlight { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    public void Start(LoanMarket loans, int i) =>
+    public void Start(Loans loans, int i) =>
         loans.LoanPool.SupplyRate[i] = _isEnabled ? loans.LoanPool.InitialSupplyRate : 0;
 
     /// <summary>Processes the deposits and withdrawals of one tick.</summary>
     /// <remarks>
     /// <paramref name="inventoryLoss"/> is the unrealised loss on seized collateral that the protocol holds.
     /// </remarks>
-    public void ProcessFlows(in Tick tick, LoanMarket loans, Vec inventoryLoss, int i)
+    public void ProcessFlows(in Tick tick, Loans loans, Vec inventoryLoss, int i)
     {
         if (!_isEnabled)
         {
@@ -85,8 +88,6 @@ public sealed class Depositors(Depositors.Parameters p) : Part
 
         var pool = loans.LoanPool;
         var deposits = pool.Deposits[i];
-        Vec lockInStart = p.LockInUtilisation;
-        var initialRate = pool.InitialSupplyRate;
         var unrealisedLoss = loans.ShortfallAtMarket(i) + inventoryLoss;
         var insuredDollars = pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i];
         var insured = insuredDollars / loans.DebtUnitPrice(i);
@@ -95,13 +96,11 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var uninsuredLoss = Vec.Max(uncovered - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
             + Vec.Max(unrealisedLoss - insured, 0);
         var lossShare = Vec.Where(uninsuredLoss > 0, Vec.Min(uninsuredLoss / deposits, 1));
-        var lockedIn = Vec.Max(pool.Utilisation[i] - lockInStart, 0) / (1 - lockInStart);
-        var speed = p.DepositTurnover + p.DepositRunSpeed * (lossShare + p.LockInLoss * lockedIn);
-        var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * -LaneMath.Expm1(speed * -tick.Years);
-        var relativeYield = Vec.Select(
-            initialRate > 0, Vec.Max(pool.SupplyRate[i] - lossShare, 0) / initialRate, (lossShare <= 0).ToIndicator());
+        var requestedShare = GetRequestedShare(tick, lossShare, pool.Utilisation[i]);
+        var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * requestedShare;
         var isUp = loans.IsUp(i);
-        Deposited[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits));
+        var offered = GetNewDeposits(tick, lossShare, pool.SupplyRate[i], pool.InitialSupplyRate, pool.InitialDeposits);
+        Deposited[i] = Vec.Where(isUp, offered);
         var queued = pool.QueuedWithdrawals[i];
         var requested = Vec.Select(sharedLoss > 0, Vec.Min(queued, deposits), queued) + newRequests;
         var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - uncovered), 0);
@@ -112,5 +111,22 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         pool.Deposits[i] += Deposited[i] - paid;
         WithdrawalQueue[i] = pool.QueuedWithdrawals[i] * loans.DebtUnitPrice(i);
         DepositFlight[i] = Vec.Clamp(1 - (pool.Deposits[i] + sharedLoss) * (1 / pool.InitialDeposits), 0, 1);
+    }
+
+    /// <summary>Returns the share of the deposits outside the queue whose owners ask for them in a tick.</summary>
+    internal Vec GetRequestedShare(in Tick tick, Vec lossShare, Vec utilisation)
+    {
+        Vec lockInStart = p.LockInUtilisation;
+        var lockedIn = Vec.Max(utilisation - lockInStart, 0) / (1 - lockInStart);
+        var speed = p.DepositTurnover + p.DepositRunSpeed * (lossShare + p.LockInLoss * lockedIn);
+        return -LaneMath.Expm1(speed * -tick.Years);
+    }
+
+    /// <summary>Returns the deposits that a supply rate attracts in a tick.</summary>
+    internal Vec GetNewDeposits(in Tick tick, Vec lossShare, Vec rate, Vec initialRate, double initialDeposits)
+    {
+        var relativeYield = Vec.Select(
+            initialRate > 0, Vec.Max(rate - lossShare, 0) / initialRate, (lossShare <= 0).ToIndicator());
+        return relativeYield * (p.DepositTurnover * tick.Years * initialDeposits);
     }
 }

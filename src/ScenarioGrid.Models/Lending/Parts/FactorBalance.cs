@@ -15,8 +15,8 @@ internal sealed class FactorBalance : Part
     /// <summary>Collateral paid to keepers or sold by borrowers in this tick.</summary>
     [Outflow("base")] public Lane<Usd> BaseOut { get; } = Lane.State<Usd>();
 
-    /// <summary>Debt of all rows, per unit of the debt index.</summary>
-    public Lane<Usd> ScaledDebt { get; } = Lane.State<Usd>();
+    /// <summary>Debt of all rows, including interest.</summary>
+    public Lane<Usd> Owed { get; } = Lane.State<Usd>();
 
     /// <summary>
     /// Liquidated debt that collateral of this factor backed. An account's debt is attributed to its factors in

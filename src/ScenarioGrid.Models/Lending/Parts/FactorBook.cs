@@ -8,23 +8,28 @@ internal sealed class FactorBook
     private readonly PositionBook _book;
     private readonly int[] _factorOfAsset;
     private readonly double _borrowGap;
-    private readonly double _scale;
 
     /// <summary>Applies a campaign's terms to a book that has <see cref="PositionBook.Pricing"/>.</summary>
     /// <param name="p">The lender's parameters, with the book.</param>
+    /// <param name="reserves">The reserves that lend.</param>
     /// <param name="borrowGap">The lender's usual distance between a threshold and the loan-to-value limit.</param>
     /// <param name="applyRules">The changes that the protocol's rules make to the terms of each asset, if any.</param>
-    public FactorBook(Loans.Parameters p, double borrowGap, Func<AssetTerms, AssetTerms>? applyRules = null)
+    public FactorBook(
+        Loans.Parameters p, ReserveList reserves, double borrowGap, Func<AssetTerms, AssetTerms>? applyRules = null)
     {
         _book = p.Borrowers.Positions!;
         _borrowGap = borrowGap;
+        Reserves = reserves;
         var prices = _book.GetPrices();
         var debt = _book.Accounts.Sum(account => _book.Evaluate(account, prices).Debt);
-        _scale = debt > 0 ? p.Borrowers.Debt / debt : 1;
+        Scale = debt > 0 ? p.Borrowers.Debt / debt : 1;
         Factors = _book.Pricing!.Factors;
         List<string> all = [.. Factors, BookAsset.DollarFactor];
         AllFactors = all;
-        _factorOfAsset = [.. _book.Assets.Select(asset => all.IndexOf(asset.Factor))];
+
+        // An asset that no account holds needs no oracle. Without one, new loans of it keep their dollar value.
+        int FindFactor(BookAsset asset) => all.Contains(asset.Factor) ? all.IndexOf(asset.Factor) : Factors.Count;
+        _factorOfAsset = [.. _book.Assets.Select(FindFactor)];
         Terms = [.. _book.Assets.Select((_, asset) => AssetTerms.Read(_book, asset, p.AssetSettings))];
         Terms = applyRules is null ? Terms : [.. Terms.Select(applyRules)];
         var accounts = _book.Accounts.Select((account, index) => CreateRow(account, index, p.Borrowers.BorrowersAdapt))
@@ -35,10 +40,14 @@ internal sealed class FactorBook
         Sum = new BookRow(
             FactorLeg.Merge(accounts.SelectMany(row => row.Legs)),
             [.. _book.Assets.Select((_, asset) => AddAssetLegs(asset, byAsset[asset]))], accounts.Length);
-        MainDebtFactor = Sum.Legs.MaxBy(leg => leg.Debt).Factor;
+        MainDebtAsset = Sum.Assets.MaxBy(leg => leg.Borrowed).Asset;
         AttackAsset = _book.Assets.ToList().FindIndex(asset => asset.Name == _book.Pricing.AttackAsset);
         var rows = p.Borrowers.Policy == BorrowerPolicy.Passive ? accounts : accounts.SelectMany(DivideByResponse);
-        Rows = [.. AttackAsset < 0 ? rows : rows.Prepend(CreateAttackerRow())];
+        var allRows = new List<BookRow>();
+        AttackLine = AttackAsset < 0 ? null : AddAttackLine(allRows);
+        allRows.AddRange(rows);
+        ExitLines = reserves.ExitLoanShare > 0 ? AddExitLines(allRows) : [];
+        Rows = [.. allRows];
         AttackDebtCap = AttackAsset < 0 ? 0 : ComputeAttackDebtCap();
         LiquidatableDebt = accounts.Where(row => row.Total.Limit < row.Total.Debt)
             .Aggregate(0.0, (sum, row) => sum + row.Total.Debt);
@@ -54,7 +63,19 @@ internal sealed class FactorBook
     /// <summary>The terms of each asset of the book.</summary>
     public AssetTerms[] Terms { get; }
 
-    /// <summary>The attackers' loan, if there is an attack asset, and then the accounts, largest first.</summary>
+    /// <summary>The reserves that lend.</summary>
+    public ReserveList Reserves { get; }
+
+    /// <summary>The factor by which the amounts of the files are multiplied.</summary>
+    public double Scale { get; }
+
+    /// <summary>The loans on offer to attackers, or null without an attack asset.</summary>
+    public CreditLine? AttackLine { get; }
+
+    /// <summary>The loans on offer to the locked-in depositors of each material collateral.</summary>
+    public CreditLine[] ExitLines { get; }
+
+    /// <summary>The attackers' loan, if any, then the accounts, largest first, and then the exit loans.</summary>
     public BookRow[] Rows { get; }
 
     /// <summary>
@@ -69,8 +90,8 @@ internal sealed class FactorBook
     /// <summary>The room under the debt caps of all modes that are open to attackers. It may be infinite.</summary>
     public double AttackDebtCap { get; }
 
-    /// <summary>The index of the factor with the most debt.</summary>
-    public int MainDebtFactor { get; }
+    /// <summary>The index of the asset with the most debt.</summary>
+    public int MainDebtAsset { get; }
 
     /// <summary>The debt of the rows whose health factor is below 1 at the book's prices.</summary>
     public double LiquidatableDebt { get; }
@@ -79,7 +100,7 @@ internal sealed class FactorBook
     public double CapitalEfficiency { get; }
 
     /// <summary>Returns the initial cash of an asset's reserve in dollars, which is infinite without a limit.</summary>
-    public double GetCash(int asset) => Terms[asset].Cash * _scale;
+    public double GetCash(int asset) => Terms[asset].Cash * Scale;
 
     /// <summary>Returns the factor of an asset.</summary>
     public int GetFactor(int asset) => _factorOfAsset[asset];
@@ -104,9 +125,9 @@ internal sealed class FactorBook
         ? [row with { Group = RowGroup.Unresponsive }, row with { Group = RowGroup.Responsive }]
         : [row];
 
-    private double GetValue(Holding holding) => holding.Supplied * _book.Assets[holding.Asset].Price * _scale;
+    private double GetValue(Holding holding) => holding.Supplied * _book.Assets[holding.Asset].Price * Scale;
 
-    private double GetDebt(Holding holding) => holding.Borrowed * _book.Assets[holding.Asset].Price * _scale;
+    private double GetDebt(Holding holding) => holding.Borrowed * _book.Assets[holding.Asset].Price * Scale;
 
     /// <summary>
     /// Returns true if liquidators can seize a holding. A campaign's terms can make an asset collateral, but lowering
@@ -156,25 +177,62 @@ internal sealed class FactorBook
         };
     }
 
-    /// <summary>Creates a row of one dollar of collateral and of debt, so that its shares are amounts.</summary>
-    private BookRow CreateAttackerRow()
+    private static Holding OnOwnTerms(int asset) => new(asset, Supplied: 0, Borrowed: 0, Threshold: null, Bonus: null);
+
+    /// <summary>Adds a row of one dollar of collateral and of each debt, so that its shares are amounts.</summary>
+    private CreditLine AddLine(List<BookRow> rows, Holding terms, LoanOffer[] offers)
     {
-        var holding = ListAttackerTerms().MaxBy(h => Terms[AttackAsset].GetLoanToValue(h.Threshold, _borrowGap));
-        var collateral = CreateLeg(holding, collateral: 1, debt: 0);
-        var legs = FactorLeg.Merge([collateral, new FactorLeg(MainDebtFactor, Collateral: 0, Debt: 1)]);
-        return new BookRow(legs, [ToAssetLeg(holding, collateral)], Accounts: 1);
+        var collateral = CreateLeg(terms, collateral: 1, debt: 0);
+        var legs = offers.Select(offer => new FactorLeg(GetFactor(offer.Asset), Collateral: 0, Debt: 1));
+        var debts = offers.Select(offer => new AssetLeg(offer.Asset, Supplied: 0, Borrowed: 1));
+        AssetLeg[] assets = [ToAssetLeg(terms, collateral), .. debts];
+        rows.Add(new BookRow(FactorLeg.Merge(legs.Prepend(collateral)), assets, Accounts: 1) { IsCreditLine = true });
+        return new CreditLine(rows.Count - 1, terms.Asset, offers);
     }
 
-    /// <summary>Lists the terms on which attackers can pledge: the asset's own, and those of each mode.</summary>
-    private IEnumerable<Holding> ListAttackerTerms()
+    /// <summary>Adds the line of attackers, who can open an account in every mode.</summary>
+    private CreditLine AddAttackLine(List<BookRow> rows)
     {
-        var own = new Holding(AttackAsset, Supplied: 0, Borrowed: 0, Threshold: null, Bonus: null);
+        var own = OnOwnTerms(AttackAsset);
+        var inModes =
+            from mode in Reserves.Configured.GetOpenModes(AttackAsset)
+            where mode.Name != BookReserves.OwnTerms && BookReserves.GetDebtRoom(mode) > 0
+            let terms = own with { Threshold = mode.Threshold, Bonus = mode.Bonus }
+            from offer in ListOffers(terms, mode)
+            select (Terms: terms, Offer: offer);
+        var all = ListOffers(own, mode: null).Select(offer => (Terms: own, Offer: offer)).Concat(inModes);
 
-        // Without a list of modes, the positions show which other terms exist.
-        var others = _book.Modes.Count > 0
-            ? GetAttackerModes().Select(mode => own with { Threshold = mode.Threshold, Bonus = mode.Bonus })
-            : _book.Unmerge().Accounts.SelectMany(account => account.Holdings).Where(h => h.Asset == AttackAsset);
-        return others.Prepend(own);
+        // A loan that follows the price of its collateral gains nothing from a wrong price, so it comes last.
+        var ranked = all.OrderBy(loan => GetFactor(loan.Offer.Asset) == GetFactor(AttackAsset))
+            .ThenByDescending(loan => loan.Offer.LoanToValue)
+            .ThenByDescending(loan => Sum.Assets[loan.Offer.Asset].Borrowed);
+        var best = ranked.DistinctBy(loan => loan.Offer.Asset).ToList();
+        var highest = best.Count > 0 ? best.MaxBy(loan => loan.Offer.LoanToValue).Terms : own;
+        return AddLine(rows, highest, [.. best.Select(loan => loan.Offer)]);
+    }
+
+    private CreditLine[] AddExitLines(List<BookRow> rows)
+    {
+        var lines = new List<CreditLine>();
+        foreach (var terms in Reserves.Material.Where(asset => Terms[asset].Cash < Quantity.None).Select(OnOwnTerms))
+        {
+            var offers = ListOffers(terms, mode: null).Where(o => Reserves.Material.Contains(o.Asset)).ToArray();
+            if (offers.Length > 0)
+            {
+                lines.Add(AddLine(rows, terms, offers));
+            }
+        }
+
+        return [.. lines];
+    }
+
+    /// <summary>Lists the other assets that a collateral can borrow in a mode, or else on its own terms.</summary>
+    private IEnumerable<LoanOffer> ListOffers(Holding pledge, BookMode? mode)
+    {
+        var limit = Math.Min(Terms[pledge.Asset].GetLoanToValue(pledge.Threshold, _borrowGap), mode?.LoanToValue ?? 1);
+        var assets = mode?.Borrowable ?? Reserves.Configured.All.Where(r => r.IsBorrowable).Select(r => r.Index);
+        return assets.Where(asset => limit > 0 && asset != pledge.Asset && Reserves.IsOffered(asset))
+            .Select(asset => new LoanOffer(asset, limit));
     }
 
     private IEnumerable<BookMode> GetAttackerModes() => Terms[AttackAsset].Modes

@@ -8,8 +8,6 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Time without a liquidation that ends a cascade, in seconds (assumed).</summary>
     private const double CascadeGap = 600;
 
-    private readonly double _externalRate = p.ExternalRate;
-    private readonly double _rateElasticity = p.RateElasticity;
     private readonly double _initialDebt = p.Borrowers.Debt;
 
     public LoanPool LoanPool { get; } = new(p.LoanPool, rules, p.Borrowers.Debt);
@@ -124,34 +122,16 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Returns the paths on which the chain produces blocks and the protocol is not paused.</summary>
     public abstract Mask IsUp(int i);
 
-    /// <summary>Returns the debt in excess of its collateral at market prices, in units of debt.</summary>
-    public abstract Vec ShortfallAtMarket(int i);
-
     /// <summary>Realises a loss, given in units of debt.</summary>
     public void RealiseLoss(Vec loss, int i)
     {
         var debtUnitPrice = DebtUnitPrice(i);
         LoanPool.BadDebtRealised[i] += loss * debtUnitPrice;
-        LoanPool.AllocateLoss(loss, debtUnitPrice, CollateralPriceRatio(i), i);
+        AllocateLoss(loss, i);
     }
 
-    /// <summary>Returns the market price of the collateral divided by its initial value.</summary>
-    protected abstract Vec CollateralPriceRatio(int i);
-
-    /// <summary>Adds the interest on retained bad debt to that debt, and returns it in dollars.</summary>
-    protected Vec AccrueBadDebt(Vec growth, int i)
-    {
-        var interest = LoanPool.GetRetainedDebt(i) * growth;
-        if ((interest > 0).None)
-        {
-            return 0;
-        }
-
-        var dollars = interest * DebtUnitPrice(i);
-        LoanPool.Uncovered[i] += interest;
-        LoanPool.BadDebtRealised[i] += dollars;
-        return dollars;
-    }
+    /// <summary>Divides a loss, given in units of debt, among the funds and the depositors.</summary>
+    protected abstract void AllocateLoss(Vec loss, int i);
 
     /// <summary>Resets the measures of a single tick.</summary>
     protected void ResetMeasures(int i)
@@ -162,22 +142,6 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         BonusPaid[i] = 0;
         LateLiquidations[i] = 0;
         FalseLiquidations[i] = 0;
-    }
-
-    /// <summary>Returns the debt that borrowers add in response to the rate. It is negative if they repay.</summary>
-    protected Vec GetRateResponse(in Tick tick, Vec borrowed, Vec lendable, Mask isPriceAccepted, int i)
-    {
-        var excessRate = LoanPool.BorrowRate[i] - _externalRate;
-        var change = Vec.Max(-_rateElasticity * tick.Years * excessRate * borrowed, -borrowed);
-        return Vec.Where(!(change > 0) | isPriceAccepted, Vec.Min(change, lendable));
-    }
-
-    /// <summary>Pays a loan to attackers, given in units of debt with their dollar price.</summary>
-    protected void PayAttackers(Vec lent, Vec unitPrice, int i)
-    {
-        AttackBorrowed[i] = lent * unitPrice;
-        LoanPool.Cash[i] -= lent;
-        LoanPool.UsdOut[i] += lent;
     }
 
     /// <summary>Publishes the losses so far and the utilisation, given the total debt in units of debt.</summary>
@@ -210,6 +174,6 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
         RecordPeak(UnrealisedBadDebt[i], i);
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / _initialDebt;
-        LoanPool.AllocateLoss(loss, debtUnitPrice, CollateralPriceRatio(i), i);
+        AllocateLoss(loss, i);
     }
 }

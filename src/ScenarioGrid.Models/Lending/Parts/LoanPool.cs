@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double initialDebt) : Part
 {
     /// <summary>Utilisation at or above which withdrawals count as blocked.</summary>
-    private const double BlockedUtilisation = 0.995;
+    internal const double BlockedUtilisation = 0.995;
 
     public sealed record Parameters : PartParameters
     {
@@ -36,7 +36,10 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         /// </summary>
         [Bounds(0, 1e12)] public Quantity<Usd> InitialBadDebt { get; init; } = new(0);
 
-        /// <summary>Initial utilisation: debt divided by the sum of debt and cash (assumed).</summary>
+        /// <summary>
+        /// Initial utilisation: debt divided by the sum of debt and cash (assumed). With several assets, it applies to
+        /// the reserves whose cash is not known.
+        /// </summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> InitialUtilisation { get; init; } = new(0.7);
 
         /// <summary>
@@ -140,13 +143,17 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Initial interest rate earned by depositors.</summary>
     public Vec InitialSupplyRate => rules.SupplyRateAt(p.InitialUtilisation, rules.Borrow.At(p.InitialUtilisation));
 
-    public void Start(int i)
+    public void Start(int i) =>
+        Start(initialDebt * (1 / p.InitialUtilisation - 1), initialDebt, p.InitialUtilisation, i);
+
+    /// <summary>Starts the pool with the given balances.</summary>
+    internal void Start(double cash, double debt, double utilisation, int i)
     {
-        Cash[i] = initialDebt * (1 / p.InitialUtilisation - 1);
-        Deposits[i] = rules.MintsBorrowedToken ? initialDebt : Cash[i] + initialDebt;
+        Cash[i] = cash;
+        Deposits[i] = rules.MintsBorrowedToken ? debt : cash + debt;
         Waterfall.Fund[i] = p.InitialInsuranceFund;
         Insurance[i] = p.InitialInsuranceFund;
-        Utilisation[i] = p.InitialUtilisation;
+        Utilisation[i] = utilisation;
         if (p.InitialBadDebt > 0)
         {
             StartWithLoss(p.InitialBadDebt, i);
@@ -202,6 +209,14 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         Cash[i] += amount;
         UsdIn[i] += amount;
+    }
+
+    /// <summary>Records a payment to the pool, or from it if the amount is negative.</summary>
+    internal void AddCash(Vec amount, int i)
+    {
+        Cash[i] = Vec.Max(Cash[i] + amount, 0);
+        UsdIn[i] += Vec.Max(amount, 0);
+        UsdOut[i] += Vec.Max(-amount, 0);
     }
 
     /// <summary>

@@ -70,6 +70,7 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// Returns the supply rate. Without a separate curve, it is the interest paid by borrowers, spread over all
     /// deposits, less the reserve factor.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec SupplyRateAt(Vec utilisation, Vec borrowRate) =>
         Supply?.At(utilisation) ?? borrowRate * utilisation * (1 - ReserveFactor);
 }

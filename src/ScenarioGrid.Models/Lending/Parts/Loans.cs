@@ -458,11 +458,13 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     public Vec Shortfall(Vec price, int i) =>
         Borrowers.AddShortfall(Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * price, 0), price, i);
 
-    public override Vec ShortfallAtMarket(int i) => Shortfall(MarketPrice(i) / DebtUnitPrice(i), i);
+    /// <summary>Returns the debt in excess of its collateral at market prices, in units of debt.</summary>
+    public Vec ShortfallAtMarket(int i) => Shortfall(MarketPrice(i) / DebtUnitPrice(i), i);
 
     public override Mask IsUp(int i) => Liquidators.Keepers.IsOpen(i);
 
-    protected override Vec CollateralPriceRatio(int i) => MarketPrice(i) / InitialPrice[i];
+    protected override void AllocateLoss(Vec loss, int i) =>
+        LoanPool.AllocateLoss(loss, DebtUnitPrice(i), MarketPrice(i) / InitialPrice[i], i);
 
     /// <summary>Ends a tick and publishes the market's measures.</summary>
     /// <remarks>
@@ -509,5 +511,32 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         AttackBadDebt[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
         RecordUnrealisedLoss(Shortfall(salePrice, i) + inventoryLoss, i);
         Liquidators.MarkToMarket(value, i);
+    }
+
+    /// <summary>Adds the interest on retained bad debt to that debt.</summary>
+    private void AccrueBadDebt(Vec growth, int i)
+    {
+        var interest = LoanPool.GetRetainedDebt(i) * growth;
+        if ((interest > 0).Any)
+        {
+            LoanPool.Uncovered[i] += interest;
+            LoanPool.BadDebtRealised[i] += interest * DebtUnitPrice(i);
+        }
+    }
+
+    /// <summary>Returns the debt that borrowers add in response to the rate. It is negative if they repay.</summary>
+    private Vec GetRateResponse(in Tick tick, Vec borrowed, Vec lendable, Mask isPriceAccepted, int i)
+    {
+        var excessRate = LoanPool.BorrowRate[i] - _p.ExternalRate.Value;
+        var change = Vec.Max(-_p.RateElasticity.Value * tick.Years * excessRate * borrowed, -borrowed);
+        return Vec.Where(!(change > 0) | isPriceAccepted, Vec.Min(change, lendable));
+    }
+
+    /// <summary>Pays a loan to attackers, given in units of debt with their dollar price.</summary>
+    private void PayAttackers(Vec lent, Vec unitPrice, int i)
+    {
+        AttackBorrowed[i] = lent * unitPrice;
+        LoanPool.Cash[i] -= lent;
+        LoanPool.UsdOut[i] += lent;
     }
 }

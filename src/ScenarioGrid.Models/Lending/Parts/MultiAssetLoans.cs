@@ -9,13 +9,12 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </summary>
 /// <remarks>
 /// <para>
-/// All borrowed assets share one pool, with one utilisation and one interest rate. The pool's unit is the basket of the
-/// initial debts that was worth one dollar at the start. Dollar outputs use current market prices.
+/// Each asset has a reserve of its own. The lender's funds and total losses are in units of debt. One unit is the
+/// basket of the initial debts that was worth one dollar at the start. Dollar outputs use current market prices.
 /// </para>
 /// <para>
 /// An account is frozen while the contract rejects the price of any of its assets.
-/// Attackers pledge the asset under attackAsset, at the highest LTV of any mode. Their loan follows the factor that
-/// has the most debt.
+/// Attackers pledge the asset under attackAsset. They borrow each asset at the highest LTV of any mode that lends it.
 /// </para>
 /// </remarks>
 internal sealed class MultiAssetLoans : LoanMarket
@@ -33,6 +32,7 @@ internal sealed class MultiAssetLoans : LoanMarket
     private readonly PathLeg[] _initialLegs;
     private readonly bool _takesWeakest;
     private readonly bool _borrowersTrade;
+    private readonly ReserveInterest _interest;
 
     /// <summary>For each liquidatable row, the paths on which its owners have yet to act after keepers.</summary>
     private readonly Mask[] _hasLateBorrowers;
@@ -42,10 +42,13 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     /// <summary>Creates the loans of a book.</summary>
     /// <param name="p">Parameters.</param>
+    /// <param name="depositors">The behaviour of depositors.</param>
     /// <param name="rules">The protocol's interest rates.</param>
     /// <param name="book">The book under the protocol's terms.</param>
     /// <param name="isDivisible">Returns true for a row whose assets can be liquidated separately.</param>
-    public MultiAssetLoans(Loans.Parameters p, LoanRules rules, FactorBook book, Predicate<BookRow> isDivisible)
+    public MultiAssetLoans(
+        Loans.Parameters p, Depositors.Parameters depositors, LoanRules rules, FactorBook book,
+        Predicate<BookRow> isDivisible)
         : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
     {
         _p = p;
@@ -59,12 +62,17 @@ internal sealed class MultiAssetLoans : LoanMarket
         KeeperBidding = new KeeperBidding(p.Liquidators);
         PriceFactors = new PriceFactors(book, p.PriceCheck);
         AssetCaps = new AssetCaps(book, Caps);
-        AssetCash = new AssetCash(book, LoanPool);
-        RowHoldings = new RowHoldings(book, isDivisible);
-        BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetCash);
+        var setups = book.Reserves.CreateSetups(book, rules, p.LoanPool.InitialUtilisation);
+        AssetReserves = new AssetReserves(book.Reserves, setups, LoanPool, Caps);
+        Losses = new ReserveLosses(AssetReserves, PriceFactors, this);
+        _interest = new ReserveInterest(p, AssetReserves, Losses, PriceFactors, LoanPool);
+        RowHoldings = new RowHoldings(book, AssetReserves, isDivisible);
+        BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetReserves);
         ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);
         RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
-        RowShortfalls = new RowShortfalls(book, BookRows, PriceFactors);
+        RowShortfalls = new RowShortfalls(book, BookRows, PriceFactors, RowHoldings, AssetReserves);
+        CreditLines = new CreditLines(this);
+        ReserveRuns = new ReserveRuns(depositors, this);
     }
 
     /// <summary>The book under the protocol's terms.</summary>
@@ -76,7 +84,13 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     public AssetCaps AssetCaps { get; }
 
-    public AssetCash AssetCash { get; }
+    public AssetReserves AssetReserves { get; }
+
+    public ReserveRuns ReserveRuns { get; }
+
+    public ReserveLosses Losses { get; }
+
+    public CreditLines CreditLines { get; }
 
     public RowHoldings RowHoldings { get; }
 
@@ -94,14 +108,13 @@ internal sealed class MultiAssetLoans : LoanMarket
     /// <summary>Market price of the basket of initial collateral that was worth one dollar at the start.</summary>
     public Lane<Number> CollateralBasketPrice { get; } = Lane.State<Number>(1);
 
-    /// <summary>Debt of accounts and attackers at the book's prices, at the end of the latest tick.</summary>
-    public Lane<Usd> TotalDebt { get; } = Lane.State<Usd>();
-
     public override Vec DebtUnitPrice(int i) => DebtBasketPrice[i];
 
     public override Mask IsUp(int i) => KeeperBidding.Keepers.IsOpen(i);
 
-    public override Vec ShortfallAtMarket(int i) => RowShortfalls.SumAllRows(i) / DebtBasketPrice[i];
+    /// <summary>Returns the amount that the lender as a whole can lend, at the book's prices.</summary>
+    public Vec GetRoom(int i) => Vec.Where(
+        !IsLendingSuspended, Caps.GetLendable(LoanPool.Cash[i], _p.Caps.BorrowCap.IsNone ? 0 : GetTotalDebt(i), i));
 
     public void Start(in Tick tick, int i)
     {
@@ -110,13 +123,14 @@ internal sealed class MultiAssetLoans : LoanMarket
         BookRows.Start(i);
         RowBorrowers.Start(tick, i);
         AssetCaps.Start(i);
-        LoanPool.Start(i);
+        AssetReserves.Start(i);
         PriceFactors.AttributeInitialLoss(LoanPool.BadDebtRealised[i], i);
-        AssetCash.Start(i);
+        Losses.Start(i);
         KeeperBidding.Start(i);
         LiquidatableAtStart[i] = Book.LiquidatableDebt;
         UpdateBasketPrices(i);
         PublishBalances(isOpen: true, i);
+        AssetReserves.Publish(i);
     }
 
     /// <summary>Returns the factors whose starting prices contradict each other.</summary>
@@ -143,32 +157,23 @@ internal sealed class MultiAssetLoans : LoanMarket
         UpdateBasketPrices(i);
     }
 
-    /// <summary>Accrues interest and lends to attackers. A complete scan of the rows must follow.</summary>
-    public void Begin(in Tick tick, int i)
+    /// <summary>Accrues interest, pays depositors and lends. A complete scan of the rows must follow.</summary>
+    /// <inheritdoc cref="Depositors.ProcessFlows" path="/remarks"/>
+    public void Begin(in Tick tick, Vec inventoryLoss, int i)
     {
         ResetMeasures(i);
         KeeperBidding.Keepers.GasUsed[i] = 0;
         RowBorrowers.Defended[i] = 0;
 
-        var debt = TotalDebt[i];
-        var growth = LoanPool.Accrue(debt, tick.Seconds, i);
-        var lostInterest = AccrueBadDebt(growth, i);
-        if ((lostInterest > 0).Any)
+        Losses.BeginTick(i);
+        var debtChange = _interest.Accrue(tick, Vec.Where(PriceFactors.PriceAccepted[i], GetRoom(i)), IsUp(i), i);
+        ReserveRuns.ProcessFlows(tick, inventoryLoss, i);
+        if (Book.AttackLine is { } line && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
         {
-            PriceFactors.AttributeInterest(lostInterest, i);
+            CreditLines.LendToAttackers(line, i);
         }
 
-        var response = GetRateResponse(tick, debt, GetLendable(debt, i), PriceFactors.PriceAccepted[i], i);
-        var change = Vec.Where(IsUp(i), Vec.Max(response, -0.5 * debt));
-        var debtGrowth = 1 + growth + Vec.Where(debt > 0, change / debt);
-        BookRows.DebtIndex[i] *= debtGrowth;
-        LoanPool.BeginTick(change, DebtBasketPrice[i], i);
-        if (Book.AttackAsset >= 0 && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
-        {
-            LendToAttacker(i);
-        }
-
-        ReviewSchedule.Advance(PriceFactors.GetMoves(), debtGrowth, i);
+        ReviewSchedule.Advance(PriceFactors.GetMoves(), debtChange, i);
         RowShortfalls.BeginScan();
     }
 
@@ -320,7 +325,7 @@ internal sealed class MultiAssetLoans : LoanMarket
     /// <param name="share">The share of the accounts.</param>
     /// <param name="closed">The collateral that is seized and the debt that is closed.</param>
     /// <param name="selection">The assets that the legs of <paramref name="closed"/> consist of.</param>
-    /// <param name="badDebt">The part of the closed debt that is lost, in dollars.</param>
+    /// <param name="badDebt">The part of the closed debt that is lost, in dollars. Its assets must be pending.</param>
     /// <param name="i">Index of the vector of paths.</param>
     public void RecordLiquidation(
         ref RowPosition position, Vec share, in Exchange closed, HoldingSelection selection, Vec badDebt, int i)
@@ -347,7 +352,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         RealiseLoss(badDebt / DebtBasketPrice[i], i);
     }
 
-    /// <summary>Lets keepers carry out an exchange, and credits the pool with their payment.</summary>
+    /// <summary>Lets keepers carry out an exchange at the venues.</summary>
     /// <param name="scan">The scan, with keepers' capital.</param>
     /// <param name="exchange">The collateral that keepers receive and the borrowed tokens that they pay.</param>
     /// <param name="gas">Their gas cost in dollars.</param>
@@ -357,10 +362,6 @@ internal sealed class MultiAssetLoans : LoanMarket
         var paid = exchange.Debt * PriceFactors.GetMarketValues(exchange.Legs, i).Debt;
         scan.Capital = Vec.Max(scan.Capital - paid, 0);
         PriceFactors.TradeForKeepers(exchange, paid * _p.Liquidators.FlashFee + gas, i);
-        foreach (var leg in exchange.Legs)
-        {
-            LoanPool.Receive(exchange.Debt * leg.Debt, i);
-        }
     }
 
     /// <summary>Ends a tick, sends its orders and publishes the market's measures.</summary>
@@ -372,17 +373,19 @@ internal sealed class MultiAssetLoans : LoanMarket
     {
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
-        PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i), i);
+        PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
         RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
+        AssetReserves.Publish(i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
         }
 
         LoanPool.PublishCover(DebtBasketPrice[i], CollateralBasketPrice[i], i);
+        AssetReserves.PublishHaircuts(i);
     }
 
-    protected override Vec CollateralPriceRatio(int i) => CollateralBasketPrice[i];
+    protected override void AllocateLoss(Vec loss, int i) => Losses.Allocate(loss, CollateralBasketPrice[i], i);
 
     private void FinishRow(in RowPosition position, int i)
     {
@@ -404,14 +407,11 @@ internal sealed class MultiAssetLoans : LoanMarket
         var debt = Vec.Zero;
         for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
         {
-            debt += PriceFactors.Balances[factor].ScaledDebt[i];
+            debt += PriceFactors.Balances[factor].Owed[i];
         }
 
-        return Vec.Max(debt, 0) * BookRows.DebtIndex[i];
+        return Vec.Max(debt, 0);
     }
-
-    private Vec GetLendable(Vec debt, int i) =>
-        Vec.Where(!IsLendingSuspended, AssetCaps.GetLendable(LoanPool.Cash[i], debt, BookRows.DebtIndex[i], i));
 
     /// <summary>Returns the multiple of a row's initial collateral that the supply caps allow it to add.</summary>
     private Vec GetMaxDeposit(BookRow row, int i)
@@ -434,43 +434,9 @@ internal sealed class MultiAssetLoans : LoanMarket
             return;
         }
 
-        var unitDebt = PathLeg.SumDebt(position.Legs);
         var maxDeposit = _p.Caps.BlocksTopUps || AssetCaps.BlocksTopUps(row) ? 0 : GetMaxDeposit(row, i);
-        var maxLoan = GetLendable(GetTotalDebt(i), i) / unitDebt;
-        maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);
-        var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * unitDebt;
-        LoanPool.Receive(RowBorrowers.Defend(ref position, acts, maxDeposit, i) * unitDebt, i);
-
-        // Loans that use all the cash can exceed it by a rounding error.
-        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] - borrowed, 0);
-        LoanPool.UsdOut[i] += borrowed;
-    }
-
-    /// <summary>Returns what the debt caps of their modes still let attackers borrow, at the book's prices.</summary>
-    private Vec GetAttackerRoom(int i) =>
-        Vec.Max(Book.AttackDebtCap - BookRows.ScaledDebtShare[0, i] * BookRows.DebtIndex[i], 0);
-
-    /// <summary>Accepts attackers' collateral and lends as much as it supports at the oracle prices.</summary>
-    private void LendToAttacker(int i)
-    {
-        var position = default(RowPosition);
-        BookRows.Load(ref position, 0, i);
-        var row = position.Row;
-        var factor = Book.GetFactor(Book.AttackAsset);
-        var pledged = Vec.Max(AttackCollateral[i], 0) / PriceFactors.Markets[factor].TokensPerUnit[i];
-        var limit = (position.CollateralShare + pledged) * position.UnitValue * row.Total.BorrowLimit;
-        var debtPrice = PriceFactors.MarketRatio[Book.MainDebtFactor, i];
-
-        // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
-        var headroom = Vec.Max(limit - position.Debt, pledged * position.UnitValue * row.Total.BorrowLimit);
-        var maxLoan = Vec.Min(headroom / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
-        maxLoan = Vec.Min(maxLoan, GetAttackerRoom(i));
-        var isOpen = IsUp(i) & PriceFactors.AreAccepted(position.Legs, i);
-        var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
-        BookRows.Change(ref position, pledged, lent, i);
-        ReviewSchedule.MakeDue(0, (pledged > 0) | (lent > 0), i);
-        PriceFactors.RecordDeposit(position.Legs, pledged, i);
-        PayAttackers(lent, debtPrice, i);
+        RowBorrowers.Releverage(ref position, acts, maxDeposit, GetRoom(i) / PathLeg.SumDebt(position.Legs), i);
+        RowBorrowers.Defend(ref position, acts, maxDeposit, i);
     }
 
     /// <summary>Publishes the debt, the collateral and the terms on offer, and returns the debt in units.</summary>
@@ -479,37 +445,34 @@ internal sealed class MultiAssetLoans : LoanMarket
         var factors = PriceFactors;
         var pledged = Vec.Zero;
         var collateralValue = Vec.Zero;
-        var scaledDebt = Vec.Zero;
+        var debt = Vec.Zero;
         var debtValue = Vec.Zero;
         for (var factor = 0; factor < factors.Balances.Count; factor++)
         {
             var balance = factors.Balances[factor];
             var ratio = factors.MarketRatio[factor, i];
             pledged += balance.Pledged[i];
-            scaledDebt += balance.ScaledDebt[i];
+            debt += balance.Owed[i];
             collateralValue += balance.Pledged[i] * ratio;
-            debtValue += balance.ScaledDebt[i] * ratio;
+            debtValue += balance.Owed[i] * ratio;
         }
 
-        var debt = Vec.Max(scaledDebt, 0) * BookRows.DebtIndex[i];
-        TotalDebt[i] = debt;
-        Debt[i] = Vec.Max(debtValue, 0) * BookRows.DebtIndex[i];
+        Debt[i] = Vec.Max(debtValue, 0);
         CollateralMeasures.PublishValue(Vec.Max(collateralValue, 0), Debt[i], i);
         CapitalEfficiency[i] = Vec.Where(isOpen & factors.PriceAccepted[i], Book.CapitalEfficiency);
-        Caps.Publish(pledged, startPrice: 1, GetLendable(debt, i) * DebtBasketPrice[i], i);
+        Caps.Publish(pledged, startPrice: 1, lendable: 0, i);
         CollateralMeasures.OraclePremiumRatio[i] = Vec.Where(isOpen, factors.HighestPremiumRatio[i]);
         BorrowLimit[i] = CapitalEfficiency[i];
-        if (Book.AttackAsset >= 0)
+        if (Book.AttackLine is { } line)
         {
-            var row = Book.Rows[0];
-            var tokensPerUnit = factors.Markets[Book.GetFactor(Book.AttackAsset)].TokensPerUnit[i];
-            var isAccepted = factors.AreAccepted(RowHoldings.GetLegs(0, i), i);
-            BorrowLimit[i] = Vec.Where(isOpen & isAccepted, row.Total.BorrowLimit);
-            Caps.SupplyRoom[i] = GetMaxDeposit(row, i) * tokensPerUnit;
-            Caps.Lendable[i] = Vec.Min(Caps.Lendable[i], GetAttackerRoom(i) * DebtBasketPrice[i]);
+            var tokensPerUnit = factors.Markets[Book.GetFactor(line.Collateral)].TokensPerUnit[i];
+            var (loanToValue, dollars) = CreditLines.GetAttackTerms(line, i);
+            BorrowLimit[i] = Vec.Where(isOpen, loanToValue);
+            Caps.SupplyRoom[i] = GetMaxDeposit(Book.Rows[line.Row], i) * tokensPerUnit;
+            Caps.Lendable[i] = dollars;
         }
 
-        return debt;
+        return Vec.Max(debt, 0);
     }
 
     /// <summary>Values open positions at the end of the run, with their collateral at the sale price.</summary>
@@ -523,7 +486,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         var loss = Vec.Zero;
         for (var row = 0; row < Book.Rows.Length; row++)
         {
-            var shortfall = BookRows.GetShortfall(row, _collateralRatios, i);
+            var shortfall = BookRows.GetShortfall(row, _collateralRatios, i, Losses.Pending);
             if ((shortfall > 0).Any)
             {
                 loss += shortfall;
@@ -532,6 +495,7 @@ internal sealed class MultiAssetLoans : LoanMarket
             }
         }
 
+        Losses.Pending[Book.MainDebtAsset] += inventoryLoss;
         RecordUnrealisedLoss(loss / DebtBasketPrice[i] + inventoryLoss, i);
     }
 }

@@ -133,13 +133,16 @@ internal sealed class PriceFactors : Part
         HighestPremiumRatio[i] = highestPremium;
     }
 
+    /// <summary>Returns the paths on which the contract accepts the price of a factor.</summary>
+    public Mask IsAccepted(int factor, int i) => factor == _dollar ? true : Markets[factor].PriceCheck.IsAccepted(i);
+
     /// <summary>Returns the paths on which the contract accepts the price of every factor of a row.</summary>
     public Mask AreAccepted(PathLeg[] legs, int i)
     {
         Mask isAccepted = true;
         foreach (ref readonly var leg in legs.AsSpan())
         {
-            isAccepted &= leg.Factor == _dollar ? true : Markets[leg.Factor].PriceCheck.IsAccepted(i);
+            isAccepted &= IsAccepted(leg.Factor, i);
         }
 
         return isAccepted;
@@ -367,6 +370,14 @@ internal sealed class PriceFactors : Part
         {
             Balances[leg.Factor].BaseIn[i] += multiple * leg.Collateral;
         }
+    }
+
+    /// <summary>Adds collateral of one factor that comes from outside the venues.</summary>
+    public void Pledge(int factor, Vec amount, int i)
+    {
+        _mayHaveActivity = true;
+        Balances[factor].BaseIn[i] += amount;
+        Balances[factor].Pledged[i] += amount;
     }
 
     /// <summary>Attributes liquidated debt and bad debt, both in dollars, to the factors of a row.</summary>

@@ -9,28 +9,18 @@ internal sealed record ReserveTerms
     /// <summary>True if the asset is lent outside modes.</summary>
     public bool Borrowable { get; init; }
 
-    /// <summary>Borrow rate at utilisation 0. It changes the exact figures, but not the simulation.</summary>
+    /// <summary>Borrow rate at utilisation 0.</summary>
     public double RateBase { get; init; }
 
-    /// <summary>
-    /// Utilisation above which the borrow rate rises steeply (optimal usage). It changes the exact figures, but not the
-    /// simulation.
-    /// </summary>
+    /// <summary>Utilisation above which the borrow rate rises steeply (optimal usage).</summary>
     public double RateKink { get; init; }
 
-    /// <summary>
-    /// Increase in the borrow rate up to the kink (slope1). It changes the exact figures, but not the simulation.
-    /// </summary>
+    /// <summary>Increase in the borrow rate up to the kink (slope1).</summary>
     public double RateSlope { get; init; }
 
-    /// <summary>
-    /// Increase in the borrow rate from the kink to utilisation 1 (slope2). It changes the exact figures, but not the
-    /// simulation.
-    /// </summary>
+    /// <summary>Increase in the borrow rate from the kink to utilisation 1 (slope2).</summary>
     public double RateSlopeHigh { get; init; }
 
-    /// <summary>
-    /// Share of the interest that the protocol keeps. It changes the exact figures, but not the simulation.
-    /// </summary>
+    /// <summary>Share of the interest that the protocol keeps.</summary>
     public double ReserveFactor { get; init; }
 }

@@ -4,11 +4,11 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <remarks>
 /// <para>
 /// Rows are classified by the factors of their collateral and of their debt. m_f is a factor's oracle price divided by
-/// that of the previous tick, and g is the growth factor of debts. The trigger of a row is 1, or the health factor at
-/// which its owner acts:
+/// that of the previous tick, and g is the largest relative change of a debt. The trigger of a row is 1, or the health
+/// factor at which its owner acts:
 /// </para>
 /// <code>
-/// decline of a class   T += max(m_f of its debts) / min(m_f of its collaterals) - 1 + 2 * abs(g - 1)
+/// decline of a class   T += max(m_f of its debts) / min(m_f of its collaterals) - 1 + 2 * g
 /// next review          when T has grown by 1 - trigger / health factor
 /// </code>
 /// <para>
@@ -66,11 +66,11 @@ internal sealed class ReviewSchedule : Part
 
     /// <summary>Records a tick's changes, and starts a scan that must visit every due row.</summary>
     /// <param name="moves">Each factor's oracle price divided by that of the previous tick.</param>
-    /// <param name="debtGrowth">The growth factor of debts, which is at least one half.</param>
+    /// <param name="debtChange">The largest relative change of a debt. No debt falls by more than half.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    public void Advance(ReadOnlySpan<Vec> moves, Vec debtGrowth, int i)
+    public void Advance(ReadOnlySpan<Vec> moves, Vec debtChange, int i)
     {
-        var offset = 2 * Vec.Abs(debtGrowth - 1) - 1;
+        var offset = 2 * debtChange - 1;
         _dueClasses = 0;
         for (var index = 0; index < _classes.Length; index++)
         {

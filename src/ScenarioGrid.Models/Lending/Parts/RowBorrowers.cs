@@ -49,10 +49,9 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         for (var index = 0; index < book.Rows.Length; index++)
         {
             var row = book.Rows[index];
-            var isAttacker = index == 0 && book.AttackAsset >= 0;
-            if (_isPassive || isAttacker)
+            if (_isPassive || row.IsCreditLine)
             {
-                rows.StartRow(index, isAttacker ? 0 : 1, i);
+                rows.StartRow(index, 1, i);
                 continue;
             }
 
@@ -103,8 +102,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
     /// <param name="acts">The paths on which its owners act.</param>
     /// <param name="maxDeposit">The multiple of its initial collateral that the supply caps allow it to add.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    /// <returns>The multiple of its initial debt that it repaid.</returns>
-    public Vec Defend(ref RowPosition position, Mask acts, Vec maxDeposit, int i)
+    public void Defend(ref RowPosition position, Mask acts, Vec maxDeposit, int i)
     {
         var legs = position.Legs;
         var (unitValue, unitDebt) = factors.GetMarketValues(legs, i);
@@ -112,7 +110,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         acts &= IsWeak(position) & (debtToProceeds < 1) & (position.Limit > 0);
         if (acts.None)
         {
-            return 0;
+            return;
         }
 
         var target = p.GetDefenceTarget(position.Row.ChosenHealth);
@@ -126,7 +124,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
             rows.Change(ref position, added, 0, i);
             factors.RecordDeposit(legs, added, i);
             SpendCash(position.Index, acts, added, unitValue, i);
-            return 0;
+            return;
         }
 
         var saleShare = p.Policy switch
@@ -135,35 +133,37 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
             BorrowerPolicy.Sell => p.SaleShare.Value,
             _ => 1,
         };
-        var repaid = Vec.Zero;
         if (saleShare < 1)
         {
             var affordable = cash / unitDebt;
             var pays = saleShare > 0 ? acts : acts & (position.Value + affordable * position.UnitDebt > position.Debt);
             var needed = gap / (target * position.Debt - saleShare * debtToProceeds * position.Limit);
-            repaid = Vec.Where(pays, Vec.Min((1 - saleShare) * needed * position.DebtShare, affordable));
+            var repaid = Vec.Where(pays, Vec.Min((1 - saleShare) * needed * position.DebtShare, affordable));
             rows.Change(ref position, 0, -repaid, i);
             SpendCash(position.Index, pays, repaid, unitDebt, i);
         }
 
-        return p.Policy == BorrowerPolicy.Repay ? repaid : repaid + Sell(ref position, acts, target, i);
+        if (p.Policy != BorrowerPolicy.Repay)
+        {
+            Sell(ref position, acts, target, i);
+        }
     }
 
     /// <summary>Lets the bot of a strong row borrow and buy more collateral.</summary>
     /// <param name="position">The row.</param>
     /// <param name="acts">The paths on which its bot acts.</param>
     /// <param name="maxDeposit">The multiple of its initial collateral that the supply caps allow it to add.</param>
-    /// <param name="maxLoan">The multiple of its initial debt that the pool can lend.</param>
+    /// <param name="maxLoan">The multiple of its initial debt that the lender's own cap allows.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    /// <returns>The multiple of its initial debt that it borrowed.</returns>
-    public Vec Releverage(ref RowPosition position, Mask acts, Vec maxDeposit, Vec maxLoan, int i)
+    public void Releverage(ref RowPosition position, Mask acts, Vec maxDeposit, Vec maxLoan, int i)
     {
         acts &= IsStrong(position);
         if (acts.None)
         {
-            return 0;
+            return;
         }
 
+        maxLoan = rows.LimitLoan(position, maxLoan, i);
         var row = position.Row;
         var (unitValue, unitDebt) = factors.GetMarketValues(position.Legs, i);
         var boughtPerLoan = unitDebt * (1 - p.BotCost) / unitValue;
@@ -176,7 +176,6 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         var bought = Vec.Where(acts, loan * boughtPerLoan);
         rows.Change(ref position, bought, loan, i);
         factors.TradeForBorrowers(new Exchange(position.Legs, -bought, -loan), i);
-        return loan;
     }
 
     private static int GetRowCount(Borrowers.Parameters p, FactorBook book) =>
@@ -201,8 +200,8 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         IsResponsive[row, i] &= !isExhausted | p.Policy == BorrowerPolicy.Sell;
     }
 
-    /// <summary>Sells collateral to repay debt, and returns the multiple of the initial debt that is repaid.</summary>
-    private Vec Sell(ref RowPosition position, Mask acts, Vec target, int i)
+    /// <summary>Sells collateral to repay debt.</summary>
+    private void Sell(ref RowPosition position, Mask acts, Vec target, int i)
     {
         var legs = position.Legs;
         var (unitValue, unitDebt) = factors.GetMarketValues(legs, i);
@@ -221,7 +220,6 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         rows.Change(ref position, -sale.Collateral, -sale.Debt, i);
         factors.TradeForBorrowers(sale, i);
         Defended[i] += sale.Debt * unitDebt;
-        return sale.Debt;
     }
 
     /// <summary>Returns the sale of <see cref="BorrowerActions.SellToReach"/> for several assets.</summary>

@@ -4,12 +4,13 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <remarks>
 /// Most rows keep their initial composition and need no state. A divisible row can lose its assets one by one, so it
 /// stores the share that is left of each. Amounts are in dollars at the book's prices, for row shares of 1.
+/// Each debt grows with the index of its reserve.
 /// </remarks>
 internal sealed class RowHoldings : Part
 {
     private readonly BookRow[] _rows;
 
-    /// <summary>The legs of each row. Those of a divisible row are valid for the vector that read them last.</summary>
+    /// <summary>The legs of each row. They are valid for the vector that read them last.</summary>
     private readonly PathLeg[][] _legs;
 
     /// <summary>For each divisible row, the index of the leg of each of its assets. Other rows have none.</summary>
@@ -18,16 +19,30 @@ internal sealed class RowHoldings : Part
     /// <summary>For each divisible row, the row of the lanes that belongs to its first asset.</summary>
     private readonly int[] _offsets;
 
+    /// <summary>For each row, its debts in the order of its legs.</summary>
+    private readonly RowDebt[][] _debts;
+
+    private readonly AssetReserves _reserves;
+
     /// <param name="book">The book.</param>
+    /// <param name="reserves">The indices of the debts.</param>
     /// <param name="isDivisible">Returns true for a row whose assets can be liquidated separately.</param>
-    public RowHoldings(FactorBook book, Predicate<BookRow> isDivisible)
+    public RowHoldings(FactorBook book, AssetReserves reserves, Predicate<BookRow> isDivisible)
     {
         int[] FindLegs(BookRow row) => Array.ConvertAll(
             row.Assets, asset => Array.FindIndex(row.Legs, leg => leg.Factor == book.GetFactor(asset.Asset)));
 
+        RowDebt[] FindDebts(BookRow row)
+        {
+            var debts = row.Assets.Zip(FindLegs(row), (held, leg) => new RowDebt(leg, held.Asset, held.Borrowed));
+            return [.. debts.Where(debt => debt.Amount > 0).OrderBy(debt => debt.Leg)];
+        }
+
         _rows = book.Rows;
+        _reserves = reserves;
+        _debts = Array.ConvertAll(_rows, FindDebts);
         _legs = Array.ConvertAll(_rows, row => PathLeg.From(row.Legs));
-        _legOfAsset = Array.ConvertAll(_rows, row => isDivisible(row) ? FindLegs(row) : []);
+        _legOfAsset = Array.ConvertAll(_rows, row => row.IsCreditLine || isDivisible(row) ? FindLegs(row) : []);
         _offsets = new int[_rows.Length];
         var count = 0;
         for (var row = 0; row < _rows.Length; row++)
@@ -54,6 +69,25 @@ internal sealed class RowHoldings : Part
     /// <summary>The selection of all assets on all paths. It must not be changed.</summary>
     internal HoldingSelection All { get; }
 
+    /// <summary>Empties the credit lines.</summary>
+    public void Start(int i)
+    {
+        for (var row = 0; row < _rows.Length; row++)
+        {
+            if (_rows[row].IsCreditLine)
+            {
+                Remove(row, All, collateralShare: 1, debtShare: 1, i);
+            }
+        }
+    }
+
+    /// <summary>Adds collateral to a credit line.</summary>
+    public void AddCollateral(int row, Vec amount, int i) => SuppliedLeft[_offsets[row], i] += amount;
+
+    /// <summary>Adds debt in one of the assets of a credit line.</summary>
+    public void AddDebt(int row, int asset, Vec amount, int i) =>
+        BorrowedLeft[_offsets[row] + asset, i] += amount / GetIndices(row)[_rows[row].Assets[asset].Asset, i];
+
     /// <summary>Returns true if the assets of a row can be liquidated separately.</summary>
     public bool IsDivisible(int row) => _legOfAsset[row].Length > 0;
 
@@ -67,17 +101,30 @@ internal sealed class RowHoldings : Part
 
     /// <summary>Returns the debt in one of a row's assets.</summary>
     public Vec GetBorrowed(int row, int asset, int i) =>
-        (IsDivisible(row) ? BorrowedLeft[_offsets[row] + asset, i] : 1) * _rows[row].Assets[asset].Borrowed;
+        (IsDivisible(row) ? BorrowedLeft[_offsets[row] + asset, i] : 1) * _rows[row].Assets[asset].Borrowed
+        * GetIndices(row)[_rows[row].Assets[asset].Asset, i];
 
     /// <summary>Returns the present legs of a row.</summary>
     public PathLeg[] GetLegs(int row, int i)
     {
+        var legs = _legs[row];
         if (IsDivisible(row))
         {
-            WriteLegs(row, All, _legs[row], i);
+            WriteLegs(row, All, legs, i);
+            return legs;
         }
 
-        return _legs[row];
+        var indices = _reserves.DebtIndex;
+        var sum = Vec.Zero;
+        var previous = -1;
+        foreach (var (leg, asset, amount) in _debts[row])
+        {
+            sum = (leg == previous ? sum : Vec.Zero) + amount * indices[asset, i];
+            legs[leg].Debt = sum;
+            previous = leg;
+        }
+
+        return legs;
     }
 
     /// <summary>Writes the legs that the selected assets of a divisible row add up to.</summary>
@@ -95,6 +142,7 @@ internal sealed class RowHoldings : Part
         }
 
         var assets = _rows[row].Assets;
+        var indices = GetIndices(row);
         for (var asset = 0; asset < assets.Length; asset++)
         {
             ref var leg = ref legs[_legOfAsset[row][asset]];
@@ -108,7 +156,7 @@ internal sealed class RowHoldings : Part
             if (assets[asset].Borrowed > 0)
             {
                 var borrowed = Vec.Where(selection.Debts[asset], BorrowedLeft[_offsets[row] + asset, i]);
-                leg.Debt += borrowed * assets[asset].Borrowed;
+                leg.Debt += borrowed * assets[asset].Borrowed * indices[assets[asset].Asset, i];
             }
         }
     }
@@ -122,4 +170,8 @@ internal sealed class RowHoldings : Part
             BorrowedLeft[_offsets[row] + asset, i] *= 1 - Vec.Where(selection.Debts[asset], debtShare);
         }
     }
+
+    private Lane<Number> GetIndices(int row) => _rows[row].IsCreditLine ? _reserves.InterestIndex : _reserves.DebtIndex;
+
+    private readonly record struct RowDebt(int Leg, int Asset, double Amount);
 }

@@ -9,7 +9,7 @@ internal struct RowPosition
     /// <summary>Initial composition of the row.</summary>
     public BookRow Row;
 
-    /// <summary>The initial holdings, less any that liquidations have removed asset by asset.</summary>
+    /// <summary>The initial holdings with interest, less any that liquidations have removed one by one.</summary>
     public PathLeg[] Legs;
 
     /// <summary>Paths on which the row must be examined in this tick. Nothing changes on the others.</summary>
@@ -18,7 +18,7 @@ internal struct RowPosition
     /// <summary>Multiple of the legs' collateral that is pledged.</summary>
     public Vec CollateralShare;
 
-    /// <summary>Multiple of the legs' debt that is owed, including interest.</summary>
+    /// <summary>Multiple of the legs' debt that is owed.</summary>
     public Vec DebtShare;
 
     /// <summary>Oracle value of the legs' collateral.</summary>

@@ -6,20 +6,27 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// therefore be insolvent only if the oracles' errors use up that margin. While they do not, only the rows that keepers
 /// examine are valued. Rows that owe less than one dollar are then left out.
 /// </remarks>
-internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors factors) : Part
+internal sealed class RowShortfalls(
+    FactorBook book, BookRows rows, PriceFactors factors, RowHoldings holdings, AssetReserves reserves) : Part
 {
     private readonly Vec[] _marketRatios = new Vec[book.AllFactors.Count];
 
     private readonly double _maxThreshold = book.Rows.SelectMany(row => row.Assets).Where(leg => leg.Supplied > 0)
         .Select(leg => leg.Limit / leg.Supplied).DefaultIfEmpty().Max();
 
-    private readonly int _attackerRow = book.AttackAsset >= 0 ? 0 : -1;
+    private readonly int[] _creditLines = [.. book.Rows.Index().Where(r => r.Item.IsCreditLine).Select(r => r.Index)];
 
     /// <summary>Shortfall of the liquidatable rows so far, in the vector of paths that is being advanced.</summary>
     private Vec _ofLiquidatableRows;
 
-    /// <summary>Debt of the rows without collateral in each factor, per unit of the debt index.</summary>
-    public Lane<Usd> UnsecuredDebt { get; } = Lane.State<Usd>(0, book.AllFactors.Count);
+    /// <summary>Debt of the rows without collateral in each asset, per unit of its debt index.</summary>
+    public Lane<Usd> UnsecuredDebt { get; } = Lane.State<Usd>(0, book.Terms.Length);
+
+    /// <summary>True if any row has debt without collateral.</summary>
+    public FlagLane HasUnsecuredDebt { get; } = FlagLane.State(false);
+
+    /// <summary>True once a credit line has borrowed.</summary>
+    public FlagLane HasUsedCreditLines { get; } = FlagLane.State(false);
 
     /// <summary>Starts a scan of the rows.</summary>
     public void BeginScan() => _ofLiquidatableRows = 0;
@@ -27,7 +34,7 @@ internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors
     /// <summary>Records a row after borrowers and keepers have acted on it.</summary>
     public void Add(in RowPosition position, int i)
     {
-        if (position.Index == _attackerRow || (position.Limit < position.Debt).None)
+        if (position.Row.IsCreditLine || (position.Limit < position.Debt).None)
         {
             return;
         }
@@ -40,10 +47,13 @@ internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors
         var isUnsecured = position.IsDue & !(position.Value > 0);
         if (isUnsecured.Any)
         {
-            var share = Vec.Where(isUnsecured, rows.ScaledDebtShare[position.Index, i]);
-            foreach (var leg in position.Legs)
+            var share = Vec.Where(isUnsecured, position.DebtShare);
+            HasUnsecuredDebt[i] |= isUnsecured & (position.Debt > 0);
+            for (var held = 0; held < position.Row.Assets.Length; held++)
             {
-                UnsecuredDebt[leg.Factor, i] += share * leg.Debt;
+                var asset = position.Row.Assets[held].Asset;
+                var owed = share * holdings.GetBorrowed(position.Index, held, i);
+                UnsecuredDebt[asset, i] += Vec.Where(owed > 0, owed / reserves.DebtIndex[asset, i]);
             }
         }
     }
@@ -51,7 +61,6 @@ internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors
     /// <summary>Returns the shortfall in dollars after a complete scan.</summary>
     public Vec EndScan(int i)
     {
-        var unsecured = Vec.Zero;
         Vec lowestError = 1;
         Vec highestError = 1;
         for (var factor = 0; factor < _marketRatios.Length; factor++)
@@ -61,17 +70,25 @@ internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors
             _marketRatios[factor] = ratio;
             lowestError = Vec.Min(lowestError, error);
             highestError = Vec.Max(highestError, error);
-            unsecured += UnsecuredDebt[factor, i] * ratio;
         }
 
-        var ofAttacker = _attackerRow < 0 ? 0 : rows.GetShortfall(_attackerRow, _marketRatios, i);
-        var scanned = _ofLiquidatableRows + unsecured * rows.DebtIndex[i] + ofAttacker;
+        var scanned = _ofLiquidatableRows;
+        foreach (var (asset, factor, _) in HasUnsecuredDebt[i].Any ? reserves.Lent : [])
+        {
+            scanned += UnsecuredDebt[asset, i] * reserves.DebtIndex[asset, i] * _marketRatios[factor];
+        }
+
+        foreach (var row in HasUsedCreditLines[i].Any ? _creditLines : [])
+        {
+            scanned += rows.GetShortfall(row, _marketRatios, i);
+        }
+
         var areHealthyRowsSolvent = lowestError >= _maxThreshold * highestError;
         return areHealthyRowsSolvent.All ? scanned : Vec.Select(areHealthyRowsSolvent, scanned, SumAllRows(i));
     }
 
-    /// <summary>Returns the shortfall in dollars by valuing every row.</summary>
-    public Vec SumAllRows(int i)
+    /// <summary>Returns the shortfall in dollars by valuing every row, and adds it to any amounts by asset.</summary>
+    public Vec SumAllRows(int i, Span<Vec> byAsset = default)
     {
         for (var factor = 0; factor < _marketRatios.Length; factor++)
         {
@@ -81,7 +98,7 @@ internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors
         var shortfall = Vec.Zero;
         for (var row = 0; row < book.Rows.Length; row++)
         {
-            shortfall += rows.GetShortfall(row, _marketRatios, i);
+            shortfall += rows.GetShortfall(row, _marketRatios, i, byAsset);
         }
 
         return shortfall;

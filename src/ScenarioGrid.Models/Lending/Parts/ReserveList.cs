@@ -1,0 +1,158 @@
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>The reserves of a lender with several assets: which of them lend, and how they start.</summary>
+internal sealed class ReserveList
+{
+    /// <summary>Share of all debt from which a reserve's loans make it material (assumed).</summary>
+    private const double MinDebtShare = 0.01;
+
+    /// <summary>Share of all debt from which a reserve's deposits make it material (assumed).</summary>
+    private const double MinDepositShare = 0.1;
+
+    private const int MaxMaterial = 16;
+
+    private readonly Loans.Parameters _stated;
+    private readonly BookReserves _file;
+    private readonly bool _lendsOneAsset;
+
+    /// <param name="stated">The lender's parameters before caps are filled.</param>
+    /// <param name="lendsOneAsset">True if only the asset that accounts owe is lent, at the lender's rates.</param>
+    public ReserveList(Loans.Parameters stated, bool lendsOneAsset)
+    {
+        _stated = stated;
+        _file = BookReserves.Get(stated.PricedBook!);
+        _lendsOneAsset = lendsOneAsset;
+        Configured = ConfiguredBook.Get(stated).Reserves;
+
+        var debt = _file.All.Sum(reserve => reserve.Borrowed * reserve.Asset.Price);
+        double GetSize(Reserve reserve) =>
+            Math.Max(reserve.Borrowed / MinDebtShare, reserve.Supplied / MinDepositShare) * reserve.Asset.Price;
+        var material = _file.All.Where(reserve => IsLent(_file, reserve.Index)).OrderByDescending(GetSize)
+            .Where((reserve, rank) => rank == 0 || GetSize(reserve) >= debt).Take(MaxMaterial);
+        Material = [.. material.Select(reserve => reserve.Index).Order()];
+    }
+
+    /// <summary>The reserves under the campaign's terms.</summary>
+    public BookReserves Configured { get; }
+
+    /// <summary>The assets that have measures. They depend on the files alone, like the ports of a kind.</summary>
+    public int[] Material { get; }
+
+    /// <summary>Share of the blocked withdrawals whose owners borrow other assets instead.</summary>
+    public double ExitLoanShare { get; init; }
+
+    /// <summary>Returns the symbols of the material assets in a form that is valid and unique as a column.</summary>
+    public List<string> GetKeys()
+    {
+        var keys = new List<string>();
+        foreach (var asset in Material)
+        {
+            var key = string.Concat(_file.All[asset].Asset.Name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
+            while (keys.Contains(key, StringComparer.OrdinalIgnoreCase))
+            {
+                key += '_';
+            }
+
+            keys.Add(key);
+        }
+
+        return keys;
+    }
+
+    /// <summary>Returns true if the campaign's terms allow new loans of an asset in some mode.</summary>
+    public bool IsOffered(int asset) => IsLent(Configured, asset) && Configured.IsLent(asset);
+
+    /// <summary>Returns the reserve of each asset.</summary>
+    /// <param name="book">The simulated accounts.</param>
+    /// <param name="rules">The lender's rules.</param>
+    /// <param name="utilisation">The lender's initial utilisation.</param>
+    public ReserveSetup[] CreateSetups(FactorBook book, LoanRules rules, double utilisation)
+    {
+        var cash = GetCash(book, 1 / utilisation - 1);
+        var pledges = book.Rows.Where(row => row is { IsCreditLine: false, Group: not RowGroup.Responsive })
+            .Where(row => row.Total.Debt > 0).SelectMany(row => row.Assets).ToLookup(leg => leg.Asset);
+
+        ReserveSetup Create(Reserve reserve, int index)
+        {
+            var asset = Configured.All[index].Asset;
+            var listed = book.Sum.Assets[index].Borrowed;
+            var isLent = listed > 0 || IsLent(_file, index) || IsOffered(index);
+            var unlisted = isLent ? Math.Max(reserve.Borrowed - reserve.ListedDebt, 0) * asset.Price * book.Scale : 0;
+            var holdsCollateral = book.Terms[index].Cash < Quantity.None;
+
+            // A cap that is a parameter already allows for the unlisted debt.
+            var isShifted = _stated.AssetSettings.Find(AssetTerms.GetName(asset, nameof(AssetTerms.BorrowCap))) >= 0;
+            var cap = Math.Max(book.Terms[index].BorrowCap - (isShifted ? 0 : unlisted), 0);
+            var collateral = holdsCollateral ? pledges[index].Sum(leg => leg.Supplied) : 0;
+            return new ReserveSetup(index, book.GetFactor(index), ApplyRates(rules, asset))
+            {
+                Cash = cash[index],
+                Debt = listed + unlisted,
+                UnlistedDebt = unlisted,
+                Collateral = collateral,
+                BorrowCap = IsOffered(index) ? cap : 0,
+                IsLent = isLent,
+                HoldsCollateral = holdsCollateral,
+                IsFrozen = asset.IsFrozen,
+            };
+        }
+
+        return [.. _file.All.Select(Create)];
+    }
+
+    private static double EstimateCash(Reserve reserve) => AssetParameters.EstimateCash(
+        reserve.ListedSupply * reserve.Asset.Price, reserve.ListedDebt * reserve.Asset.Price);
+
+    private bool IsLent(BookReserves reserves, int asset) => _lendsOneAsset
+        ? reserves.All[asset].ListedDebt > 0
+        : reserves.All[asset].Borrowed > 0 || (reserves.IsLent(asset) && reserves.All[asset].Asset.BorrowCap != 0);
+
+    private LoanRules ApplyRates(LoanRules rules, BookAsset asset) => _lendsOneAsset ? rules : rules with
+    {
+        Borrow = asset.Rates ?? rules.Borrow,
+        ReserveFactor = asset.ReserveFactor ?? rules.ReserveFactor,
+    };
+
+    private double[] GetCash(FactorBook book, double cashPerDebt)
+    {
+        double GetDebt(Reserve reserve) => book.Sum.Assets[reserve.Index].Borrowed;
+        double GetShownCash(Reserve reserve) => reserve.Asset.Cash * reserve.Asset.Price
+            ?? (reserve.ListedDebt > 0 ? EstimateCash(reserve) : reserve.ListedSupply * reserve.Asset.Price);
+
+        // Reserves without a parameter for their cash divide what the lender's utilisation implies, as the files do.
+        var unlimited = _file.All.Where(reserve => book.Terms[reserve.Index].Cash >= Quantity.None).ToList();
+        var sharing = unlimited.FindAll(reserve => GetDebt(reserve) > 0);
+        var shown = sharing.Sum(GetShownCash);
+        var debt = sharing.Sum(GetDebt);
+        double[] cash = [.. _file.All.Select(reserve => book.GetCash(reserve.Index))];
+        unlimited.ForEach(reserve => cash[reserve.Index] = GetShownCash(reserve) * book.Scale);
+        foreach (var reserve in sharing)
+        {
+            cash[reserve.Index] = cashPerDebt * (shown > 0 ? debt * (GetShownCash(reserve) / shown) : GetDebt(reserve));
+        }
+
+        foreach (var reserve in FindAssumed(_stated).Except(unlimited))
+        {
+            cash[reserve.Index] = GetDebt(reserve) * (1 / _stated.LoanPool.InitialUtilisation - 1);
+        }
+
+        return cash;
+    }
+
+    /// <summary>Returns the reserves whose cash follows from initialUtilisation, as nothing else shows it.</summary>
+    public static IEnumerable<Reserve> FindAssumed(Loans.Parameters stated)
+    {
+        var book = stated.PricedBook!;
+        var omitsDepositors = AssetParameters.FindUtilisation(book) is null;
+        bool IsAssumed(Reserve reserve)
+        {
+            var cash = AssetTerms.Read(reserve.Asset, stated.AssetSettings).Cash;
+            var isUnfunded = omitsDepositors && !AssetParameters.IsFunded(reserve.ListedSupply, reserve.ListedDebt);
+            return cash >= Quantity.None || (isUnfunded && reserve.Asset.Cash is null && cash == EstimateCash(reserve));
+        }
+
+        return BookReserves.Get(book).All.Where(reserve => reserve.ListedDebt > 0 && IsAssumed(reserve));
+    }
+}

@@ -1,0 +1,153 @@
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>The depositors of each reserve, and the loans with which those who are locked in spread a run.</summary>
+/// <remarks>
+/// <para>
+/// Each reserve follows the equations of <see cref="Parts.Depositors"/> with its own loss and utilisation. Deposits
+/// that secure loans stay. Q_a is the queue of the asset a, and X_a the deposits that have left it for an exit loan:
+/// </para>
+/// <code>
+/// pledged_a  = max(exitLoanShare * (Q_a + X_a) - X_a, 0), as far as other reserves can lend
+/// exit loan  = pledged_a * LTV_a at oracle prices, from the other material reserves in proportion to lendable
+/// </code>
+/// <para>Exit loans are never repaid voluntarily, and are liquidated like any other. Derived for this model.</para>
+/// </remarks>
+internal sealed class ReserveRuns : Part
+{
+    private readonly MultiAssetLoans _loans;
+    private readonly AssetReserves _reserves;
+    private readonly bool _hasFlows;
+    private readonly double _initialDeposits;
+    private readonly double _meanRate;
+    private readonly double[] _initialRates;
+
+    /// <summary>The unrealised loss in each asset, for the vector that is being advanced.</summary>
+    private readonly Vec[] _openLosses;
+
+    public ReserveRuns(Depositors.Parameters p, MultiAssetLoans loans)
+    {
+        static double GetInitialRate(ReserveSetup reserve)
+        {
+            var utilisation = reserve.Debt > 0 ? reserve.Debt / reserve.Deposits : 0;
+            return reserve.Rules.SupplyRateAt(utilisation, reserve.Rules.Borrow.At(utilisation))[0];
+        }
+
+        _loans = loans;
+        _reserves = loans.AssetReserves;
+        _hasFlows = p.HasFlows;
+        _initialRates = Array.ConvertAll(_reserves.All, GetInitialRate);
+        _initialDeposits = _reserves.Lent.Sum(reserve => reserve.Deposits);
+        _meanRate = _reserves.Lent.Sum(reserve => reserve.Deposits * GetInitialRate(reserve)) / _initialDeposits;
+        _openLosses = new Vec[_hasFlows ? _reserves.All.Length : 1];
+        Depositors = new Depositors(p);
+        AssetQueue = Lane.State<Usd>(0, _openLosses.Length);
+        AssetOutflow = Lane.State<Usd>(0, _openLosses.Length);
+        ExitCollateral = Lane.State<Usd>(0, _openLosses.Length);
+    }
+
+    public Depositors Depositors { get; }
+
+    /// <summary>Withdrawals of each asset that wait for cash.</summary>
+    public Lane<Usd> AssetQueue { get; }
+
+    /// <summary>Cumulative withdrawals of each asset, less new deposits.</summary>
+    public Lane<Usd> AssetOutflow { get; }
+
+    /// <summary>Deposits of each asset that have been pledged for exit loans.</summary>
+    public Lane<Usd> ExitCollateral { get; }
+
+    /// <summary>Cumulative loans of other assets to depositors who could not withdraw.</summary>
+    [Bounds(0)] public Lane<Usd> ExitLoans { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <inheritdoc cref="Depositors.ProcessFlows"/>
+    public void ProcessFlows(in Tick tick, Vec inventoryLoss, int i)
+    {
+        if (!_hasFlows)
+        {
+            return;
+        }
+
+        var pool = _loans.LoanPool;
+        Array.Clear(_openLosses);
+        _openLosses[_loans.Book.MainDebtAsset] = inventoryLoss;
+        var openLoss = _loans.RowShortfalls.SumAllRows(i, _openLosses) + inventoryLoss * _loans.DebtUnitPrice(i);
+        var insured = pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i];
+        var uninsuredShare = Vec.Where((openLoss > insured) & (openLoss > 0), 1 - insured / openLoss);
+        Depositors.Deposited[i] = 0;
+        Depositors.Withdrawn[i] = 0;
+        foreach (var reserve in _reserves.Lent)
+        {
+            ProcessFlows(tick, reserve, _openLosses[reserve.Asset] * uninsuredShare, i);
+        }
+
+        pool.Cash[i] = Vec.Max(pool.Cash[i] + Depositors.Deposited[i] - Depositors.Withdrawn[i], 0);
+        foreach (var line in _loans.Book.ExitLines)
+        {
+            LendToLockedIn(line, i);
+        }
+
+        Publish(i);
+    }
+
+    private void ProcessFlows(in Tick tick, ReserveSetup reserve, Vec openLoss, int i)
+    {
+        var asset = reserve.Asset;
+        var deposits = _reserves.AssetDeposits[asset, i];
+        var deficit = reserve.Rules.BadDebt == BadDebtRule.Socialised ? 0 : _reserves.AssetDeficit[asset, i];
+        var lossShare = Vec.Where(deficit + openLoss > 0, Vec.Min((deficit + openLoss) / deposits, 1));
+        var utilisation = _reserves.GetUtilisation(reserve, i);
+        var free = Vec.Max(deposits - _reserves.AssetCollateral[asset, i], 0);
+        var queued = Vec.Min(AssetQueue[asset, i], free);
+        var requested = queued + (free - queued) * Depositors.GetRequestedShare(tick, lossShare, utilisation);
+
+        // A rise from a rate near zero would attract unbounded deposits, so it is compared with the lender's mean.
+        var offset = Math.Max(_meanRate - _initialRates[asset], 0);
+        var rate = _reserves.GetSupplyRate(reserve, utilisation, reserve.Rules.Borrow.At(utilisation), i) + offset;
+        var initiallyFree = reserve.IsFrozen ? 0 : Math.Max(reserve.Deposits - reserve.Collateral, 0);
+        var offered = Depositors.GetNewDeposits(tick, lossShare, rate, _initialRates[asset] + offset, initiallyFree);
+
+        var isUp = _loans.IsUp(i);
+        var deposited = Vec.Where(isUp, offered);
+        var cash = _reserves.AssetCash[asset, i] + deposited;
+        var paid = Vec.Where(isUp, Vec.Min(requested, Vec.Clamp(deposits - deficit, 0, cash)));
+        _reserves.AssetCash[asset, i] = cash - paid;
+        _reserves.AddDeposits(asset, deposited - paid, i);
+        AssetQueue[asset, i] = requested - paid;
+        AssetOutflow[asset, i] += paid - deposited;
+        Depositors.Deposited[i] += deposited;
+        Depositors.Withdrawn[i] += paid;
+    }
+
+    private void LendToLockedIn(CreditLine line, int i)
+    {
+        ref var queue = ref AssetQueue[line.Collateral, i];
+        ref var pledged = ref ExitCollateral[line.Collateral, i];
+        var wanted = Vec.Clamp(_loans.Book.Reserves.ExitLoanShare * (queue + pledged) - pledged, 0, queue);
+        if ((wanted > 0).Any)
+        {
+            var (used, dollars) = _loans.CreditLines.LendToDepositors(line, wanted, i);
+            queue -= used;
+            pledged += used;
+            ExitLoans[i] += dollars;
+        }
+    }
+
+    private void Publish(int i)
+    {
+        var queue = Vec.Zero;
+        var outflow = Vec.Zero;
+        foreach (var reserve in _reserves.Lent)
+        {
+            queue += AssetQueue[reserve.Asset, i] * _loans.PriceFactors.MarketRatio[reserve.Factor, i];
+            outflow += AssetOutflow[reserve.Asset, i];
+            if (reserve.Deposits > 0 && _reserves.FindMeasures(reserve.Asset) is { DepositFlight: var flight })
+            {
+                flight[i] = Vec.Clamp(AssetOutflow[reserve.Asset, i] / reserve.Deposits, flight[i], 1);
+            }
+        }
+
+        _loans.LoanPool.QueuedWithdrawals[i] = queue / _loans.DebtUnitPrice(i);
+        Depositors.WithdrawalQueue[i] = queue;
+        Depositors.DepositFlight[i] = Vec.Clamp(outflow / _initialDeposits, 0, 1);
+    }
+}
