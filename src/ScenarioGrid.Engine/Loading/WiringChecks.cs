@@ -178,18 +178,28 @@ internal sealed class WiringChecks(
     private void CheckSameInstance(IReadOnlyList<InstanceSpec> instances)
     {
         var byName = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
+        IEnumerable<string> Follow(IEnumerable<string> start, string[] slots) => slots.Aggregate(
+            start, (names, slot) => names.SelectMany(name => byName[name].Slots.GetValueOrDefault(slot, [])));
+
         foreach (var instance in instances)
         {
-            foreach (var pair in instance.Kind.SameInstances)
+            var reached =
+                from pair in instance.Kind.SameInstances
+                let slots = pair.Second.Split('/')
+                from item in Follow([instance.Name], slots[..1])
+                from other in Follow([item], slots[1..])
+                select (pair, Slot: slots[0], item, other);
+            var conflicts =
+                from end in reached
+                from one in Follow([instance.Name], end.pair.First.Split('/'))
+                where one != end.other
+                select (end.pair, end.Slot, end.item, one, end.other);
+            foreach (var (pair, slot, item, one, other) in conflicts.DistinctBy(c => (c.Slot, c.item)))
             {
-                var one = Follow(byName, instance, pair.First);
-                var other = Follow(byName, instance, pair.Second);
-                if (one is not null && other is not null && one != other)
-                {
-                    problems.Add(FindLocation(instance.Name, pair.Second.Split('/')[0], null), "DIFFERENT_REF",
-                        $"{instance.Name}: {pair.First} is '{one}' but {pair.Second} is '{other}'; "
-                        + "they must be the same");
-                }
+                var member = instance.Slots[slot].Count > 1 ? $" for {item}" : "";
+                problems.Add(FindLocation(instance.Name, slot, item), "DIFFERENT_REF",
+                    $"{instance.Name}: {pair.First} is '{one}' but {pair.Second} is '{other}'{member}; "
+                    + "they must be the same");
             }
         }
     }
@@ -215,11 +225,6 @@ internal sealed class WiringChecks(
             }
         }
     }
-
-    /// <summary>Follows a path of slots and returns the last instance, or null if a slot is not set.</summary>
-    private static string? Follow(Dictionary<string, InstanceSpec> byName, InstanceSpec from, string path) =>
-        path.Split('/').Aggregate((string?)from.Name, (at, slot) =>
-            at is not null && byName[at].Slots.TryGetValue(slot, out var next) && next.Count > 0 ? next[0] : null);
 
     /// <summary>Reports cycles of pushes, in which orders would circulate without ever being executed.</summary>
     private HashSet<string> CheckPushCycles(IReadOnlyList<InstanceSpec> instances)

@@ -3,27 +3,34 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Sale of funds stolen from a bridge, both before and after the market learns of the theft.</summary>
+/// <summary>Sale of tokens stolen from a bridge, and loans against them, wherever they yield most.</summary>
 /// <remarks>
 /// <para>
-/// The equations apply from the onset, per path and tick of h seconds. P is the market price of the stolen token, and A
-/// that of the asset held by the bridge (P if the bridge has no market). Q is the number of tokens that lowers the
-/// venue's spot price by sellImpact in every block, and phi is the venue's fee.
+/// The equations apply from the onset, per path and tick of h seconds. P is the market price of the stolen token, F its
+/// fair price, and A the price at which the bridge values it. Q is the number of tokens that lowers the venue's spot
+/// price by sellImpact in every block, and phi is the venue's fee.
 /// </para>
 /// <code>
-/// taken       = value stolen in the tick / A
-/// sold        = min(available, pace * h / P, Q / (1 - phi) - unfilled orders)
-/// posted      = unsold tokens, pledged to the lender (if any) as needed for a loan that is never repaid
-/// frozen      = available * (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
-/// held        = available + tokens in open orders
-/// total taken = sold + posted + held + frozen
-/// profit      = (proceeds + loans) * (1 - laundering)
-/// victimLoss  = proceeds + loans
+/// taken         = value stolen in the tick / A
+/// posted        = min(lender's capacity, available - tokens for which the venue or other lenders pay more now)
+/// sold          = min(available - posted, pace * h / P, Q / (1 - phi) - unfilled orders)
+/// frozen        = available * (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
+/// held          = available + tokens in open orders
+/// total taken   = sold + posted + held + frozen
+/// profit        = (proceeds + loans) * (1 - laundering)
+/// lenderLoss    = sum over the lenders of max(loans - posted * F, 0)
+/// liquidityLoss = max(proceeds - sold * F, 0)
+/// holderLoss    = total taken * F
+/// victimLoss    = lenderLoss + liquidityLoss + holderLoss
 /// </code>
 /// <para>
-/// The choice of market determines which side of the bridge the stolen funds are on. The price of the locked asset is
-/// not affected by a theft. The wrapped token (a <c>peg-market</c> with this <c>bridge</c>) falls to its backing once
-/// the theft is detected, so the remaining tokens sell for less.
+/// The venue may be a router over several chains. Lenders with equal terms share the tokens in proportion to their
+/// capacity. The loans are never repaid, and the tokens reach every chain without delay.
+/// </para>
+/// <para>
+/// The choice of market determines what was stolen. The locked asset keeps its price, so F is P. The wrapped token (a
+/// <c>peg-market</c> with this <c>bridge</c>) is released without backing and dilutes the other tokens. A is then its
+/// par value, and F the value of its backing even while the theft is undetected.
 /// </para>
 /// <para>
 /// An order is filled in the tick of the theft at the earliest. The attacker is assumed to trade ahead of other sellers
@@ -42,8 +49,14 @@ namespace ScenarioGrid.Models.Attacks;
 ///      venue: bridged-pool, sellImpact: 2 %}
 /// </code></example>
 [Component("stolen-funds-sale", Family.Attacks)]
-[MainParameters("sellImpact", "pace", "freezeTime", "laundering", "rational", "maxLoss")]
-[MainMeasures("proceeds", "profit", "victimLoss", "frozen")]
+[MaxCount("lenders", LenderOffers.MaxLenders)]
+[SameInstance("target", "market/bridge")]
+[SameInstance("market", "venue/market")]
+[SameInstance("market", "venue/venues/market")]
+[SameInstance("market", "lenders/router/market")]
+[SameInstance("market", "lenders/router/venues/market")]
+[MainParameters("sellImpact", "pace", "maxLoanDiscount", "freezeTime", "laundering", "rational", "maxLoss")]
+[MainMeasures("victimLoss", "lenderLoss", "liquidityLoss", "holderLoss", "profit")]
 public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 {
     /// <summary>Time from the onset for which ticks stay short.</summary>
@@ -65,6 +78,12 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         [Bounds(0.0001, 0.9), Tactic] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
 
         /// <summary>
+        /// Largest discount of a loan per token to the market price that the attacker accepts. With 100 % it borrows
+        /// against all tokens that it cannot sell at once. With less, it keeps them for later sales.
+        /// </summary>
+        [Bounds(0, 1), Tactic] public Quantity<Fraction> MaxLoanDiscount { get; init; } = new(1);
+
+        /// <summary>
         /// Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With 0 they
         /// are frozen immediately. Use none for a token that cannot be frozen, such as ether.
         /// </summary>
@@ -79,8 +98,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value stolen from the bridge so far.</summary>
     [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>True while a theft is in progress.</summary>
-    public FlagLane TargetIsDraining { get; } = FlagLane.Input("target.isDraining");
+    /// <summary>True while a theft is in progress. A theft by one forged message has no duration.</summary>
+    public FlagLane TargetIsDraining { get; } = FlagLane.Input("target.isDraining?", fallback: false);
 
     /// <summary>Price of the stolen token.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -88,11 +107,23 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Price at which the bridge values the stolen asset, or 0 if the bridge has no market.</summary>
     public Lane<UsdPerToken> AssetPrice { get; } = Lane.Input<UsdPerToken>("target/market.price", fallback: 0);
 
+    /// <summary>Value stolen from the bridge that backs the token, or 0 if no bridge backs it.</summary>
+    public Lane<Usd> BackingStolen { get; } = Lane.Input<Usd>("market/bridge.stolen?", fallback: 0);
+
+    /// <summary>Par value of the token, or 0 if it is not pegged.</summary>
+    public Lane<UsdPerToken> ParPrice { get; } = Lane.Input<UsdPerToken>("market.parPrice?", fallback: 0);
+
+    /// <summary>Value of the token's true backing, or 0 if it is not pegged.</summary>
+    public Lane<UsdPerToken> FairPrice { get; } = Lane.Input<UsdPerToken>("market.fairPrice?", fallback: 0);
+
+    /// <summary>Share of the bridge's thefts that this attacker received as unbacked tokens.</summary>
+    public Lane<Fraction> DilutingShare { get; } = Lane.Push<Fraction>("market.dilutingShare?");
+
     /// <summary>Attacker's sell orders at the venue.</summary>
     public Orders<Token> Sales { get; } = new("venue");
 
-    /// <summary>Loan taken against stolen tokens that cannot be sold.</summary>
-    public StrategicDefault StrategicDefault { get; } = new();
+    /// <summary>Loans taken against stolen tokens.</summary>
+    public LenderOffers LenderOffers { get; } = new();
 
     /// <summary>Value stolen up to the last tick.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
@@ -102,6 +133,15 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     /// <summary>Index of the tick of the first theft.</summary>
     public Lane<Count> FirstTheftTick { get; } = Lane.State<Count>();
+
+    /// <summary>Value that this attacker has stolen, at the prices of the thefts.</summary>
+    public Lane<Usd> TotalStolen { get; } = Lane.State<Usd>();
+
+    /// <summary>Tokens stolen so far.</summary>
+    public Lane<Token> TotalTaken { get; } = Lane.State<Token>();
+
+    /// <summary>Tokens sold so far.</summary>
+    public Lane<Token> TotalSold { get; } = Lane.State<Token>();
 
     /// <summary>Proceeds of the sales so far.</summary>
     public Lane<Usd> TotalProceeds { get; } = Lane.State<Usd>();
@@ -140,14 +180,41 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
-    /// Money that buyers and the lender paid for stolen tokens. It overlaps with the theft itself, which the attack
-    /// that caused it reports.
+    /// Loans in excess of the fair value of the stolen collateral, before interest and liquidations. The lenders' own
+    /// badDebt also covers these loans, so do not add the two.
+    /// </summary>
+    [DisplayName("loss of lenders")]
+    [HasExposure] [Bounds(0)] public Lane<Usd> LenderLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Amount that liquidity providers, and the arbitrageurs who refill their venues, paid for stolen tokens in excess
+    /// of their fair value.
+    /// </summary>
+    [DisplayName("loss of liquidity providers")]
+    [HasExposure] [Bounds(0)] public Lane<Usd> LiquidityLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Backing that the earlier holders lost, before insurance. It equals the fair value of the stolen tokens. Holders
+    /// who have borrowed against their tokens can pass a part of it on to lenders as bad debt.
+    /// </summary>
+    [DisplayName("loss of holders")]
+    [HasExposure] [Bounds(0)] public Lane<Usd> HolderLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Sum of the losses of lenders, liquidity providers and holders. It is the same money as the value stolen from the
+    /// bridge, so do not add the two.
     /// </summary>
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
-    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) =>
-        [new("sellImpact", 0.0001, 0.9, TacticScale.Logarithmic)];
+    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
+    {
+        yield return new("sellImpact", 0.0001, 0.9, TacticScale.Logarithmic);
+        if (LenderOffers.Count > 0)
+        {
+            yield return new("maxLoanDiscount", 0, 1);
+        }
+    }
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => ResolvedSeconds;
@@ -162,8 +229,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
-        TotalProceeds[i] += Proceeds[i];
-        VictimLoss[i] = Vec.Max(TotalProceeds[i] + StrategicDefault.Owed[i], 0);
+        AttributeLosses(i);
         if (tick.IsLast)
         {
             AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
@@ -173,11 +239,11 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void Act(in Tick tick, int i)
     {
         CollectStolenTokens(tick, i);
-        Profit[i] += StrategicDefault.Receive(i) * (1 - p.Laundering);
+        Profit[i] += LenderOffers.Receive(i) * (1 - p.Laundering);
         Success[i] = Profit[i] > 0;
         if ((Held[i] > 0).None)
         {
-            StrategicDefault.Post(i, 0, isActive: true);
+            Borrow(tick, i, inflow: 0);
             Sales.Send(i, 0);
             Sold[i] = 0;
             Proceeds[i] = 0;
@@ -192,20 +258,10 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Profit[i] += Proceeds[i] * (1 - p.Laundering);
         Success[i] = Profit[i] > 0;
 
-        // Orders that the venue has reported as unfilled count against the limit. Orders still in flight do not.
-        var depth = Sales.DepthWithinTick(tick, i, Sales.Spot[i] * (1 - p.SellImpact));
-        var limit = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], depth.Total - Sales.Due(i));
-        limit = Vec.Where(Sales.IsUp[i], Vec.Max(limit, 0));
-
-        // Only one block's sale, and the sales that keep up with a continuing theft, come before the loan.
-        var blocks = 1 + Sales.GetRecovery(tick, i).LaterBlocks;
         var inflow = Vec.Min(Taken[i], TakenBefore[i] * (tick.Seconds / tick.PreviousSeconds));
-        var unsold = Vec.Max(Available(i) - Vec.Clamp(inflow, limit / blocks, limit), 0);
-        var usefulCollateral = Vec.Max(StrategicDefault.Lendable(i), 0) / StrategicDefault.LoanPerToken(i);
-        var postable = Vec.Min(unsold, Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), usefulCollateral));
-        var pledged = Vec.Where(StrategicDefault.LoanPerToken(i) > 0, postable);
-        Held[i] -= StrategicDefault.Post(i, pledged, isActive: true);
+        Borrow(tick, i, inflow);
 
+        var limit = GetSaleLimits(tick, i, minYield: 0).WholeTick;
         var wanted = Vec.Min(limit, Available(i));
         var share = Vec.Select(TargetIsDraining[i] & (inflow > 0), 1, wanted / Vec.Max(limit, 1e-12));
         var order = Sales.SendOver(tick, i, wanted, share * tick.Seconds);
@@ -219,6 +275,77 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Sales.Open[i] = Vec.Min(Sales.Open[i], Held[i]);
     }
 
+    /// <summary>Pledges to each lender the tokens for which neither the venue nor another lender pays more.</summary>
+    private void Borrow(in Tick tick, int i, Vec inflow)
+    {
+        Span<Vec> yields = stackalloc Vec[LenderOffers.Count];
+        Span<Vec> capacities = stackalloc Vec[LenderOffers.Count];
+        var available = Available(i);
+        for (var lender = 0; lender < yields.Length; lender++)
+        {
+            yields[lender] = LenderOffers.GetLoanPerToken(lender, i);
+            var isWanted = (available > 0) & (yields[lender] >= MarketPrice[i] * (1 - p.MaxLoanDiscount));
+            capacities[lender] = Vec.Where(isWanted, LenderOffers.GetCapacity(lender, i));
+        }
+
+        for (var lender = 0; lender < yields.Length; lender++)
+        {
+            var tokens = Vec.Zero;
+            if ((capacities[lender] > 0) is { Any: true } lends)
+            {
+                // Only one block's sale, and the sales that keep up with a continuing theft, come before a loan.
+                var (firstBlock, wholeTick) = GetSaleLimits(tick, i, yields[lender]);
+                var unsold = available - Vec.Clamp(inflow, firstBlock, wholeTick);
+                var share = GetUsedShare(unsold, yields[lender], yields, capacities);
+                tokens = Vec.Where(lends, Vec.Min(share * capacities[lender], Available(i)));
+            }
+
+            LenderOffers.Post(lender, i, tokens);
+            Held[i] -= tokens;
+        }
+    }
+
+    /// <summary>Returns the share of the capacity at one yield that is used after all better offers.</summary>
+    private static Vec GetUsedShare(Vec tokens, Vec level, ReadOnlySpan<Vec> yields, ReadOnlySpan<Vec> capacities)
+    {
+        var capacity = Vec.Zero;
+        for (var lender = 0; lender < yields.Length; lender++)
+        {
+            tokens -= Vec.Where(yields[lender] > level, capacities[lender]);
+            capacity += Vec.Where(Vec.Equal(yields[lender], level), capacities[lender]);
+        }
+
+        return Vec.Clamp(tokens / capacity, 0, 1);
+    }
+
+    /// <summary>Returns the tokens that can be sold within the pace, the impact and a price net of the fee.</summary>
+    private (Vec FirstBlock, Vec WholeTick) GetSaleLimits(in Tick tick, int i, Vec minYield)
+    {
+        var limitPrice = Vec.Max(Sales.Spot[i] * (1 - p.SellImpact), minYield / Vec.Max(1 - Sales.Fee[i], 1e-12));
+        var depth = Sales.DepthWithinTick(tick, i, limitPrice);
+        var paced = p.Pace * tick.Seconds / MarketPrice[i];
+        var blocks = 1 + Sales.GetRecovery(tick, i).LaterBlocks;
+
+        // Orders that the venue has reported as unfilled count against the limit. Orders still in flight do not.
+        var firstBlock = Vec.Max(Vec.Min(paced / blocks, depth.First - Sales.Due(i)), 0);
+        var wholeTick = Vec.Max(Vec.Min(paced, depth.Total - Sales.Due(i)), 0);
+        return (Vec.Where(Sales.IsUp[i], firstBlock), Vec.Where(Sales.IsUp[i], wholeTick));
+    }
+
+    private void AttributeLosses(int i)
+    {
+        TotalProceeds[i] += Proceeds[i];
+        TotalSold[i] += Sold[i];
+        var fairPrice = Vec.Select(IsWrapped(i), FairPrice[i], MarketPrice[i]);
+        LenderLoss[i] = LenderOffers.GetShortfall(fairPrice, i);
+        LiquidityLoss[i] = Vec.Max(TotalProceeds[i] - TotalSold[i] * fairPrice, 0);
+        HolderLoss[i] = TotalTaken[i] * fairPrice;
+        VictimLoss[i] = LenderLoss[i] + LiquidityLoss[i] + HolderLoss[i];
+    }
+
+    /// <summary>Returns the paths on which the stolen tokens are claims on the bridge itself.</summary>
+    private Mask IsWrapped(int i) => (BackingStolen[i] > 0) & (ParPrice[i] > 0);
+
     /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
     private Mask IsUnfinished(in Tick tick, int i) =>
         Attempted[i] & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
@@ -227,12 +354,16 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     private void CollectStolenTokens(in Tick tick, int i)
     {
-        var price = Vec.Select(AssetPrice[i] > 0, AssetPrice[i], MarketPrice[i]);
+        var lockedPrice = Vec.Select(AssetPrice[i] > 0, AssetPrice[i], MarketPrice[i]);
+        var price = Vec.Select(IsWrapped(i), ParPrice[i], lockedPrice);
         TakenBefore[i] = Taken[i];
         var isWilling = p.Attacker.Accepts(1 - p.Laundering);
         var stolen = Vec.Where(isWilling, Vec.Max(TargetStolen[i] - StolenBefore[i], 0));
         Taken[i] = tick.Start >= Onset ? stolen / price : 0;
         Held[i] += Taken[i];
+        TotalTaken[i] += Taken[i];
+        TotalStolen[i] += Vec.Where(Taken[i] > 0, stolen);
+        DilutingShare[i] = Vec.Where(IsWrapped(i), Vec.Min(TotalStolen[i] / BackingStolen[i], 1));
         StolenBefore[i] = TargetStolen[i];
         FirstTheftTick[i] = Vec.Select(Attempted[i], FirstTheftTick[i], tick.Index);
         Attempted[i] |= Taken[i] > 0;

@@ -34,6 +34,10 @@ namespace ScenarioGrid.Models.Defences;
 /// variation is not detected. A pause during a theft ends the theft, because the bridge rotates its keys.
 /// </para>
 /// <para>
+/// A guard that freezes lenders also raises the alarm at every sample at which the bridge is publicly known to lack
+/// backing. A bridge that has paused itself has no outflow, but the stolen tokens can still be pledged.
+/// </para>
+/// <para>
 /// Source: Page, "Continuous inspection schemes" (1954), with the usual textbook defaults; Siegmund, "Sequential
 /// Analysis" (1985), for L.
 /// </para>
@@ -45,7 +49,7 @@ namespace ScenarioGrid.Models.Defences;
 ///     threshold: 5, reaction: 15m}
 /// </code></example>
 [Component("outflow-guard", Family.Defences)]
-[RequiresAnySlot("targets")]
+[RequiresAnySlot("targets", "freezes")]
 [MainParameters("threshold", "reaction", "slack", "sampleInterval", "averagingPeriod", "hold", "pauseCost", "regions")]
 [MainMeasures("pauses", "falsePauses", "guardCost")]
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
@@ -57,6 +61,9 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
     /// <summary>Siegmund's correction for the mean overshoot at both boundaries of the sum.</summary>
     private const double Overshoot = 2 * 0.5826;
+
+    /// <summary>Backing that counts as complete, allowing for rounding errors.</summary>
+    private const double FullBacking = 1 - 1e-9;
 
     private readonly double _runLength = AverageRunLength(p.Slack, p.Threshold, shift: 0);
 
@@ -97,6 +104,9 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// Cumulative value stolen from the bridge. It is used only to classify alarms as true or false afterwards.
     /// </summary>
     public Lane<Usd> BridgeStolen { get; } = Lane.Input<Usd>("watched.stolen");
+
+    /// <summary>Publicly known backing of the bridge.</summary>
+    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("watched.knownBacking?", fallback: 1);
 
     /// <summary>True while the bridge is paused.</summary>
     public FlagLane BridgeIsPaused { get; } = FlagLane.Input("watched.isPaused");
@@ -172,6 +182,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
             var carriedOutflow = Outgoing[i] * _carriedShare;
             var carriedDowntime = downtime * _carriedShare;
             alarm = TestSamples(i, SampleOutflow[i] - carriedOutflow, SampleDowntime[i] - carriedDowntime);
+            alarm |= (BridgeBacking[i] < FullBacking) & (Responders.Frozen.Count > 0);
             SampleOutflow[i] = carriedOutflow;
             SampleDowntime[i] = carriedDowntime;
         }

@@ -31,7 +31,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("pause-guard", Family.Defences)]
 [RequiresAnySlot("market", "oracle")]
-[RequiresAnySlot("targets")]
+[RequiresAnySlot("targets", "freezes")]
 [MainParameters("fall", "reaction", "deviation", "hold", "priceHalfLife", "pauseCost", "regions")]
 [MainMeasures("pauses", "isPaused", "guardCost")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component

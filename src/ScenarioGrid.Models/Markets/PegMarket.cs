@@ -31,7 +31,8 @@ public enum PegBackingType
 /// H       -= exiting - sold
 /// R       += exiting - sold - redeemed
 /// run      = R / (H + R)
-/// backing  = min(1, support / (H + R)) * (1 - bridgedShare * (1 - known backing of the bridge))
+/// x        = bridgedShare * (1 - known backing of the bridge)
+/// backing  = min(1, support / (H + R)) * (1 - (1 - d) * x) / (1 + d * x)
 /// k        = pegReversion * (1 - run)
 /// y       += (ln(backing) - y) * (1 - exp(-k * D)) + J - runImpact * sold / (H + R)
 /// y       += v * pegVolatility * sqrt((1 - exp(-2 * k * D)) / (2 * k)) * Z
@@ -40,6 +41,10 @@ public enum PegBackingType
 /// <para>
 /// Sold tokens go to the venue and stay outstanding. The support is the accessible reserve or the market capitalisation
 /// of the seigniorage token, in tokens at par.
+/// </para>
+/// <para>
+/// A theft from the bridge removes locked assets, and d is 0. If a <c>stolen-funds-sale</c> trades this token, the
+/// attacker has received unbacked tokens instead, and d is its share of the thefts. The assets then back more tokens.
 /// </para>
 /// <para>
 /// Redemptions are paid at par, regardless of the backing, until the backing is exhausted. This gives holders the
@@ -180,6 +185,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Lower bound on prices and backing, which keeps a run from making them 0 or infinite.</summary>
     private const double MinValue = 1e-30;
 
+    /// <summary>Upper bound on the effect of shocks on the log of the fair price, which keeps it finite.</summary>
+    private const double MaxLogShift = 100;
+
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
 
@@ -198,6 +206,18 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>
     public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", fallback: 1);
+
+    /// <summary>Backing of the bridge, including thefts that have not been detected.</summary>
+    public Lane<Fraction> TrueBridgeBacking { get; } = Lane.Input<Fraction>("bridge.backing?", fallback: 1);
+
+    /// <summary>Share of the bridge's shortfall that circulates as unbacked tokens.</summary>
+    public Lane<Fraction> DilutingShare { get; } = Lane.Inbox<Fraction>();
+
+    /// <summary>Par value of a token.</summary>
+    [Bounds(0)] public Lane<UsdPerToken> ParPrice { get; } = Lane.Output<UsdPerToken>(p.Par);
+
+    /// <summary>Price to which the token reverts once all thefts are known, including price shocks.</summary>
+    [Bounds(0)] public Lane<UsdPerToken> FairPrice { get; } = Lane.Output<UsdPerToken>(p.Par);
 
     /// <summary>Share of the initial reserve that is lost or inaccessible.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
@@ -276,7 +296,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         SeigniorageTokenSupply[i] = p.SeigniorageTokenInitialSupply;
         InitialUnderlyingPrice[i] = UnderlyingPrice[i];
         PegRatio[i] = p.Market.Spot / p.Par;
-        Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
+        Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i], BridgeBacking[i]);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -306,6 +326,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         MarketPrice.Publish(tick, i, logPrice + jump, normal, new PriceMotion(variance, jump + UnderlyingJump[i]));
         PegRatio[i] = MarketPrice.Price[i] / par;
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
+        var shift = LaneMath.Exp(Vec.Min(MarketPrice.LogShift[i], MaxLogShift));
+        ParPrice[i] = par;
+        FairPrice[i] = par * shift * ComputeBacking(i, par, Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]));
     }
 
     /// <summary>
@@ -331,7 +354,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         LogPar[i] = logPar;
         Supply[i] = Holders[i] + Queue[i];
         Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
-        Backing[i] = ComputeBacking(i, par);
+        Backing[i] = ComputeBacking(i, par, BridgeBacking[i]);
         return pressure;
     }
 
@@ -368,12 +391,13 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         return Vec.Max(Reserve[i] - blocked, 0);
     }
 
-    private Vec ComputeBacking(int i, Vec par)
+    private Vec ComputeBacking(int i, Vec par, Vec bridgeBacking)
     {
         var support = p.BackingType == PegBackingType.Reserve
             ? AvailableReserve(i)
             : SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
-        return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
-            * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
+        var shortfall = p.BridgedShare * (1 - Vec.Clamp(bridgeBacking, 0, 1));
+        var unbacked = Vec.Clamp(DilutingShare[i], 0, 1) * shortfall;
+        return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1) * (1 - (shortfall - unbacked)) / (1 + unbacked);
     }
 }

@@ -72,9 +72,49 @@ public class StolenFundsSaleTests
             scene.Step(stolen: tick == 0 ? 2e6 : 0);
         }
 
-        Assert.Equal(posted / Price, Value(scene.Attack.StrategicDefault.LenderPorts.Posted), 1e-9);
-        Assert.Equal(owed, Value(scene.Attack.StrategicDefault.Owed), 1e-6);
+        Assert.Equal(posted / Price, Value(scene.Attack.LenderOffers.Posted[0]), 1e-9);
+        Assert.Equal(owed, Value(scene.Attack.LenderOffers.Borrowed[0]), 1e-6);
         Assert.True(Value(scene.Attack.Profit) >= owed);
+    }
+
+    /// <summary>The reference gives one small lot after another to the highest bidder.</summary>
+    [Fact]
+    public void The_split_yields_as_much_as_a_greedy_auction()
+    {
+        var lender = Gen.Select(Gen.Int[5, 11], Gen.Double[0, 1000], Gen.Double[0, 2e6]);
+        Gen.Select(lender.Array[4], Gen.Double[100, 8000]).Sample((lenders, tokens) =>
+        {
+            var attack = new StolenFundsSale(Fast with { SellImpact = new(0.9) });
+            var offers = attack.LenderOffers;
+            var harness = new Harness(attack, lists: lenders.Length);
+            var bids = new double[lenders.Length];
+            var rooms = new double[lenders.Length];
+            foreach (var (k, (tenths, room, cash)) in lenders.Index())
+            {
+                bids[k] = tenths * Price / 10;
+                rooms[k] = Math.Min(room, cash / bids[k]);
+                harness.Set(offers.BorrowLimit[k], 0.5).Set(offers.OraclePrice[k], 2 * bids[k]);
+                harness.Set(offers.SupplyRoom[k], room).Set(offers.Lendable[k], cash);
+            }
+
+            harness.Set(attack.Sales.Reserve, TokenReserve).Set(attack.Sales.Fee, Fee).Set(attack.Sales.IsUp, 1);
+            harness.Set(attack.Sales.Spot, Price).Set(attack.MarketPrice, Price).Start();
+            harness.Set(attack.TargetStolen, tokens * Price).Step();
+
+            var loans = Enumerable.Range(0, offers.Count).Sum(k => Value(offers.Request[k]));
+            var expected = RunAuction(tokens, bids, rooms);
+            Assert.Equal(expected, loans + GetProceeds(Value(attack.Sales.Order)), 1e-6 * expected);
+        }, iter: 30);
+    }
+
+    [Theory]
+    [InlineData(0.2, 0)]
+    [InlineData(0.3, 500)]
+    public void A_loan_is_taken_only_within_the_accepted_discount(double discount, double posted)
+    {
+        var scene = new Scene(Fast with { MaxLoanDiscount = new(discount) }, lender: (0.75, 1e6, 1e9));
+        scene.Step(stolen: 2e6);
+        Assert.Equal(posted, Value(scene.Attack.LenderOffers.Posted[0]), 1e-9);
     }
 
     [Fact]
@@ -149,6 +189,35 @@ public class StolenFundsSaleTests
 
     private static double Value(Lane lane) => lane.Span[0];
 
+    private static double GetProceeds(double sold) =>
+        Price * TokenReserve * sold * (1 - Fee) / (TokenReserve + sold * (1 - Fee));
+
+    private static double RunAuction(double tokens, double[] bids, double[] rooms)
+    {
+        var maxLot = tokens / 2000;
+        var sold = 0.0;
+        var loans = 0.0;
+        while (tokens > 1e-6)
+        {
+            var best = Enumerable.Range(0, bids.Length).MaxBy(k => rooms[k] > 0 ? bids[k] : 0);
+            var lot = Math.Min(maxLot, tokens);
+            if (rooms[best] > 0 && bids[best] * lot > GetProceeds(sold + lot) - GetProceeds(sold))
+            {
+                lot = Math.Min(lot, rooms[best]);
+                rooms[best] -= lot;
+                loans += bids[best] * lot;
+            }
+            else
+            {
+                sold += lot;
+            }
+
+            tokens -= lot;
+        }
+
+        return loans + GetProceeds(sold);
+    }
+
     private sealed class Scene
     {
         private readonly Harness _harness;
@@ -162,7 +231,7 @@ public class StolenFundsSaleTests
             (double LoanToValue, double SupplyCap, double Cash) lender = default)
         {
             Attack = new(parameters) { Onset = onset };
-            _harness = new Harness(Attack, seconds: Seconds);
+            _harness = new Harness(Attack, seconds: Seconds, lists: 1);
             _harness.Set(Attack.Sales.Reserve, TokenReserve).Set(Attack.Sales.Fee, Fee).Set(Attack.Sales.IsUp, 1)
                 .Set(Attack.Sales.Latency, latency).Set(Attack.Sales.HasLadder, hasLadder ? 1 : 0);
             for (var bin = 0; bin < LiquidityLadder.ExtendedBins; bin++)
@@ -176,8 +245,8 @@ public class StolenFundsSaleTests
             }
 
             _lender = lender;
-            _harness.Set(Attack.StrategicDefault.OraclePrice, Price)
-                .Set(Attack.StrategicDefault.LenderPorts.BorrowLimit, lender.LoanToValue).Start();
+            _harness.Set(Attack.LenderOffers.OraclePrice[0], Price)
+                .Set(Attack.LenderOffers.BorrowLimit[0], lender.LoanToValue).Start();
         }
 
         public StolenFundsSale Attack { get; }
@@ -190,15 +259,15 @@ public class StolenFundsSaleTests
             _stolen += stolen;
             var (sold, paid) = _orders.Dequeue();
             // The lender processes a request one tick later and reports the result in the tick after that.
-            var loan = Attack.StrategicDefault;
+            var loan = Attack.LenderOffers;
             var granted = Math.Min(_requested, _lender.Cash - _lent);
             _lent += granted;
-            var supplyRoom = Math.Max(_lender.SupplyCap / Price - Value(loan.LenderPorts.Posted), 0);
-            _harness.Set(loan.LenderPorts.SupplyRoom, supplyRoom)
-                .Set(loan.LenderPorts.Lendable, _lender.Cash - _lent)
-                .Set(loan.LenderPorts.Granted, granted)
-                .Set(loan.LenderPorts.TotalRequested, _requested);
-            _requested = Value(loan.LenderPorts.AttackDebt);
+            var supplyRoom = Math.Max(_lender.SupplyCap / Price - Value(loan.Posted[0]), 0);
+            _harness.Set(loan.SupplyRoom[0], supplyRoom)
+                .Set(loan.Lendable[0], _lender.Cash - _lent)
+                .Set(loan.Granted[0], granted)
+                .Set(loan.TotalRequested[0], _requested);
+            _requested = Value(loan.Request[0]);
             _harness.Set(Attack.TargetStolen, _stolen).Set(Attack.TargetIsDraining, isDraining ? 1 : 0)
                 .Set(Attack.MarketPrice, price).Set(Attack.Sales.Spot, price)
                 .Set(Attack.Sales.Fill, 1).Set(Attack.Sales.AveragePrice, sold > 0 ? paid / sold : price).Step();

@@ -35,7 +35,8 @@ public sealed record ResponderParameters : PartParameters
 /// <para>
 /// Decisions are repeated while alarms continue. The working day starts at 8:00, and scenarios start at 0:00. A
 /// governance vote continues outside working hours. The guard is the component that owns this part, and its targets are
-/// the protocols that it protects.
+/// the protocols that it pauses. The lenders under <c>freezes</c> are frozen for the same time. They accept no new
+/// supply and make no loans, but liquidations, repayments and withdrawals continue.
 /// </para>
 /// </remarks>
 public sealed class Responders(ResponderParameters p) : Part
@@ -65,7 +66,10 @@ public sealed class Responders(ResponderParameters p) : Part
     /// <summary>Pause signal for each target. It is true while the target is paused.</summary>
     public FlagLaneList Halted { get; } = FlagLane.Pushes("targets.halted");
 
-    /// <summary>True while all of the guard's targets are paused.</summary>
+    /// <summary>Freeze signal for each lender. It is true while the lender is frozen.</summary>
+    public FlagLaneList Frozen { get; } = FlagLane.Pushes("freezes.frozen");
+
+    /// <summary>True while all of the guard's targets are paused, and its lenders are frozen.</summary>
     [DisplayName("share of time paused")] public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>
@@ -114,6 +118,11 @@ public sealed class Responders(ResponderParameters p) : Part
         for (var target = 0; target < Halted.Count; target++)
         {
             Halted[target][i] = isPaused;
+        }
+
+        for (var lender = 0; lender < Frozen.Count; lender++)
+        {
+            Frozen[lender][i] = isPaused;
         }
     }
 

@@ -101,7 +101,8 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var relativeYield = Vec.Select(
             initialRate > 0, Vec.Max(pool.SupplyRate[i] - lossShare, 0) / initialRate, (lossShare <= 0).ToIndicator());
         var isUp = loans.IsUp(i);
-        Deposited[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits));
+        var offered = relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits);
+        Deposited[i] = Vec.Where(isUp & !loans.Frozen.IsOn(i), offered);
         var queued = pool.QueuedWithdrawals[i];
         var requested = Vec.Select(sharedLoss > 0, Vec.Min(queued, deposits), queued) + newRequests;
         var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - uncovered), 0);

@@ -18,6 +18,11 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
 
     public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
 
+    /// <summary>
+    /// Switch with which a guardian stops new supply and new loans. Liquidations, repayments and withdrawals continue.
+    /// </summary>
+    public Lane<Fraction> Frozen { get; } = Lane.StressInput<Fraction>(0);
+
     /// <summary>Collateral pledged by attackers in this tick.</summary>
     public Lane<Token> AttackCollateral { get; } = Lane.Inbox<Token>();
 
@@ -169,7 +174,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     {
         var excessRate = LoanPool.BorrowRate[i] - _externalRate;
         var change = Vec.Max(-_rateElasticity * tick.Years * excessRate * borrowed, -borrowed);
-        return Vec.Where(!(change > 0) | isPriceAccepted, Vec.Min(change, lendable));
+        return Vec.Where(!(change > 0) | (isPriceAccepted & !Frozen.IsOn(i)), Vec.Min(change, lendable));
     }
 
     /// <summary>Pays a loan to attackers, given in units of debt with their dollar price.</summary>
@@ -194,6 +199,20 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
         ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / _initialDebt);
         LoanPool.PublishUtilisation(debt, i);
+    }
+
+    /// <summary>Withdraws the published terms on the paths where the market is frozen.</summary>
+    /// <remarks>
+    /// Attackers' requests under the earlier terms are still served. They take a tick to arrive, so rejecting them
+    /// would let a long tick stop loans that were made before the freeze.
+    /// </remarks>
+    protected void ApplyFreeze(int i)
+    {
+        var isOffered = !Frozen.IsOn(i);
+        BorrowLimit[i] = Vec.Where(isOffered, BorrowLimit[i]);
+        CapitalEfficiency[i] = Vec.Where(isOffered, CapitalEfficiency[i]);
+        Caps.Lendable[i] = Vec.Where(isOffered, Caps.Lendable[i]);
+        Caps.SupplyRoom[i] = Vec.Where(isOffered, Caps.SupplyRoom[i]);
     }
 
     /// <summary>Updates the peak bad debt with the present loss on open positions, given in dollars.</summary>

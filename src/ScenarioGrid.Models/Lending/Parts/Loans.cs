@@ -298,8 +298,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var price = MonitoredPrice(i);
         var actions = new BorrowerActions
         {
-            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Caps.SupplyRoom[i] * price,
+            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i],
+            Cash = Vec.Where(!Frozen.IsOn(i), Lendable(i)),
+            SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Vec.Where(!Frozen.IsOn(i), Caps.SupplyRoom[i] * price),
             MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             CollateralCash = GetCollateralCash(i),
         };
@@ -492,6 +493,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         PublishLosses(tick, debt, i);
         RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
+        ApplyFreeze(i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);

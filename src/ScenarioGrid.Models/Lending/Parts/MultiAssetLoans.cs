@@ -374,6 +374,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         KeeperBidding.EndTick(tick, i);
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i), i);
         RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
+        ApplyFreeze(i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -438,6 +439,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         var maxDeposit = _p.Caps.BlocksTopUps || AssetCaps.BlocksTopUps(row) ? 0 : GetMaxDeposit(row, i);
         var maxLoan = GetLendable(GetTotalDebt(i), i) / unitDebt;
         maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);
+        maxDeposit = Vec.Where(!Frozen.IsOn(i), maxDeposit);
+        maxLoan = Vec.Where(!Frozen.IsOn(i), maxLoan);
         var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * unitDebt;
         LoanPool.Receive(RowBorrowers.Defend(ref position, acts, maxDeposit, i) * unitDebt, i);
 

@@ -57,13 +57,13 @@ public class SlotNamesTests
     [InlineData("g: {kind: pause-guard, targets: vaults}", "",
         "a pause-guard needs market or oracle: the name of an instance")]
     [InlineData("g: {kind: pause-guard, market: eth}", "",
-        "a pause-guard needs targets: the name of one or more instances")]
+        "a pause-guard needs targets or freezes: the name of an instance")]
     [InlineData("g: {kind: pause-guard, oracle: feed, targets: vaults}", "", "")]
     [InlineData("g: {kind: risk-steward, venue: pool}", "",
         "a risk-steward needs lenders: the name of one or more instances")]
     [InlineData("g: {kind: optimal-router, venues: []}", "", "venues is empty; name at least one instance")]
     [InlineData("g: {kind: pause-guard, market: eth, targets: []}", "",
-        "targets is empty; name at least one instance")]
+        "targets is empty; name at least one instance, or leave it out")]
     [InlineData("", "  stress: [{crisis: mango-2022, oracle: twap}]",
         "crisis mango-2022 has no effect with these roles alone; also set lending and chain")]
     [InlineData("", "  stress: [{crisis: black-thursday-2020, eth: eth, venues: []}]",

@@ -53,6 +53,10 @@ public class AttackHorizonScenarioTests
         new("stolen-funds-sale", "target: bridge, venue: pool, market: token",
             $"{Pool}, {Host}, {Chain}, bridge: {{kind: multisig-bridge, chain: chain, host: host}}",
             "severity: 0", "{at: 4h, shock: host-takeover, host: host, for: 1d}"),
+        new("stolen-funds-sale", "target: bridge, venue: pool, market: token, lenders: [lender], pace: 0 USD/s",
+            $"{Pool}, {Host}, {Chain}, bridge: {{kind: optimistic-bridge, chain: chain, host: host}}, "
+            + "feed: {kind: push-feed, market: token}, lender: {kind: cdp-lending, oracle: feed, router: pool}",
+            "severity: 0", "{at: 4h, shock: host-takeover, host: host, for: 1d}"),
         new("twap-manipulation",
             "target: twap, lending: lender, budget: 300k USD, collateral: 230k USD, targetMultiple: 10, holdTime: 3h, "
             + "maxWait: 2d",

@@ -1,0 +1,194 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+
+namespace ScenarioGrid.Tests.Engine.Simulation;
+
+/// <summary>
+/// A bridge with 200M USD releases 100M USD of unbacked tokens, so their fair price is two thirds of par. They reach
+/// venues on two chains, a lender with one pair and a lender with several assets.
+/// </summary>
+public sealed class StolenTokenScenarioTests : IDisposable
+{
+    private const double Par = 2000;
+    private const double FairPrice = Par * 2 / 3;
+
+    private const string Assets = """
+        asset,price,ltv,threshold,bonus,follows,cash
+        WRAPPED,2000,0.9,0.95,0.01,WRAPPED,
+        USDC,1,0,0,0,USD,90000000
+        """;
+
+    private const string Positions = """
+        account,asset,supplied,borrowed
+        holder,WRAPPED,10000,0
+        holder,USDC,0,10000000
+        """;
+
+    private const string Text = """
+        version: 1
+        campaign: stolen-tokens
+        paths: 8
+        scenario:
+          horizon: 2h
+          tick: 1m
+          stressTick: 1m
+          instances:
+            north: {kind: proof-of-stake-chain}
+            south: {kind: proof-of-stake-chain}
+            nodes: {kind: shared-host}
+            bridge: {kind: multisig-bridge, host: nodes, tvl: 200M USD, limit: token-bucket, bucketCapacity: 100M USD,
+                     inflow: 0 USD/s, outflow: 0 USD/s, launchRate: 1B /yr, detectionTime: 365d}
+            wrapped: {kind: peg-market, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 100k token,
+                      runSpeed: 0 /yr, pegReversion: 40k /yr}
+            north-pool: {kind: constant-product-venue, chain: north, market: wrapped, liquidity: 300M USD}
+            south-pool: {kind: constant-product-venue, chain: south, market: wrapped, liquidity: 100M USD}
+            router: {kind: optimal-router, venues: [north-pool, south-pool]}
+            other: {kind: gbm-market}
+            other-pool: {kind: constant-product-venue, market: other}
+            rate: {kind: exchange-rate-oracle, market: wrapped}
+            pair: {kind: cdp-lending, oracle: rate, router: north-pool, debt: 20M USD, initialUtilisation: 50 %,
+                   liquidationThreshold: 85 %, borrowGap: 5 %, cohorts: 8, rateElasticity: 0}
+            multi: {kind: cdp-lending, oracles: {WRAPPED: rate}, routers: {WRAPPED: south-pool}, attackAsset: WRAPPED,
+                    positions: {file: positions.csv, assets: assets.csv}, supplyCap: 50M USD}
+            guard: {kind: outflow-guard, watched: bridge, freezes: [pair, multi], sampleInterval: 1m, reaction: 1d,
+                    averagingPeriod: 10m}
+          stress:
+            - {name: forgery, at: 10m, shock: host-takeover, host: nodes}
+            - {name: keys, at: 10m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, for: 1h,
+               severity: 0}
+            - {name: thief, at: 0s, attack: stolen-funds-sale, target: bridge, market: wrapped, venue: router,
+               lenders: [pair, multi], pace: 20k USD/s, laundering: 0}
+            - {name: markdown, at: 1h, shock: exchange-rate-jump, oracle: rate, size: -50 %, severity: 0}
+        """;
+
+    /// <summary>Settings for a theft of 5,000 USD a second that the bridge does not notice.</summary>
+    private static readonly string[] SlowTheft =
+    [
+        "forgery.severity=0", "keys.severity=1", "bridge.bucketCapacity=0 USD", "bridge.bucketRate=5k USD/s",
+        "thief.pace=0 USD/s",
+    ];
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scenariogrid-stolen-");
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public void Lenders_lend_up_to_their_cash_or_cap_and_the_venues_take_the_rest()
+    {
+        var mean = Run();
+
+        AssertNear(100e6 / Par, mean("thief.taken"));
+        AssertNear(20e6, mean("pair.attackBorrowed"));
+        AssertNear(0.9 * 30e6, mean("multi.attackBorrowed"));
+        AssertNear(45e6 / Par, mean("thief.sold"));
+        AssertNear(3 * mean("router.cost.south-pool"), mean("router.cost.north-pool"), tolerance: 0.2);
+    }
+
+    [Fact]
+    public void The_lender_with_the_higher_loan_per_token_is_filled_first()
+    {
+        var mean = Run("bridge.bucketCapacity=40M USD", "thief.pace=0 USD/s");
+
+        AssertNear(30e6 / Par, mean("thief.posted.multi"));
+        AssertNear(10e6 / Par, mean("thief.posted.pair"));
+    }
+
+    [Fact]
+    public void The_three_losses_add_up_to_the_attackers_gain_and_agree_with_the_victims_books()
+    {
+        var mean = Run();
+
+        AssertNear(mean("thief.profit"), mean("thief.victimLoss"));
+        AssertNear(FairPrice, mean("wrapped.price"), tolerance: 1e-3);
+        AssertNear(100_000 * (Par - FairPrice), mean("thief.holderLoss"));
+        AssertNear(mean("pair.attackBadDebt") + mean("multi.attackBadDebt"), mean("thief.lenderLoss"), 0.02);
+        Assert.True(mean("thief.liquidityLoss") > 1e6);
+    }
+
+    [Fact]
+    public void Only_holders_lose_if_the_locked_asset_is_stolen()
+    {
+        var mean = CampaignRun.Means(Load(Text.Replace("bridge: bridge, ", "", StringComparison.Ordinal)));
+
+        Assert.Equal((0, 0), (mean("thief.lenderLoss"), mean("thief.liquidityLoss")));
+        AssertNear(100e6, mean("thief.holderLoss"), tolerance: 1e-3);
+    }
+
+    [Fact]
+    public void A_theft_that_the_market_has_not_noticed_still_counts_as_a_loss_of_lenders()
+    {
+        var mean = Run(SlowTheft);
+
+        Assert.Equal(0, mean("multi.badDebt"));
+        Assert.True(mean("thief.lenderLoss") > 1e6);
+    }
+
+    [Theory]
+    [InlineData("pair", 0.8, 10)]
+    [InlineData("pair", 0.8, 40)]
+    [InlineData("multi", 0.9, 10)]
+    [InlineData("multi", 0.9, 40)]
+    public void Loans_end_within_three_ticks_of_the_guardians_reaction(string lender, double ltv, int minutes)
+    {
+        var mean = Run([.. SlowTheft, $"thief.lenders=[{lender}]", $"guard.reaction={minutes}m"]);
+
+        var loans = mean($"{lender}.attackBorrowed");
+        Assert.InRange(loans / (ltv * 5000 * 60), minutes, minutes + 3);
+        AssertNear(loans, ltv * Par * mean($"thief.posted.{lender}"));
+    }
+
+    [Fact]
+    public void A_frozen_lender_still_liquidates_and_pays_withdrawals()
+    {
+        var mean = Run(
+            "guard.reaction=0s", "thief.severity=0", "markdown.severity=1", "pair.depositTurnover=1000 /yr",
+            "bridge.bucketCapacity=1M USD");
+
+        Assert.Equal(1, mean("guard.stillPaused"));
+        Assert.True(mean("pair.liquidated") > 1e6);
+        Assert.True(mean("multi.liquidated") > 1e6);
+        Assert.True(mean("pair.depositFlight") > 0.15);
+    }
+
+    [Theory]
+    [InlineData("thief.venue=other-pool")]
+    [InlineData("router.venues=[north-pool, other-pool]")]
+    [InlineData("pair.router=other-pool")]
+    [InlineData("multi.routers.WRAPPED=other-pool")]
+    public void A_venue_or_lender_of_another_token_is_an_error(string setting)
+    {
+        var errors = Assert.Throws<CampaignException>(() => Load(Text, setting)).Diagnostics;
+        Assert.Equal("DIFFERENT_REF", Assert.Single(errors).Code);
+    }
+
+    [Fact]
+    public void The_results_are_the_same_at_any_block_size()
+    {
+        var campaign = Load(Text, [.. SlowTheft[..^1], "paths=24", "guard.reaction=20m"]);
+        var hashes = new[] { 8, 64 }.Select(size => CellRunner.Run(new ScenarioPlan(campaign, size), [0]))
+            .Select(results => $"{CellResult.Hash([.. results])}");
+        Assert.Single(hashes.Distinct());
+    }
+
+    private static void AssertNear(double expected, double actual, double tolerance = 1e-4) =>
+        Assert.Equal(expected, actual, tolerance * expected);
+
+    private Func<string, double> Run(params string[] settings) => CampaignRun.Means(Load(Text, settings));
+
+    private Campaign Load(string text, params string[] settings)
+    {
+        string Write(string name, string content)
+        {
+            var path = Path.Combine(_folder.FullName, name);
+            File.WriteAllText(path, content);
+            return path;
+        }
+
+        Write("assets.csv", Assets);
+        Write("positions.csv", Positions);
+        return CampaignLoader.Load(Write("campaign.yaml", text), BuiltInComponents.Catalog, settings);
+    }
+}
