@@ -100,7 +100,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * requestedShare;
         var isUp = loans.IsUp(i);
         var offered = GetNewDeposits(tick, lossShare, pool.SupplyRate[i], pool.InitialSupplyRate, pool.InitialDeposits);
-        Deposited[i] = Vec.Where(isUp, offered);
+        Deposited[i] = Vec.Where(isUp & !loans.Frozen.IsOn(i), offered);
         var queued = pool.QueuedWithdrawals[i];
         var requested = Vec.Select(sharedLoss > 0, Vec.Min(queued, deposits), queued) + newRequests;
         var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - uncovered), 0);

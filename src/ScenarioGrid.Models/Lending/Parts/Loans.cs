@@ -298,8 +298,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var price = MonitoredPrice(i);
         var actions = new BorrowerActions
         {
-            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Caps.SupplyRoom[i] * price,
+            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i],
+            Cash = Vec.Where(!Frozen.IsOn(i), Lendable(i)),
+            SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Vec.Where(!Frozen.IsOn(i), Caps.SupplyRoom[i] * price),
             MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             CollateralCash = GetCollateralCash(i),
         };
@@ -494,6 +495,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         PublishLosses(tick, debt, i);
         RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
+        ApplyFreeze(i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -529,7 +531,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     {
         var excessRate = LoanPool.BorrowRate[i] - _p.ExternalRate.Value;
         var change = Vec.Max(-_p.RateElasticity.Value * tick.Years * excessRate * borrowed, -borrowed);
-        return Vec.Where(!(change > 0) | isPriceAccepted, Vec.Min(change, lendable));
+        return Vec.Where(!(change > 0) | (isPriceAccepted & !Frozen.IsOn(i)), Vec.Min(change, lendable));
     }
 
     /// <summary>Pays a loan to attackers, given in units of debt with their dollar price.</summary>

@@ -166,7 +166,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         RowBorrowers.Defended[i] = 0;
 
         Losses.BeginTick(i);
-        var debtChange = _interest.Accrue(tick, Vec.Where(PriceFactors.PriceAccepted[i], GetRoom(i)), IsUp(i), i);
+        var room = Vec.Where(PriceFactors.PriceAccepted[i] & !Frozen.IsOn(i), GetRoom(i));
+        var debtChange = _interest.Accrue(tick, room, IsUp(i), i);
         ReserveRuns.ProcessFlows(tick, inventoryLoss, i);
         if (Book.AttackLine is { } line && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
         {
@@ -376,6 +377,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
         RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
         AssetReserves.Publish(i);
+        ApplyFreeze(i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -435,7 +437,9 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         var maxDeposit = _p.Caps.BlocksTopUps || AssetCaps.BlocksTopUps(row) ? 0 : GetMaxDeposit(row, i);
-        RowBorrowers.Releverage(ref position, acts, maxDeposit, GetRoom(i) / PathLeg.SumDebt(position.Legs), i);
+        maxDeposit = Vec.Where(!Frozen.IsOn(i), maxDeposit);
+        var maxLoan = Vec.Where(!Frozen.IsOn(i), GetRoom(i) / PathLeg.SumDebt(position.Legs));
+        RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i);
         RowBorrowers.Defend(ref position, acts, maxDeposit, i);
     }
 

@@ -107,7 +107,7 @@ internal sealed class ReserveRuns : Part
         var offered = Depositors.GetNewDeposits(tick, lossShare, rate, _initialRates[asset] + offset, initiallyFree);
 
         var isUp = _loans.IsUp(i);
-        var deposited = Vec.Where(isUp, offered);
+        var deposited = Vec.Where(isUp & !_loans.Frozen.IsOn(i), offered);
         var cash = _reserves.AssetCash[asset, i] + deposited;
         var paid = Vec.Where(isUp, Vec.Min(requested, Vec.Clamp(deposits - deficit, 0, cash)));
         _reserves.AssetCash[asset, i] = cash - paid;

@@ -277,6 +277,23 @@ public sealed class MultiAssetCampaignTests : IDisposable
         Assert.Equal(0.25, CampaignRuns.RunMeans(Load(Aave, "", positions))("aave.utilisation"), 1e-4);
     }
 
+    [Theory]
+    [InlineData("initialUtilisation: 80 %", "initialUtilisation: 50 %")]
+    [InlineData("rateKink: 80 %", "rateKink: 90 %")]
+    public void A_value_of_the_lender_that_all_reserves_replace_is_rejected(string replaced, string repeated)
+    {
+        const string Reserves = """
+            asset,price,threshold,bonus,follows,cash,rateKink,rateSlope,rateSlopeHigh
+            WETH,2000,0.8,0.05,ETH,,,,
+            wstETH,2500,0.75,0.07,STETH,,,,
+            DAI,1,0,0,USD,640000,0.9,0.04,0.6
+            """;
+
+        Assert.Equal("NO_EFFECT", GetError(() => Load($"{Aave}, {replaced}", "", OnePair, Reserves)).Code);
+        var means = CampaignRuns.RunMeans(Load($"{Aave}, {repeated}", "", OnePair, Reserves));
+        Assert.Equal(0.04 * 0.5 / 0.9, means("aave.borrowRate.DAI"), 1e-6);
+    }
+
     [Fact]
     public void The_example_gives_the_same_bits_at_any_block_size()
     {

@@ -177,7 +177,7 @@ public class RealBookTests(ITestOutputHelper output)
     private static PositionBook Separate(PositionBook book, Func<BookAsset, bool> hasOwnPrice) =>
         book with { Assets = [.. book.Assets.Select(a => hasOwnPrice(a) ? a with { Factor = a.Name } : a)] };
 
-    private static string GetFolder()
+    internal static string GetFolder()
     {
         var folder = Environment.GetEnvironmentVariable("SCENARIOGRID_DATA");
         Skip.If(string.IsNullOrEmpty(folder), "SCENARIOGRID_DATA does not name a folder with real books");
