@@ -159,8 +159,9 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
             .Zip(book.Book.Assets, (item, asset) => (Reserve: item, Value: item.Debt * asset.Price)).ToArray();
         var reserve = debts.MaxBy(debt => debt.Value).Reserve;
         var source = $"the value of {reserve.Token.Symbol}, which has the most debt, is used where a reserve has none";
-        var deposits = reserve.Debt + reserve.Token.ToTokens(reserve.Cash);
-        var utilisation = Math.Max(deposits > 0 ? reserve.Debt / deposits : 0, MinUtilisation);
+        static double GetUtilisation(AaveReserve item) =>
+            item.Debt > 0 ? item.Debt / (item.Debt + item.Token.ToTokens(item.Cash)) : 0;
+        var utilisation = Math.Max(GetUtilisation(reserve), MinUtilisation);
         parameters.Estimate("initialUtilisation", ValueText.Precise(utilisation), source)
             .Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
 
@@ -172,9 +173,11 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
         curve.AddTo(parameters, Origin.Estimated, source);
         var meanRate = debts.Sum(debt => debt.Value * debt.Reserve.BorrowRate) / debts.Sum(debt => debt.Value);
-        if (Math.Abs(curve.GetRate(utilisation) - meanRate) > MaxRateDifference)
+        var simulated = debts.Sum(d => d.Value * (d.Reserve.Rates ?? curve).GetRate(GetUtilisation(d.Reserve)))
+            / debts.Sum(debt => debt.Value);
+        if (Math.Abs(simulated - meanRate) > MaxRateDifference)
         {
-            result.Warn($"All debts start at a rate of {ValueText.Percent(curve.GetRate(utilisation))} a year, but "
+            result.Warn($"Debts start at a mean rate of {ValueText.Percent(simulated)} a year, but "
                 + $"their mean rate on the chain is {ValueText.Percent(meanRate)}.");
         }
     }

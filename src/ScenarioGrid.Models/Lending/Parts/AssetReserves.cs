@@ -178,7 +178,7 @@ internal sealed class AssetReserves(ReserveList list, ReserveSetup[] setups, Loa
             var measures = Measures[index];
             var utilisation = GetUtilisation(reserve, i);
             highest = Vec.Max(highest, utilisation);
-            measures.Utilisation[i] = utilisation;
+            measures.ReserveUtilisation[i] = utilisation;
             measures.Cash[i] = AssetCash[reserve.Asset, i];
             measures.Deposits[i] = AssetDeposits[reserve.Asset, i];
         }

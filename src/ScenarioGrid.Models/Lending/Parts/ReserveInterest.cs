@@ -80,7 +80,7 @@ internal sealed class ReserveInterest(
             room -= Vec.Max(GrowDebts(reserve, growth, wanted, room, ref sums, i), 0);
             if (isMaterial)
             {
-                reserves.Measures[index].BorrowRate[i] = rate;
+                reserves.Measures[index].ReserveRate[i] = rate;
             }
 
             if (rules.BadDebt == BadDebtRule.Retained)

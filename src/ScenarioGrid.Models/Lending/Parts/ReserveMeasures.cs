@@ -1,16 +1,17 @@
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>The measures of one material reserve.</summary>
+/// <remarks>Their names must differ from those of a book's exact figures, such as utilisation.WETH.</remarks>
 internal sealed class ReserveMeasures : Part
 {
     /// <summary>Amount of the asset that its reserve can pay out, at the book's price.</summary>
     [Bounds(0)] public Lane<Usd> Cash { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>The reserve's debt divided by the sum of its debt and cash. At 1, it is fully lent.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    [Bounds(0, 1)] public Lane<Fraction> ReserveUtilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Interest rate paid by the borrowers of the asset.</summary>
-    [Bounds(0)] public Lane<PerYear> BorrowRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<PerYear> ReserveRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Amount owed to the depositors of the asset, at the book's price.</summary>
     [Bounds(0)] public Lane<Usd> Deposits { get; } = Lane.Output<Usd>(0, Aggregation.Final);

@@ -79,7 +79,7 @@ public sealed class April2026ReplayTests : IDisposable
     public void The_documentation_states_the_result_of_every_other_network()
     {
         var others = Networks[1..];
-        var daily = RecordDays(Load(Networks, Fitted), others.Select(network => $"{network}.utilisation.WETH"));
+        var daily = RecordDays(Load(Networks, Fitted), others.Select(name => $"{name}.reserveUtilisation.WETH"));
         List<string> lines =
         [
             "| Network | rsETH / WETH deposits | Utilisation on 18 April | Observed | Simulated | Model | Baseline |",
@@ -117,7 +117,8 @@ public sealed class April2026ReplayTests : IDisposable
 
     private IEnumerable<Figure> CompareEthereum(Behaviour behaviour)
     {
-        var ports = FittedAssets.SelectMany(a => (string[])[$"ethereum.utilisation.{a}", $"ethereum.deposits.{a}"]);
+        var ports = FittedAssets
+            .SelectMany(a => (string[])[$"ethereum.reserveUtilisation.{a}", $"ethereum.deposits.{a}"]);
         var daily = RecordDays(Load(Attacked, behaviour), ports);
         foreach (var (index, asset) in FittedAssets.Index())
         {

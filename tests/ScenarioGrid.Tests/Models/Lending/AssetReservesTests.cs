@@ -28,8 +28,8 @@ public class AssetReservesTests
         var book = Book with { Assets = [Ether with { Rates = new RateCurve(0, 0.8, 0.04, 0.6) }, Staked, Dollar] };
         var rig = new MultiAssetRig(book, ticks: 9, ("rateSlope", 0.04)).Step();
 
-        Assert.Equal(0.34, rig["borrowRate.WETH"], 1e-12);
-        Assert.Equal(0.02, rig["borrowRate.USDC"], 1e-12);
+        Assert.Equal(0.34, rig["reserveRate.WETH"], 1e-12);
+        Assert.Equal(0.02, rig["reserveRate.USDC"], 1e-12);
         Assert.Equal(9e6 * Math.Exp(0.34 / 8760) + 640_000 * Math.Exp(0.02 / 8760), rig["debt"], 1e-3);
     }
 
@@ -39,7 +39,7 @@ public class AssetReservesTests
         var book = Book with { Assets = [Ether, Staked, Dollar with { Borrowed = 3.84e6 }] };
         var rig = new MultiAssetRig(book, ticks: 9).Step();
 
-        Assert.Equal(0.8, rig["utilisation.USDC"], 1e-12);
+        Assert.Equal(0.8, rig["reserveUtilisation.USDC"], 1e-12);
         Assert.Equal(9.64e6, rig["debt"], 1e-6);
     }
 
@@ -51,7 +51,7 @@ public class AssetReservesTests
         var book = Book with { Assets = [.. Book.Assets, small], Accounts = [.. Book.Accounts, account] };
         var rig = new RulesRig(LenderForm.SeveralAssets, book, [], seconds: 600).Step(12);
 
-        Assert.Null(MultiAssetRig.Specialise("cdp-lending", book).FindPort("utilisation.DAI"));
+        Assert.Null(MultiAssetRig.Specialise("cdp-lending", book).FindPort("reserveUtilisation.DAI"));
         Assert.Equal(9.64e6 + 1000 * Math.Exp(2.0 / 8760), rig["debt"], 1e-6);
     }
 
@@ -86,9 +86,9 @@ public class AssetReservesTests
     {
         var rig = StartRun(share).Set("frozen", frozen).Step(48);
 
-        Assert.Equal(1, rig["utilisation.WETH"], 1e-9);
+        Assert.Equal(1, rig["reserveUtilisation.WETH"], 1e-9);
         Assert.Equal(0.1, rig["depositFlight.WETH"], 1e-9);
-        Assert.Equal(lent, rig["utilisation.USDC"], 1e-9);
+        Assert.Equal(lent, rig["reserveUtilisation.USDC"], 1e-9);
         Assert.Equal(9.64e6 + rig["exitLoans"], rig["debt"], 1e-3);
     }
 

@@ -291,7 +291,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
 
         Assert.Equal("NO_EFFECT", GetError(() => Load($"{Aave}, {replaced}", "", OnePair, Reserves)).Code);
         var means = CampaignRuns.RunMeans(Load($"{Aave}, {repeated}", "", OnePair, Reserves));
-        Assert.Equal(0.04 * 0.5 / 0.9, means("aave.borrowRate.DAI"), 1e-6);
+        Assert.Equal(0.04 * 0.5 / 0.9, means("aave.reserveRate.DAI"), 1e-6);
     }
 
     [Fact]
