@@ -17,6 +17,9 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
 {
     private const int ShownHashLength = 16;
 
+    /// <summary>The longest pause between two polls. The default is one second.</summary>
+    public TimeSpan MaxPollInterval { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>Submits a campaign and returns once it is stored.</summary>
     /// <param name="submission">The campaign.</param>
     /// <param name="tables">
@@ -84,7 +87,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         string campaign, IResultSink results, Func<CampaignStatus, Task>? progress, CancellationToken stop)
     {
         var reader = new ResultReader(service, campaign, caller, results.IsSettled);
-        var backoff = new PollingBackoff();
+        var backoff = new PollingBackoff(MaxPollInterval);
         while (true)
         {
             var status = await GetStatusAsync(campaign);
@@ -100,8 +103,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
                 return status;
             }
 
-            // Polling a grid in this process is cheap, and a pause would delay its first and its last result.
-            await backoff.WaitAsync(address is null || results.Count > countBefore, stop);
+            await backoff.WaitAsync(results.Count > countBefore, stop);
         }
     }
 
@@ -134,7 +136,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     /// BUSY.</exception>
     public async Task<CheckJob> FollowCheckAsync(string check, Action<CheckStatus> progress, CancellationToken stop)
     {
-        var backoff = new PollingBackoff();
+        var backoff = new PollingBackoff(MaxPollInterval);
         var statesBefore = 0L;
         while (true)
         {

@@ -3,10 +3,9 @@ namespace ScenarioGrid.Client;
 /// <summary>
 /// An exponential backoff for polling. The delay doubles after each empty poll and resets when results arrive.
 /// </summary>
-internal sealed class PollingBackoff
+internal sealed class PollingBackoff(TimeSpan maxDelay)
 {
     private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(1);
 
     private TimeSpan _delay = MinDelay;
 
@@ -15,7 +14,7 @@ internal sealed class PollingBackoff
     /// <param name="stop">Cancels the wait.</param>
     public Task WaitAsync(bool madeProgress, CancellationToken stop)
     {
-        _delay = madeProgress ? MinDelay : TimeSpan.FromTicks(Math.Min(_delay.Ticks * 2, MaxDelay.Ticks));
+        _delay = madeProgress ? MinDelay : TimeSpan.FromTicks(Math.Min(_delay.Ticks * 2, maxDelay.Ticks));
         return Task.Delay(_delay, stop);
     }
 }

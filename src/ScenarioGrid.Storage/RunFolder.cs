@@ -22,6 +22,7 @@ public sealed class RunFolder : IDisposable
 
     private readonly string? _path;
     private readonly ResultStore _store;
+    private readonly Lock _manifestLock = new();
     private RunLock? _lock;
 
     private RunFolder(string? path, Campaign campaign, RunManifest manifest, long maxResultBytes = 0)
@@ -30,6 +31,7 @@ public sealed class RunFolder : IDisposable
         Campaign = campaign;
         Manifest = manifest;
         Work.Add(manifest.Phases ?? []);
+        Work.PhaseBegan += RecordPhase;
         Grid = new CellGrid(campaign.Sweep, campaign.Seed);
         _store = new ResultStore(path, manifest, campaign, Grid) { MaxBytes = maxResultBytes };
     }
@@ -255,6 +257,7 @@ public sealed class RunFolder : IDisposable
             ResultHash = summary?.Hash,
             DisputedCells = disputed,
             Attempts = [.. Manifest.Attempts.SkipLast(1), last],
+            Phase = null,
             Phases = Work.End(),
         });
         if (state == "completed")
@@ -352,12 +355,27 @@ public sealed class RunFolder : IDisposable
         }
     }
 
+    /// <summary>Publishes the phase for other processes. An abandoned decision may call this after the end.</summary>
+    private void RecordPhase(string phase)
+    {
+        lock (_manifestLock)
+        {
+            if (HasLock && Manifest.State == "running")
+            {
+                Save(Manifest with { Phase = phase });
+            }
+        }
+    }
+
     private void Save(RunManifest manifest)
     {
-        Manifest = manifest;
-        if (!IsInMemory)
+        lock (_manifestLock)
         {
-            WriteManifest(FullPath, manifest);
+            Manifest = manifest;
+            if (!IsInMemory)
+            {
+                WriteManifest(FullPath, manifest);
+            }
         }
     }
 }

@@ -76,6 +76,10 @@ public sealed record RunManifest
     /// <summary>Every attempt to compute the run, oldest first.</summary>
     public IReadOnlyList<RunAttempt> Attempts { get; init; } = [];
 
+    /// <summary>The phase in progress, or null if no local attempt is running.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Phase { get; init; }
+
     /// <summary>The work of each phase, summed over the attempts that have ended.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PhaseWork>? Phases { get; init; }

@@ -12,9 +12,13 @@ function Invoke-Step([scriptblock] $Command, [int[]] $ExitCodes = 0) {
 
 Push-Location (New-Item -ItemType Directory $work)
 try {
-    Invoke-Step { dotnet pack $project -c Release -o feed "-p:PublishDir=$work/publish/" }
+    Invoke-Step { dotnet pack $project -c Release --no-build -o feed "-p:PublishDir=$work/publish/" }
     Invoke-Step { dotnet tool install ScenarioGrid.Cli --source (Join-Path $work feed) --tool-path tool }
     $env:PATH = (Join-Path $work tool) + [IO.Path]::PathSeparator + $env:PATH
+    $systems = (Get-ChildItem tool -Recurse -Force -Include duckdb.dll, libduckdb.*).Directory.Parent.Name
+    foreach ($system in 'linux-x64', 'linux-arm64', 'osx', 'win-x64', 'win-arm64') {
+        if ($system -notin $systems) { throw "the tool contains no DuckDB library for $system" }
+    }
 
     Invoke-Step { scenariogrid doctor }
     Invoke-Step { scenariogrid init bridge }

@@ -38,6 +38,10 @@ step "pack"
 grep -qF "<ScenarioGridVersion>$release<" samples/Directory.Build.props || fail "the samples do not use $release"
 quietly dotnet pack -c Release --no-build -o "$feed" -p:PackageVersion="$version" -p:PublishDir="$work/publish/"
 
+for system in linux-x64 linux-arm64 osx win-x64 win-arm64; do
+  [ -n "$(find "$work/publish/runtimes/$system" -name '*duckdb*')" ] || fail "the portable tool lacks DuckDB for $system"
+done
+
 step "install the tool"
 # Only a pack that builds the tool precompiles it.
 quietly dotnet pack src/ScenarioGrid.Cli -c Release -o "$work/tool-feed" -p:BuildProjectReferences=false

@@ -75,11 +75,20 @@ public sealed record DecisionEvidence : ICellEvidence
         Results = [.. results.Concat(Results).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)],
     };
 
+    private static EvaluatedCell WithholdPasses(EvaluatedCell cell)
+    {
+        static LimitVerdict[] Withhold(LimitVerdict[] limits) => Array.ConvertAll(
+            limits, limit => limit.Verdict == Verdict.Pass ? limit with { Verdict = Verdict.Undecided } : limit);
+
+        var cases = cell.StressCases.Select(c => c with { Limits = Withhold(c.Limits), IsAccepted = false });
+        return cell with { AwaitsChecks = true, Limits = Withhold(cell.Limits), StressCases = [.. cases] };
+    }
+
     private EvaluatedCell ApplyChecks(Campaign campaign, EvaluatedCell cell)
     {
         if (IsPending)
         {
-            return cell with { AwaitsChecks = true };
+            return cell.Limits.Length == 0 ? cell : WithholdPasses(cell);
         }
 
         if (ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change)

@@ -27,7 +27,7 @@ internal sealed class ClusterProgress(Terminal terminal)
         }
 
         ReportProblem(status);
-        var text = $"cells {FormatProgress(status, silos)}";
+        var text = FormatProgress(status, silos);
         terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
         {
             Step = status is { State: CampaignState.Auditing, Tasks: { } tasks }
@@ -96,16 +96,18 @@ internal sealed class ClusterProgress(Terminal terminal)
 
         if (seconds > 0 && last.Done > first.Done && status.Done < status.Cells)
         {
-            eta = $"  ETA {Terminal.FormatDuration((status.Cells - last.Done) * seconds / (last.Done - first.Done))}";
+            var cellsLeft = status.Cells * (1 - GetCompletedFraction(status));
+            var secondsLeft = cellsLeft * seconds / (last.Done - first.Done);
+            eta = $"  sweep ends in {Terminal.FormatDuration(secondsLeft)}";
         }
 
         var noun = silos == 1 ? "silo" : "silos";
         var count = silos is null ? "" : Invariant($"  {silos} {noun}");
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
         var state = status.State == CampaignState.Running ? "" : $"  {FormatState(status.State)}";
-        var cells = Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
+        var cells = Invariant($"cells {status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
         return status is { State: CampaignState.Auditing, Tasks: not null }
-            ? $"{cells}  {status.DescribeTasks()}{rate}{count}{failed}"
+            ? $"{status.DescribeTasks()}{rate}{count}{failed}"
             : cells + rate + eta + count + failed + state;
     }
 

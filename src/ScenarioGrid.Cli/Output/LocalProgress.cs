@@ -56,7 +56,9 @@ internal sealed class LocalProgress(Terminal terminal, RunFolder run)
         var share = ProgressUpdate.GetShare(_completedCells, progress.Done, progress.Cells);
         var seconds = Math.Max(_clock.Elapsed.TotalSeconds, 1e-3);
         var secondsLeft = (progress.Cells - _completedCells) * seconds / (_completedCells - _initialCells);
-        var eta = double.IsFinite(secondsLeft) ? $"  ETA {Terminal.FormatDuration(Math.Max(secondsLeft, 0))}" : "";
+        var eta = progress.Done > _initialCells && secondsLeft > 0
+            ? $"  sweep ends in {Terminal.FormatDuration(secondsLeft)}"
+            : "";
         var failed = progress.Failed > 0 ? Invariant($"  failed {progress.Failed}") : "";
         var rate = Terminal.FormatCount(progress.PathTicks / seconds / run.Campaign.Ticks);
         var text = Invariant($"cells {progress.Done}/{progress.Cells}: {share:0 %}  {rate} paths/s{eta}{failed}");

@@ -126,7 +126,9 @@ internal sealed class TaskSelector(
     /// <summary>Returns the tasks that were never attempted. The current configuration and the proposal lead.</summary>
     private IEnumerable<TaskOffer> FindFreshTasks(SiloSession silo, List<OpenShard> shards)
     {
-        var others = shards.SelectMany(shard => Batch(
+        // The shard of a first cell was opened early, but clients read the other cells in ascending order.
+        IEnumerable<OpenShard> ordered = ledger.OpenCells > 0 ? shards.OrderBy(shard => shard.Number) : shards;
+        var others = ordered.SelectMany(shard => Batch(
             silo, shard, shard.FreshTasks.Indices.Where(index => !ledger.FirstCells.Contains(shard.GetCell(index)))));
         var first = ledger.FirstCells
             .Select(cell => new TaskOffer(ledger[cell / Shard.Capacity], [ShardRecord.GetIndex(cell)]))

@@ -25,7 +25,7 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
         var campaign = folder.Id;
         await using var grid = await EmbeddedGrid.StartAsync(plan.Campaign.Catalog, workers, plan, pathValues, folder);
         await grid.RestoreAsync(campaign, plan.Cells.Count, known);
-        var client = new CampaignClient(grid.Service, Caller.Local);
+        var client = new CampaignClient(grid.Service, Caller.Local) { MaxPollInterval = TimeSpan.FromSeconds(0.25) };
         var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);
         await client.SubmitAsync(submission, plan.Campaign.Tables);
         using var results = new StreamingSink(known, arrived);

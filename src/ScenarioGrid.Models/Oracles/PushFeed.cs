@@ -43,8 +43,9 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>
 /// Single nodes are simulated only where they can matter. The median is modelled directly (<see cref="MedianVote"/>) if
-/// nine or more nodes are up, all are honest and observe the market, half of them observe a price within 12 s, and
-/// the probability of having no quorum is below one in a billion.
+/// nine or more nodes are up, all are honest and observe the market, half of them observe a price within 12 s, their
+/// bias and noise are at most 0.1 %, and the probability of having no quorum is below one in a billion. While the price
+/// moves by less than their errors, the modelled median is up to 0.3 times nodeDelay too recent.
 /// </para>
 /// <para>
 /// Reports are sent and included in substeps of a tick (<see cref="Substeps"/>). The nodes vote at the end of the tick.
@@ -88,6 +89,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
     private const int MaxNodes = 63;
     private const int MinNodesForMedian = 9;
+    private const double MaxErrorForMedian = 0.001;
     private const double NegligibleQuorumRisk = 1e-9;
     private const int UpDraw = MaxNodes;
     private const int BiasDraw = 0;
@@ -426,7 +428,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     private static bool DoNodesMatter(Parameters p) =>
         p.ByzantineNodes > 0 || p.Nodes * p.NodeAvailability < MinNodesForMedian
-        || Ln2 * p.NodeDelay > Substeps.BaseSeconds
+        || Ln2 * p.NodeDelay > Substeps.BaseSeconds || Math.Max(p.NodeBias, p.NodeNoise) > MaxErrorForMedian
         || BinomialTail.AtMost((int)p.Nodes, CountQuorum(p) - 1, p.NodeAvailability) > NegligibleQuorumRisk;
 
     /// <summary>Returns the median vote of the nodes that are up, as a log price.</summary>

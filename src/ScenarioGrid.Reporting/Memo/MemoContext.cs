@@ -175,7 +175,7 @@ internal sealed class MemoContext
     /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>
     public static MemoValue FormatVerdict(EvaluatedCell cell) => cell switch
     {
-        { AwaitsChecks: true, Passes: true } => new MemoValue("not yet checked", Verdict.Undecided),
+        { AwaitsChecks: true, Verdict: not Verdict.Fail } => new MemoValue("not yet checked", Verdict.Undecided),
         { Limits.Length: 0 } => new MemoValue(""),
         { IsConditional: true } => new MemoValue("conditional", Verdict.Undecided),
         _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),

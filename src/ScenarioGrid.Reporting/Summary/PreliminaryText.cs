@@ -25,7 +25,7 @@ public static class PreliminaryText
         var lines = result.Error is { } error
             ? [$"It could not be computed: {error}"]
             : shown.Select(criterion => DescribeCriterion(campaign, result, criterion));
-        return [$"Preliminary figures of the {subject} (not yet checked):", .. lines];
+        return [$"Preliminary figures of the {subject} (not yet checked; 95 % intervals in brackets):", .. lines];
     }
 
     private static string DescribeCriterion(Campaign campaign, CellResult result, int criterion)
@@ -34,10 +34,14 @@ public static class PreliminaryText
         var statistic = campaign.Statistics[position];
         var unit = campaign.GetUnit(measure, statistic);
         var limits = Figures.GetLimits(campaign, measure, statistic);
-        var estimate = result.At(measure, position, campaign.Statistics.Count);
-        var interval = Figures.FormatInterval(estimate, unit, limits);
-        var figure = estimate.HasData ? $"{Figures.Format(estimate.Value, unit, limits)} ({interval})" : interval;
-        var text = $"{MeasureLabels.Get(campaign, measure, statistic)}: {figure}";
+        string Format(Estimate estimate)
+        {
+            var interval = Figures.FormatInterval(estimate, unit, limits);
+            return estimate.HasData ? $"{Figures.Format(estimate.Value, unit, limits)} ({interval})" : interval;
+        }
+
+        var baseCase = result.At(measure, position, campaign.Statistics.Count);
+        var text = $"{MeasureLabels.Get(campaign, measure, statistic)}: base case {Format(baseCase)}";
         if (criterion < campaign.Objectives.Count)
         {
             return text;
@@ -45,14 +49,15 @@ public static class PreliminaryText
 
         var limit = campaign.Limits[criterion - campaign.Objectives.Count];
         var direction = limit.Sign[0] == '<' ? 1 : -1;
+
         var worst = result.StressCases.Zip(campaign.StressCases.All)
             .Where(pair => pair.First.Length > 0 && pair.First[criterion].HasData)
-            .OrderByDescending(pair => direction * pair.First[criterion].Value);
+            .OrderByDescending(pair => direction * pair.First[criterion].Value)
+            .ThenByDescending(pair => pair.First[criterion].High - pair.First[criterion].Low);
         foreach (var (estimates, stressCase) in worst.Take(1))
         {
             var isMedian = stressCase.UsesMedians && StressCase.ToMedian(statistic) != statistic;
-            text += $"; worst stress case {Figures.Format(estimates[criterion].Value, unit, limits)}";
-            text += isMedian ? " (median)" : "";
+            text += $"; worst stress case {(isMedian ? "median " : "")}{Format(estimates[criterion])}";
         }
 
         return $"{text}; limit {limit.Sign} {Figures.FormatExact(limit.Limit, unit)}";

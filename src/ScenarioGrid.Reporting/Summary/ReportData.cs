@@ -120,6 +120,7 @@ public sealed class ReportData : ResultLookup
     /// <summary>Returns the label of the cell that a recommendation chose.</summary>
     public static string GetChoiceName(Recommendation? choice) => choice switch
     {
+        { Cell.AwaitsChecks: true } => "not yet checked",
         { Reason: DecisionReason.ProposalNotSupported } => "not recommended",
         { Reason: DecisionReason.ProposalLowersRisk } => "recommended",
         { Passes: false } or { Reason: DecisionReason.Untested } => "nearest to passing",

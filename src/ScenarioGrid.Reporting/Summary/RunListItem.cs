@@ -30,7 +30,7 @@ public sealed record RunListItem(
     /// <summary>The estimated remaining time of a run in progress, at its average rate so far.</summary>
     public double? SecondsLeft { get; init; }
 
-    /// <summary>The current step and the tasks of a run in progress on a cluster, or an empty string.</summary>
+    /// <summary>The phase of a run in progress, with its tasks on a cluster, or an empty string.</summary>
     public string Tasks { get; init; } = "";
 
     /// <summary>The user who submitted the run to a cluster. It is empty for a local run.</summary>
@@ -63,6 +63,7 @@ public sealed record RunListItem(
             {
                 Status = status,
                 DisputedCells = manifest.DisputedCells,
+                Tasks = state == "running" ? manifest.Phase ?? "" : "",
                 SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,
             };
         }
@@ -111,7 +112,8 @@ public sealed record RunListItem(
     private static double? EstimateSecondsLeft(RunManifest manifest, long done, DateTime nowUtc)
     {
         var attempt = manifest.Attempts[^1];
-        return done > attempt.CellsKnown && GetAgeSeconds(attempt.StartedUtc, nowUtc) is { } seconds
+        var isSweeping = done > attempt.CellsKnown && done < manifest.Cells;
+        return isSweeping && GetAgeSeconds(attempt.StartedUtc, nowUtc) is { } seconds
             ? (manifest.Cells - done) * seconds / (done - attempt.CellsKnown)
             : null;
     }

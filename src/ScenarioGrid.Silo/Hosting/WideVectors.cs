@@ -26,7 +26,14 @@ public static class WideVectors
         var widths = Variables.Select(Environment.GetEnvironmentVariable).ToList();
         if (widths.Contains(null) && widths.TrueForAll(width => width is null or "512"))
         {
-            Restart();
+            try
+            {
+                Restart();
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+            {
+                // The width changes only the speed.
+            }
         }
     }
 
@@ -34,7 +41,7 @@ public static class WideVectors
     {
         // Unlike the managed arguments, this file includes those of the host, such as "dotnet exec".
         const string CommandLine = "/proc/self/cmdline";
-        if (Environment.ProcessPath is not { } program || !File.Exists(CommandLine))
+        if (Environment.ProcessPath is not { } program)
         {
             return;
         }
@@ -47,6 +54,13 @@ public static class WideVectors
 
         var entries = environment.Cast<DictionaryEntry>().Select(entry => $"{entry.Key}={entry.Value}");
         var arguments = File.ReadAllText(CommandLine).Split('\0').SkipLast(1);
+
+        // The new runtime opens its sockets for debuggers and profilers under the same names.
+        foreach (var name in (string[])["dotnet-diagnostic", "clr-debug-pipe"])
+        {
+            Array.ForEach(Directory.GetFiles(Path.GetTempPath(), $"{name}-{Environment.ProcessId}-*"), File.Delete);
+        }
+
         _ = Execute(Marshal.StringToCoTaskMemUTF8(program), ToNativeList(arguments), ToNativeList(entries));
     }
 

@@ -119,7 +119,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         var state = status.State is CampaignState.Running or CampaignState.Auditing
             ? "running"
             : status.State.ToString().ToLowerInvariant();
-        var remaining = state == "running" && status.Done > 0
+        var remaining = state == "running" && status.Done > 0 && status.Done < status.Cells
             ? (status.Cells - status.Done) * (time.GetUtcNow().UtcDateTime - started).TotalSeconds / status.Done
             : (double?)null;
         var summary = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, Paths: null,

@@ -41,6 +41,11 @@ internal sealed record ExplorerChoice(
             return new ExplorerChoice(null, "none", "", Requirement, verdicts, []);
         }
 
+        if (recommendation.Cell.AwaitsChecks)
+        {
+            return new ExplorerChoice(null, "none", "", "The run has not finished its checks.", verdicts, []);
+        }
+
         var (outcome, reason) = Describe(recommendation.Reason);
         if (recommendation is { Reason: DecisionReason.CurrentUndecided, Current: { } current }
             && PathForecast.Compute(data.Campaign, current, data.Results[current.Index]) is { } paths)

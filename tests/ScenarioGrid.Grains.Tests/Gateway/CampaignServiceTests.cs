@@ -31,7 +31,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal((CampaignState.Completed, 600, 600, 0), (status.State, status.Cells, status.Done, status.Failed));
         Assert.Equal(Enumerable.Range(0, 600).Select(c => (long)c), results.Select(r => r.Cell).Order());
         Assert.Equal(CellResult.Hash(results.OrderBy(r => r.Cell)), status.ResultHash);
-        Assert.Equal(600 * PathTicksPerCell, status.PathTicks);
+        Assert.Equal(600 * PathTicksPerCell, status.Counts["pathTicks.sweep"]);
     }
 
     [Theory]
@@ -160,7 +160,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         var status = await client.FollowAsync("second", sink, null, stop.Token);
 
         // Two thirds of the 600 cells were restored, which leaves 200 to compute.
-        Assert.Equal((600, 200 * PathTicksPerCell), (status.Done, status.PathTicks));
+        Assert.Equal((600, 200 * PathTicksPerCell), (status.Done, status.Counts["pathTicks.sweep"]));
         Assert.Equal(CellResult.Hash(all.OrderBy(r => r.Cell)), CellResult.Hash(results.OrderBy(r => r.Cell)));
     }
 

@@ -143,7 +143,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     {
         await using var cluster = await TestCluster.Start(silos: 3);
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        var backoff = new PollingBackoff();
+        var backoff = new PollingBackoff(TimeSpan.FromSeconds(1));
         var job = await cluster.Service.SubmitCheckAsync(Request("two-phase", "n=8"), Caller.Local);
         while (job.Status!.Distinct <= 1000)
         {
@@ -181,7 +181,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         CheckMemoryBudget[] budgets = [.. cluster.Cluster.Silos.Select(s =>
             cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckMemoryBudget>())];
         var request = Request("two-phase", "n=10");
-        var backoff = new PollingBackoff();
+        var backoff = new PollingBackoff(TimeSpan.FromSeconds(1));
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         var id = (await cluster.Service.SubmitCheckAsync(request, Caller.Local)).Id;
         while ((await cluster.Service.PollCheckAsync(id, Caller.Local)).Status!.Distinct < 1000)
@@ -211,7 +211,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var counter = new CheckRequest(
             "variables: {a: 0..1000000000}\nactions: {count: a < 1000000000 -> a = a + 1}\n", [], long.MaxValue);
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var backoff = new PollingBackoff();
+        var backoff = new PollingBackoff(TimeSpan.FromSeconds(1));
         var id = (await service.SubmitCheckAsync(counter, owner)).Id;
         while ((await service.PollCheckAsync(id, owner)).Status!.Distinct < 2)
         {

@@ -108,6 +108,7 @@ public class PushFeedTests
         [
             new() { ByzantineNodes = new(1) }, new() { NodeAvailability = new(0.9) }, new() { Quorum = new(1) },
             new() { Nodes = new(7), NodeAvailability = new(1) }, new() { NodeDelay = new(60) },
+            new() { NodeNoise = new(0.01) },
         ];
 
         Assert.False(Make(new()).Feed.SimulatesNodes);
@@ -278,7 +279,7 @@ public class PushFeedTests
     private static (PushFeed Feed, Harness Harness) Make(Parameters parameters, double seconds = 12, int paths = 8)
     {
         var feed = new PushFeed(parameters);
-        var harness = new Harness(feed, paths, seconds);
+        var harness = new Harness(feed, paths, seconds, lists: 0);
         harness.Set(feed.MarketPrice, Price).Set(feed.ChainIsUp, 1).Start();
         return (feed, harness);
     }

@@ -15,7 +15,7 @@ public sealed record BadgeView(string Text, string Style = "plain")
 
     /// <summary>Returns the badge of a limit in a configuration. It shows no pass before the run's checks.</summary>
     public static BadgeView FromLimit(EvaluatedCell cell, Verdict verdict) =>
-        cell.AwaitsChecks && verdict == Verdict.Pass ? new("? not yet checked", "undecided") : FromVerdict(verdict);
+        cell.AwaitsChecks && verdict != Verdict.Fail ? new("? not yet checked", "undecided") : FromVerdict(verdict);
 
     /// <summary>Returns the badge of a configuration, including the checks that can withhold its pass.</summary>
     public static BadgeView FromCell(EvaluatedCell cell) => cell switch

@@ -63,8 +63,8 @@ public sealed class StressCasesView(ReportData data)
     private static Mark CreateMark(EvaluatedCell cell, string name) =>
         cell.StressCases.FirstOrDefault(result => result.Name == name) switch
         {
+            { Fails: false } when cell.AwaitsChecks => new Mark("?", "unknown", $"not yet checked: {name}"),
             { IsInconclusive: true } => new Mark("?", "unknown", $"undecided, needs more paths: {name}"),
-            { IsAccepted: true } when cell.AwaitsChecks => new Mark("?", "unknown", $"not yet checked: {name}"),
             { IsAccepted: true } => new Mark("\u2713", "passes", $"passes: {name}"),
             { } => new Mark("\u2717", "fails", $"fails: {name}"),
             null => new Mark("\u2013", "unknown", $"not evaluated: {name}"),

@@ -24,7 +24,7 @@ public sealed class WorstResultsView(ReportData data)
 
             if (data.Campaign.Limits.Count > 0)
             {
-                return data.Cells.All(cell => cell is { Passes: true, AwaitsChecks: false })
+                return data.Cells.All(cell => cell.Passes)
                     ? "\u2713 Every configuration passes its limits."
                     : "The configurations with the largest relative violation of the limits.";
             }

@@ -60,7 +60,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
 
         NamedPipe.Create(Pipe);
         using var child = CliProcess.Start("resume", Id, "--runs", _folder.Path, "--workers", "1");
-        await child.WaitForMessageAsync(" ETA ");
+        await child.WaitForMessageAsync(" sweep ends in ");
         child.Signal(signal);
         var ended = await child.WaitForExitAsync();
         File.Delete(Pipe);

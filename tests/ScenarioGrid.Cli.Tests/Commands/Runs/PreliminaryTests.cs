@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
@@ -16,6 +17,7 @@ public sealed class PreliminaryTests : IDisposable
         current: {twap.window: 30m, pool.fee: 60 bps}
         presets:
           proposal: {twap.window: 10m, pool.fee: 60 bps}
+        uncertainties: {pool.liquidity: [20M USD]}
         limits: [twap.lag.mean < 50 %]
         """);
 
@@ -42,13 +44,20 @@ public sealed class PreliminaryTests : IDisposable
         var campaign = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(site.Root, "early", campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
         run.Add(CellRunner.Run(new ScenarioPlan(campaign), campaign.FirstCells));
+        run.Work.Begin("tactics");
 
         Assert.Matches("(?s)Preliminary.*current.*50 %.*proposal", await site.Client.GetStringAsync("/runs/early"));
+        const string Pass = "(?im)(\u2713|,|>| ) ?(pass|adopt)(:|<|$)";
+        Assert.Contains("phase: tactics", await site.Client.GetStringAsync("/runs/early"), StringComparison.Ordinal);
         foreach (var page in new[] { "report", $"configurations/{campaign.Proposal}" })
         {
             var html = await site.Client.GetStringAsync($"/runs/early/{page}");
             Assert.Contains("not yet checked", html, StringComparison.Ordinal);
-            Assert.DoesNotMatch("(?i)>(\u2713 )?(pass|adopt)[ :<]", html);
+            Assert.Empty(Regex.Matches(html, $".{{20}}{Pass}").Select(match => match.Value));
         }
+
+        Assert.DoesNotMatch(Pass, (await ConsoleRun.RunAsync("show", run.FullPath)).Out);
+        var json = (await ConsoleRun.RunAsync("show", run.FullPath, "-o", "json")).Out;
+        Assert.DoesNotMatch("\"pass\"|\"passes\": ?true", json);
     }
 }

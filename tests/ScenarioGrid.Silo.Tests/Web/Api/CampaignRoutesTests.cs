@@ -82,7 +82,7 @@ public class CampaignRoutesTests
         var read = JsonSerializer.Deserialize<CampaignDocument>(text, ApiDocuments.Options)!.ToStatus();
 
         Assert.Contains(
-            """{"ready":5,"running":2,"step":"tactics","coordinator":"s1"}""", text, StringComparison.Ordinal);
+            """{"ready":5,"running":2,"step":"tactics","coordinator":"s1",""", text, StringComparison.Ordinal);
         Assert.Equal("tactics: 2 running, 5 ready, 9 finished after the sweep", read.DescribeTasks());
     }
 
