@@ -21,7 +21,7 @@ public sealed class April2026ReplayTests : IDisposable
     private static readonly string[] Networks =
         [.. Attacked, "base", "linea", "avalanche", "optimism", "polygon", "gnosis", "scroll", "celo", "metis"];
 
-    private static readonly Behaviour Fitted = new(RunSpeed: 192, ExitLoanShare: 0.25, RateElasticity: 100);
+    private static readonly Behaviour Fitted = new(RunSpeed: 768, ExitLoanShare: 0.25, RateElasticity: 100);
 
     private static readonly Lazy<AaveHistory> Data = new(() =>
         new AaveHistory(Path.Combine(RealBookTests.GetFolder(), "aave-history", "aave-v3-reserves-daily.csv.gz")));
