@@ -25,7 +25,7 @@ internal sealed record ReserveParameters
 
     /// <summary>
     /// Share of the blocked withdrawals whose owners borrow other assets against their deposit, at its maximum LTV.
-    /// This spreads a run to other reserves (assumed).
+    /// This spreads a run to other reserves. The default is fitted to one run, on Aave in April 2026.
     /// </summary>
     public double ExitLoanShare { get; init; }
 

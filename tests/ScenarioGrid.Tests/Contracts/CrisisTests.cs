@@ -9,7 +9,7 @@ namespace ScenarioGrid.Tests.Contracts;
 public sealed class CrisisTests
 {
     /// <summary>The largest accepted difference, as a share of the debt that the contracts liquidated.</summary>
-    private const double Bound = 0.01;
+    private const double Bound = 0.0015;
 
     private const string MostProfitable = "most-profitable";
 
@@ -24,7 +24,7 @@ public sealed class CrisisTests
 
     [Theory]
     [MemberData(nameof(Crises))]
-    public void Liquidations_and_bad_debt_are_within_one_percent_of_the_contracts(string crisis, string rules)
+    public void Liquidations_and_bad_debt_are_within_15_basis_points_of_the_contracts(string crisis, string rules)
     {
         var contracts = Read(crisis).Runs.Single(run => run.Rules == rules && run.Strategy == MostProfitable);
         var tolerance = Bound * contracts.Liquidated;

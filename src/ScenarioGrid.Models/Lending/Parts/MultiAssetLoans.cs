@@ -65,7 +65,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         var setups = book.Reserves.CreateSetups(book, rules, p.LoanPool.InitialUtilisation);
         AssetReserves = new AssetReserves(book.Reserves, setups, LoanPool, Caps);
         Losses = new ReserveLosses(AssetReserves, PriceFactors, this);
-        _interest = new ReserveInterest(p, AssetReserves, Losses, PriceFactors, LoanPool);
+        _interest = new ReserveInterest(p, book, AssetReserves, Losses, PriceFactors, LoanPool);
         RowHoldings = new RowHoldings(book, AssetReserves, isDivisible);
         BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetReserves);
         ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);

@@ -15,7 +15,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </para>
 /// </remarks>
 internal sealed class ReserveInterest(
-    Loans.Parameters p, AssetReserves reserves, ReserveLosses losses, PriceFactors factors, LoanPool pool)
+    Loans.Parameters p, FactorBook book, AssetReserves reserves, ReserveLosses losses, PriceFactors factors,
+    LoanPool pool)
 {
     private const double MinorPeriod = 3600;
 
@@ -26,6 +27,7 @@ internal sealed class ReserveInterest(
     private const double MinWeight = 1e-30;
 
     private readonly ReserveSetup[] _minor = [.. reserves.Lent.Except(reserves.Material)];
+    private readonly bool _hasCreditLines = Array.Exists(book.Rows, row => row.IsCreditLine);
 
     /// <summary>Accrues the interest of a tick.</summary>
     /// <param name="tick">The tick.</param>
@@ -107,17 +109,21 @@ internal sealed class ReserveInterest(
     {
         var asset = reserve.Asset;
         ref var debt = ref reserves.AssetDebt[asset, i];
-        ref var ofCreditLines = ref reserves.CreditLineDebt[asset, i];
         ref var debtIndex = ref reserves.DebtIndex[asset, i];
-        var responsive = Vec.Max(debt - ofCreditLines, 0);
+        var responsive = debt;
+        if (_hasCreditLines)
+        {
+            responsive = Vec.Max(debt - reserves.CreditLineDebt[asset, i], 0);
+            reserves.CreditLineDebt[asset, i] *= 1 + growth;
+            reserves.InterestIndex[asset, i] *= 1 + growth;
+        }
+
         var lent = Vec.Min(wanted * responsive, Vec.Min(reserves.GetLendable(reserve, i), room));
         var change = growth + Vec.Where(responsive > 0, lent / responsive);
         var added = debt * growth + lent;
         var unlisted = reserve.UnlistedDebt * debtIndex * change;
         debt += added;
         debtIndex *= 1 + change;
-        ofCreditLines *= 1 + growth;
-        reserves.InterestIndex[asset, i] *= 1 + growth;
         reserves.AssetCash[asset, i] -= lent;
         reserves.UnlistedDebt[i] += unlisted;
         factors.Balances[reserve.Factor].Owed[i] += added - unlisted;
