@@ -5,7 +5,7 @@ description: >-
   The supply cap of wstETH is nearly full. Can the lender raise it, and how far? The book is synthetic, and the
   liquidity, the crash and the limits are assumed.
 seed: 1
-paths: 576
+paths: 384
 scenario:
   horizon: 24h
   tick: 6m
