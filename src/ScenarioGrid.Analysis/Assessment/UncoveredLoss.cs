@@ -28,7 +28,7 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
     /// <remarks>Its losses to arbitrage are a running cost before fees, and would hide the protocol's losses.</remarks>
     private static bool IsOutsideVenue(Campaign campaign, int instance) =>
         campaign.Instances[instance] is { Kind.Family: Family.Venues } venue
-        && campaign.Sweep.Axes.All(axis => axis.Owner != venue.Name)
+        && campaign.Sweep.Axes.All(axis => !axis.HasOwner(venue.Name))
         && campaign.CriterionStatistics().All(criterion => campaign.Measures[criterion.Measure].Instance != instance);
 
     private static UncoveredLoss? Evaluate(ResultLookup results, EvaluatedCell cell, MeasureSpec measure)
@@ -42,8 +42,8 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
             return null;
         }
 
-        double GetSetting(string name) => campaign.Sweep.Axes.Zip(cell.Settings)
-            .Where(axis => axis.First.Name == $"{owner.Name}.{name}").Select(axis => axis.Second)
+        double GetSetting(string name) => Axis.Assign(campaign.Sweep.Axes, cell.Settings)
+            .Where(pair => pair.Axis.Name == $"{owner.Name}.{name}").Select(pair => pair.Value)
             .FirstOrDefault(owner.Values[owner.Kind.IndexOf(name)]);
         var scale = loss.ShareOf.Where(name => owner.Kind.IndexOf(name) >= 0).Select(GetSetting).FirstOrDefault(1);
         var mean = scale * results.GetValue(cell.Index, measure.Name, "mean") ?? 0;

@@ -43,23 +43,32 @@ internal sealed class Assumption
     /// <summary>True if the campaign lists the values under <c>assumptions</c>.</summary>
     public bool IsListed { get; private init; }
 
+    /// <summary>The factor of each owner's value, if the range consists of multiples. A missing factor is 1.</summary>
+    private Dictionary<string, double> Factors { get; init; } = [];
+
     /// <summary>Returns the listed assumptions, the assumed defaults and the sourced estimates of one case.</summary>
     public static Assumption[] FindAll(ScenarioPlan plan, double[] settings)
     {
         var campaign = plan.Campaign;
-        var found = new List<Assumption>();
+        var members = campaign.Assumptions.SelectMany(axis => axis.Members, (axis, member) => (axis, member))
+            .ToDictionary(pair => pair.member.Name, pair => ((Axis?)pair.axis, pair.member.Factor));
+        var found = new List<(CampaignInput Input, Axis Axis, double[] Ends)>();
         var defaults = new List<(CampaignInput Input, double[] Ends)>();
         foreach (var input in new CampaignInputs(campaign).All)
         {
-            var listed = campaign.Assumptions.FirstOrDefault(axis => axis.Name == input.Key);
+            var (listed, factor) = members.GetValueOrDefault(input.Key, (null, 1));
+            var stated = input.Value / factor;
             var alternatives = listed is null
                 ? GetAlternatives(campaign, input)
                 : Enumerable.Range(0, listed.Levels).Select(listed.Value);
-            double[] ends = [.. alternatives.Append(input.Value).Order()];
+            double[] ends = [.. alternatives.Append(stated).Order()];
 
             // A stress case that sets a mild value must not switch the check off, and a harsh one must stay harsh.
             var value = GetValues(plan, input.Owner, settings).Values[input.Kind.IndexOf(input.Parameter.Name)];
-            if (ends.Length == 1 || (value != input.Value && (value <= ends[0] || value >= ends[^1])))
+
+            // Without rounding, the division could separate members that have the same multiple.
+            value = listed?.Unit == Axis.MultipleUnit ? QuantityFormat.Rounded(value / factor, 12) : value;
+            if (ends.Length == 1 || (value != stated && (value <= ends[0] || value >= ends[^1])))
             {
                 continue;
             }
@@ -70,13 +79,17 @@ internal sealed class Assumption
             }
             else
             {
-                found.Add(new Assumption([input with { Value = value }], ends) { IsListed = true });
+                found.Add((input with { Value = value, Parameter = listed.Setting! }, listed, ends));
             }
         }
 
         var shared = defaults.GroupBy(
             entry => (entry.Input.Kind.Name, entry.Input.Parameter.Name, entry.Input.Value, entry.Ends[0]));
-        return [.. found, .. shared.Select(all => new Assumption([.. all.Select(e => e.Input)], all.First().Ends))];
+        var groups =
+            from entry in found
+            group entry by (entry.Axis.Name, entry.Input.Value) into same
+            select CreateListed(same.First().Axis, [.. same.Select(e => e.Input)], same.First().Ends);
+        return [.. groups, .. shared.Select(all => new Assumption([.. all.Select(e => e.Input)], all.First().Ends))];
     }
 
     /// <summary>Returns the kind of an instance, attack or shock, and a copy of its values in one case.</summary>
@@ -117,8 +130,11 @@ internal sealed class Assumption
     }
 
     /// <summary>Returns the overrides that give the input a value. The stated value needs none.</summary>
-    public IEnumerable<InputOverride> Set(double value) =>
-        value == Range.Value ? [] : Range.Owners.Select(owner => new InputOverride(owner, Range.Parameter, value));
+    public IEnumerable<InputOverride> Set(double value) => value == Range.Value ? [] : Range.Owners
+        .Select(owner => new InputOverride(owner, Range.Parameter, Factors.GetValueOrDefault(owner, 1) * value));
+
+    private static Assumption CreateListed(Axis axis, CampaignInput[] inputs, double[] ends) =>
+        new(inputs, ends) { IsListed = true, Factors = axis.Members.ToDictionary(m => m.Owner, m => m.Factor) };
 
     private static double[] GetAlternatives(Campaign campaign, CampaignInput input)
     {
@@ -143,9 +159,10 @@ internal sealed class Assumption
         var isMildFall = input.Parameter.Name == WellKnownNames.Parameters.Size
             && input.Value is < 0 and > -FailedPegDiscount
             && input.Kind.Shock?.StressInput == WellKnownNames.Ports.LogShift
-            && campaign.Sweep.Axes.All(axis => axis.Name != input.Key);
+            && campaign.Sweep.Axes.All(axis => !axis.Sets(input.Key));
         var oracles = campaign.Instances.Where(spec => spec.Kind.Name == WellKnownNames.Kinds.FixedPriceOracle);
-        return isMildFall && GetMarkets(oracles).Contains(campaign.Shocks.First(s => s.Name == input.Owner).Target);
+        return isMildFall
+            && GetMarkets(oracles).Intersect(campaign.Shocks.First(s => s.Name == input.Owner).Targets).Any();
     }
 
     /// <summary>Returns true for a traded token that is major only by default, and is not named ETH or BTC.</summary>

@@ -70,7 +70,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         return liquidatable > RiskReductionStep.MaxLiquidatableShare * today.All.Sum(r => r.Borrowed * r.Asset.Price);
     }
 
-    private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse);
+    private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse, []);
 
     private static bool MovesExactFigure((PositionBook Before, PositionBook After) books)
     {
@@ -129,7 +129,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     }
 
     private bool SimulatesNewLoans() =>
-        (!change.IsCap || campaign.IsFilledCap(change.Axis)) && MovesSimulation(ShowsLoans);
+        (!change.IsCap || campaign.IsFilledCap(change.Axis)) && MovesSimulation(ShowsLoans, change.OtherMembers);
 
     /// <summary>Returns true if a measure differs that is a loss, the size of the book or part of an attack.</summary>
     private bool ShowsLoans(CellResult before, CellResult after, int index)
@@ -145,17 +145,21 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     private bool IsResponse(CellResult before, CellResult after, int index)
     {
         var measure = campaign.Measures[index];
-        return measure.Instance != change.Instance || _limited.Contains(index)
+        var isOwn = measure.Instance == change.Instance
+            || change.OtherMembers.Any(other => other.Owner == campaign.Instances[measure.Instance].Name);
+        return !isOwn || _limited.Contains(index)
             ? cases.Differs(before, after, index)
             : ShowsLoans(before, after, index) || cases.DiffersInSpread(before, after, index);
     }
 
     /// <summary>Tries one case after another, so that only a change without an effect needs all of them.</summary>
-    private bool MovesSimulation(Func<CellResult, CellResult, int, bool> differs)
+    private bool MovesSimulation(Func<CellResult, CellResult, int, bool> differs, IReadOnlyList<InputOverride> held)
     {
         var measures = Enumerable.Range(0, campaign.Measures.Count).Where(index => !campaign.Measures[index].IsSum);
         static bool IsValid(CellResult[] pair) => Array.TrueForAll(pair, result => result.Error is null);
-        foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics))
+        CaseRequest Hold(CaseRequest request) =>
+            held.Count == 0 ? request : request with { Overrides = [.. request.Overrides, .. held] };
+        foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics).Select(Hold))
         {
             // If a constraint forbids reverting the change alone, it acts together with the others.
             var pairs = change.Pairs.Select(pair => cases.Run(inCase, pair.Before, pair.After));

@@ -40,9 +40,34 @@ internal sealed class ChangeEffectStep : IDecisionStep
         }
 
         var cases = new PairedCases(state, cell, runner);
-        var untested = changes.Select(change => new ChangeEffect(campaign, change, cases).FindGap(changes))
-            .OfType<UntestedChange>().ToList();
+        var axes = changes.GroupBy(change => change.Index).ToList();
+        var untested = axes.Select(members => FindGap(members, changes, cases)).OfType<UntestedChange>().ToList();
         var withoutEffect = untested.Count(change => change.Reason == UntestedReason.NoEffect);
-        return new ChangeCheck(cell.Index, untested) { HasNoEffect = withoutEffect >= Math.Max(changes.Count, 1) };
+        return new ChangeCheck(cell.Index, untested) { HasNoEffect = withoutEffect >= Math.Max(axes.Count, 1) };
+    }
+
+    /// <summary>Returns the gap of an axis. One untested member leaves its whole group untested.</summary>
+    private static UntestedChange? FindGap(
+        IGrouping<int, SettingChange> members, List<SettingChange> all, PairedCases cases)
+    {
+        var withoutEffect = new List<SettingChange>();
+        foreach (var change in members)
+        {
+            switch (new ChangeEffect(cases.Campaign, change, cases).FindGap(all))
+            {
+                case { Reason: UntestedReason.NoEffect }:
+                    withoutEffect.Add(change);
+                    break;
+                case { } gap:
+                    return gap;
+            }
+        }
+
+        if (withoutEffect.Count == members.Count())
+        {
+            return new UntestedChange(members.Key, UntestedReason.NoEffect);
+        }
+
+        return withoutEffect.Exists(change => change.Loosens) ? new(members.Key, UntestedReason.NewLoans) : null;
     }
 }

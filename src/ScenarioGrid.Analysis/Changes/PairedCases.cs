@@ -18,13 +18,12 @@ internal sealed class PairedCases
 
     private const double Cent = 0.01;
 
-    private readonly DecisionState _state;
     private readonly ICaseRunner _runner;
     private readonly List<(CaseRequest Request, CellResult Result)> _known = [];
 
     public PairedCases(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
     {
-        _state = state;
+        Campaign = state.Campaign.WithAllMeasures();
         _runner = runner;
         var campaign = state.Campaign;
         var result = state.GetResult(cell.Index);
@@ -40,6 +39,9 @@ internal sealed class PairedCases
     /// <summary>The first paths of the base case.</summary>
     public CaseRequest Pilot { get; }
 
+    /// <summary>The campaign with all its measures, because a change may show in one that is not stored.</summary>
+    public Campaign Campaign { get; }
+
     /// <summary>The base case, followed by the stress cases.</summary>
     public CaseRequest[] Stated { get; }
 
@@ -53,6 +55,7 @@ internal sealed class PairedCases
             known.Request.Settings.SequenceEqual(request.Settings)
             && request == known.Request with { Settings = request.Settings }).Result;
 
+        inCase = inCase with { IncludesUnstoredMeasures = !inCase.MeasuresOnlyCriteria };
         var requests = Array.ConvertAll(configurations, settings =>
             inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] });
         var missing = Array.FindAll(requests, request => Find(request) is null);
@@ -70,7 +73,7 @@ internal sealed class PairedCases
 
     private bool Differs(CellResult before, CellResult after, int measure, Func<Estimate, double> select)
     {
-        var campaign = _state.Campaign;
+        var campaign = Campaign;
         var mean = campaign.Statistics.ToList().IndexOf("mean");
         var first = before.At(measure, mean, campaign.Statistics.Count);
         var second = after.At(measure, mean, campaign.Statistics.Count);

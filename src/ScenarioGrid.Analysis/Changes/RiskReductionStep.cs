@@ -42,7 +42,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         var cases = new PairedCases(state, proposal, runner);
         var lowersRisk = IsEligible(state, current, proposal, changes) && LowersRisk(state, proposal, changes, cases);
         var onlyExisting = lowersRisk && !proposal.Passes && changes.TrueForAll(change => change.IsOfLender)
-            && !HasNewLoans(state.Campaign, proposal, cases);
+            && !HasNewLoans(cases.Campaign, proposal, cases);
         return state.Evidence with
         {
             ChangeChecks = [check with { LowersRisk = lowersRisk, HasOnlyExistingLoans = onlyExisting }],

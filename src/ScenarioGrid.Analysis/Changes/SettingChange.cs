@@ -10,10 +10,11 @@ internal sealed class SettingChange
 {
     private readonly ScenarioPlan _plan;
 
-    private SettingChange(ScenarioPlan plan, double[] current, double[] proposed, int axis)
+    private SettingChange(ScenarioPlan plan, double[] current, double[] proposed, int axis, Axis member)
     {
         _plan = plan;
         Index = axis;
+        Axis = member;
         Current = current;
         Proposed = proposed;
         Alone = [.. current.Select((value, i) => i == axis ? proposed[i] : value)];
@@ -22,7 +23,9 @@ internal sealed class SettingChange
         bool IsChanged(int instance) =>
             !plan.GetParameterValues(instance, Reverted).SequenceEqual(plan.GetParameterValues(instance, proposed));
         var candidates = Axis.Target == AxisTarget.Slot ? 0 : plan.Campaign.Instances.Count;
-        Instance = Enumerable.Range(0, candidates).FirstOrDefault(IsChanged, -1);
+        var owner = plan.WiringVariants.ResolveInstance(member.Owner, proposed);
+        Instance = Enumerable.Range(0, candidates)
+            .FirstOrDefault(instance => plan.Campaign.Instances[instance].Name == owner && IsChanged(instance), -1);
         Setting = GetBook(current) is { } book ? BookSetting.List(book).FirstOrDefault(s => s.Key == Axis.Field) : null;
         if (AdaptationSwitch >= 0 && Classify(Setting?.TermName ?? Axis.Field.Split('.')[^1]) is var (term, sign))
         {
@@ -34,7 +37,15 @@ internal sealed class SettingChange
     /// <summary>The index of the setting among the axes.</summary>
     public int Index { get; }
 
-    public Axis Axis => _plan.Campaign.Sweep.Axes[Index];
+    /// <summary>The setting. A group has one change for each member, all with the same <see cref="Index"/>.</summary>
+    public Axis Axis { get; }
+
+    /// <summary>The overrides that hold the other members of the group at their proposed values.</summary>
+    public IReadOnlyList<InputOverride> OtherMembers => field ??=
+    [
+        .. _plan.Axes[Index].Members.Where(other => other.Target == AxisTarget.Instance && other.Name != Axis.Name)
+            .Select(other => new InputOverride(other.Owner, other.Field, other.Factor * Proposed[Index])),
+    ];
 
     public double[] Current { get; }
 
@@ -50,7 +61,7 @@ internal sealed class SettingChange
     /// <remarks>The first shows a change that needs others, and the second one that others make redundant.</remarks>
     public (double[] Before, double[] After)[] Pairs => [(Reverted, Proposed), (Current, Alone)];
 
-    public double Increase => Proposed[Index] - Current[Index];
+    public double Increase => Axis.Factor * (Proposed[Index] - Current[Index]);
 
     /// <summary>The index of the instance whose parameter changes, or -1.</summary>
     public int Instance { get; }
@@ -85,7 +96,9 @@ internal sealed class SettingChange
     {
         var plan = new ScenarioPlan(campaign);
         var axes = Enumerable.Range(0, current.Length).Where(axis => !Axis.IsSame(current[axis], proposed[axis]));
-        return [.. axes.Select(axis => new SettingChange(plan, current, proposed, axis))];
+        return [.. axes.SelectMany(
+            axis => plan.Axes[axis].Members,
+            (axis, member) => new SettingChange(plan, current, proposed, axis, member))];
     }
 
     /// <summary>Returns the instance's book under some settings, or null if it has none.</summary>

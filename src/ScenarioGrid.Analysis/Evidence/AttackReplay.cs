@@ -70,7 +70,7 @@ public static class AttackReplay
 
         var settings = new CellGrid(sweep, campaign.Seed).Settings(cell);
         var levels = sweep.Axes.Zip(
-            settings, (axis, value) => $"{axis.Name}: [{CellFilter.FormatExactly(axis, value)}]");
+            settings, (axis, value) => $"{axis.YamlKey}: [{CellFilter.FormatExactly(axis, value)}]");
         return [$"sweep={{{string.Join(", ", levels)}}}", "presets=", "current="];
     }
 }

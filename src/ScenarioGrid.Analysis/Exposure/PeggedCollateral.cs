@@ -72,7 +72,7 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
     {
         // In a market without a peg ratio, a shock also contains the move of the underlying asset.
         var hasPegRatio = campaign.IndexOfMeasure($"{market.Name}.{Ports.PegRatio}") >= 0;
-        var shocks = campaign.Shocks.Where(shock => shock.Target == market.Name).ToList();
+        var shocks = campaign.Shocks.Where(shock => shock.Targets.Contains(market.Name)).ToList();
         if (!hasPegRatio || !shocks.TrueForAll(shock => IsFixedPriceMove(campaign, shock)))
         {
             return null;
@@ -94,7 +94,7 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
         shock is { Kind.Shock.StressInput: Ports.LogShift, Crisis: null }
         && HasFixedSchedule(shock.Time)
         && shock.Kind.CreateShock(shock.Values).GetBreakpoints(shock.Time.Severity) is not null
-        && !campaign.Sweep.Axes.Any(axis => axis.Owner == shock.Name);
+        && !campaign.Sweep.Axes.Any(axis => axis.HasOwner(shock.Name));
 
     private static bool HasFixedSchedule(StressTime time) => time is { After: null, Jitter: 0, Wait: 0, Scale: 1 };
 }

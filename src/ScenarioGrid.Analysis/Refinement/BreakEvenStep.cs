@@ -115,10 +115,10 @@ internal sealed class BreakEvenStep(IDecisionStep? companion = null) : IDecision
     private static List<Group> FindGroups(Campaign campaign, CaseRequest request)
     {
         var plan = new ScenarioPlan(campaign);
-        var settings = plan.Axes.Zip(request.Settings).ToDictionary(pair => pair.First.Name, pair => pair.Second);
+        var settings = Axis.Assign(plan.Axes, request.Settings).ToDictionary(a => a.Axis.Name, a => a.Value);
 
         // An axis that sets a parameter through a slot would take precedence over an override.
-        var pinned = plan.Axes.Take(settings.Count).Where(axis => axis.Target == AxisTarget.SlotParameter);
+        var pinned = plan.Axes.Take(request.Settings.Length).Where(axis => axis.Target == AxisTarget.SlotParameter);
         var inputs = UncertainInput.FindAll(campaign)
             .Select(input => input with { BaseValue = settings.GetValueOrDefault(input.Axis.Name, input.BaseValue) })
             .Where(input => input.BaseValue > 0 && pinned.All(axis => axis.Field != input.Axis.Field));

@@ -23,7 +23,7 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
 
     /// <summary>Returns the largest number of paths whose values one case may hold.</summary>
     public static int GetMaxPathsInMemory(Campaign campaign) =>
-        Math.Max(campaign.Paths, MaxValues / (campaign.Measures.Count + 1));
+        Math.Max(campaign.Paths, MaxValues / (campaign.Measures.Count + campaign.UnstoredMeasures.Count + 1));
 
     /// <summary>Returns the budget that a campaign sets, or else the default for the size of its sweep.</summary>
     public static PathBudget Create(Campaign campaign, IReadOnlyList<CellResult> results)

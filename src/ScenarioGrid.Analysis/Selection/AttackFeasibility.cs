@@ -40,5 +40,5 @@ internal static class AttackFeasibility
 
     private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack) =>
         !attack.HasDefaultBudget
-        || campaign.Sweep.Axes.Any(axis => axis.Name == $"{attack.Name}.{WellKnownNames.Parameters.Budget}");
+        || campaign.Sweep.Axes.Any(axis => axis.Sets($"{attack.Name}.{WellKnownNames.Parameters.Budget}"));
 }

@@ -43,7 +43,7 @@ internal sealed class TacticSpace
         var maxLoss = Attack.Kind.IndexOf(WellKnownNames.Parameters.MaxLoss);
         var isRational = gate < 0 || _values[gate] != 0;
         var gateKey = $"{Attack.Name}.{WellKnownNames.Parameters.Rational}";
-        HasGate = gate >= 0 && isRational && plan.Axes.All(axis => axis.Name != gateKey);
+        HasGate = gate >= 0 && isRational && plan.Axes.All(axis => !axis.Sets(gateKey));
         MaxLoss = isRational ? resources.ElementAtOrDefault(maxLoss) : double.PositiveInfinity;
         try
         {

@@ -28,7 +28,7 @@ public static class AttackCoverage
             from target in instance.Slots.Values.SelectMany(names => names)
             select (Target: target, User: instance.Name);
         var swept =
-            from axis in campaign.Sweep.Axes
+            from axis in campaign.Sweep.Axes.SelectMany(axis => axis.Members)
             where axis.Target == AxisTarget.Slot
             from target in axis.LevelLabels ?? []
             select (Target: target, User: axis.Owner);

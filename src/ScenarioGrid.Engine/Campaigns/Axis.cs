@@ -38,6 +38,26 @@ public sealed record Axis
     /// <summary>The name used in the campaign file, such as "twap.window".</summary>
     public required string Name { get; init; }
 
+    /// <summary>The unit of a group's levels if they multiply each member's value in the scenario.</summary>
+    public static UnitInfo MultipleUnit { get; } = new("a multiple of each member's value", "x", "0.5x", [new("x", 1)]);
+
+    /// <summary>The name as a key in YAML text, where a leading * needs quotes.</summary>
+    public string YamlKey => Name.StartsWith('*') ? $"\"{Name}\"" : Name;
+
+    /// <summary>True if <see cref="Owner"/> is a pattern. Only the members then have a <see cref="Parameter"/>.
+    /// </summary>
+    public bool IsGroup => Group is not null;
+
+    /// <summary>The axis of each member of a group, with that member's values as levels, or else this axis.</summary>
+    public IEnumerable<Axis> Members => Group?.Select(AddLevels) ?? [this];
+
+    /// <summary>The value of a member when its group has the level 1. It is 1 unless the levels are multiples.
+    /// </summary>
+    public double Factor { get; init; } = 1;
+
+    /// <summary>The settings of the members, without levels, or null if the axis varies a single setting.</summary>
+    internal IReadOnlyList<Axis>? Group { get; init; }
+
     /// <summary>The name without its owner, such as "window". Empty for <see cref="AxisTarget.Substitute"/>.</summary>
     public string Field => Name[Math.Min(Owner.Length + 1, Name.Length)..];
 
@@ -113,10 +133,28 @@ public sealed record Axis
         }
     }
 
+    /// <summary>Returns true if the axis or one of its members varies a setting such as "pool.fee".</summary>
+    public bool Sets(string key) => Group?.Any(member => member.Name == key) ?? Name == key;
+
+    /// <summary>Returns true if the axis or one of its members varies an instance or a stress entry.</summary>
+    public bool HasOwner(string name) => Group?.Any(member => member.Owner == name) ?? Owner == name;
+
+    /// <summary>Returns every single setting that some axes vary, with its value.</summary>
+    /// <param name="axes">The axes.</param>
+    /// <param name="settings">Their values. Axes beyond the last value are left out.</param>
+    public static IEnumerable<(Axis Axis, double Value)> Assign(IEnumerable<Axis> axes, IEnumerable<double> settings) =>
+        axes.Zip(settings).SelectMany(
+            pair => pair.First.Group ?? [pair.First], (pair, member) => (member, member.Factor * pair.Second));
+
     /// <summary>Returns true if the protocol's operator controls the setting, unlike a market or an attack.</summary>
     /// <param name="instances">The instances of the scenario.</param>
     public bool IsDecision(IReadOnlyList<InstanceSpec> instances)
     {
+        if (Group is not null)
+        {
+            return Group.All(member => member.IsDecision(instances));
+        }
+
         // The slots of a market, such as the bridge that backs a token, are decisions. Its parameters are not.
         var kind = SlotNames.Find(instances, Owner)?.Kind;
         return Target is AxisTarget.Instance or AxisTarget.Slot or AxisTarget.SlotParameter
@@ -192,6 +230,19 @@ public sealed record Axis
         }
 
         return Math.Abs(Value(below) - value) <= Math.Abs(Value(above) - value) ? below : above;
+    }
+
+    private Axis AddLevels(Axis member)
+    {
+        var factor = member.Factor;
+        var listed = ListedLevels?.Select(level => factor * level).ToArray();
+        var labels = ExtraLabels.DistinctBy(label => factor * label.Key)
+            .ToDictionary(label => factor * label.Key, label => label.Value);
+        return member with
+        {
+            Levels = Levels, ListedLevels = listed, LevelLabels = LevelLabels, ExtraLabels = labels,
+            From = factor * From, To = factor * To, Scale = Scale, IsInteger = IsInteger, IsSwept = IsSwept,
+        };
     }
 
     private double Interpolate(double position)

@@ -119,8 +119,8 @@ public sealed record Campaign
     public bool IsFilledCap(Axis axis)
     {
         var fillSwitch = axis.Field.Insert(axis.Field.LastIndexOf('.') + 1, "fill");
-        return SlotNames.Find(Instances, axis.Owner) is { } lender
-            && lender.FilledCaps.Contains(fillSwitch, StringComparer.OrdinalIgnoreCase);
+        return axis.Members.All(member => SlotNames.Find(Instances, member.Owner) is { } lender
+            && lender.FilledCaps.Contains(fillSwitch, StringComparer.OrdinalIgnoreCase));
     }
 
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
@@ -151,8 +151,11 @@ public sealed record Campaign
     /// </summary>
     public IReadOnlyList<int> Costs { get; init; } = [];
 
-    /// <summary>Every measure that the instances publish, in tick order.</summary>
+    /// <summary>The measures that results contain: those of the instances in tick order, and then the sums.</summary>
     public required IReadOnlyList<MeasureSpec> Measures { get; init; }
+
+    /// <summary>The measures that the section <c>store</c> leaves out.</summary>
+    public IReadOnlyList<MeasureSpec> UnstoredMeasures { get; init; } = [];
 
     /// <summary>
     /// Statistics computed for every measure: the standard ones and those that objectives and limits use.
@@ -226,6 +229,10 @@ public sealed record Campaign
 
         return this with { Instances = [.. Instances.Select(Unfill)] };
     }
+
+    /// <summary>Returns the campaign with the unstored measures after the others. Its text is not changed.</summary>
+    public Campaign WithAllMeasures() =>
+        this with { Measures = [.. Measures, .. UnstoredMeasures], UnstoredMeasures = [] };
 
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
     public int IndexOfMeasure(string name)
@@ -301,12 +308,15 @@ public sealed record InstanceSpec(
 /// <param name="Name">The name used in sweeps. It defaults to the kind, numbered if necessary.</param>
 /// <param name="Kind">The kind of shock.</param>
 /// <param name="Values">Parameter values in the order of the kind.</param>
-/// <param name="Target">The name of the target instance, or a reference to a slot, such as "vaults.oracle".</param>
+/// <param name="Target">The target as written: an instance, a group, or a slot such as "vaults.oracle".</param>
 /// <param name="Time">The onset and severity.</param>
 public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values, string Target, StressTime Time)
 {
     /// <summary>The names of the parameters that the campaign file or <see cref="Crisis"/> sets.</summary>
     public IReadOnlyList<string> WrittenParameters { get; init; } = [];
+
+    /// <summary>The members of the group that <see cref="Target"/> names, or else that target alone.</summary>
+    public IReadOnlyList<string> Targets { get => field ?? [Target]; init; }
 
     /// <summary>The library crisis that contains this shock, or null.</summary>
     public CrisisOrigin? Crisis { get; init; }

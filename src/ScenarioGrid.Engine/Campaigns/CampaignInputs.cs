@@ -20,7 +20,7 @@ public sealed class CampaignInputs
         _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign.Instances, campaign.Sweep, axis))];
         var uncertainties = campaign.StressCases.Axes;
         _stressedKeys = [.. uncertainties.SelectMany(axis => GetKeys(campaign.Instances, campaign.Sweep, axis))];
-        _assumedKeys = [.. campaign.Assumptions.Select(axis => axis.Name)];
+        _assumedKeys = [.. campaign.Assumptions.SelectMany(axis => axis.Members).Select(axis => axis.Name)];
         var instances = campaign.Instances
             .Select(i => new Owner(i.Name, i.Kind, i.Values, i.WrittenParameters, i.Crisis));
         var shocks = campaign.Shocks.Select(s => new Owner(s.Name, s.Kind, s.Values, s.WrittenParameters, s.Crisis));
@@ -40,13 +40,18 @@ public sealed class CampaignInputs
     /// <summary>Returns the keys of the parameters that an axis can set.</summary>
     internal static IEnumerable<string> GetKeys(IReadOnlyList<InstanceSpec> instances, Sweep sweep, Axis axis)
     {
+        if (axis.Group is { } members)
+        {
+            return members.SelectMany(member => GetKeys(instances, sweep, member));
+        }
+
         if (axis.Target != AxisTarget.SlotParameter)
         {
             return [axis.Name];
         }
 
         var candidates = sweep.Axes
-            .Where(slot => slot.Target == AxisTarget.Slot && slot.Name == axis.Owner)
+            .Where(slot => slot.Target == AxisTarget.Slot && slot.Sets(axis.Owner))
             .SelectMany(slot => (slot.LevelLabels ?? []).Concat(slot.ExtraLabels.Values));
         return candidates.Append(SlotNames.Find(instances, axis.Owner)?.Name)
             .Select(name => $"{name}.{axis.Field}");

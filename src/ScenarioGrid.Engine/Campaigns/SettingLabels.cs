@@ -22,6 +22,11 @@ public static class SettingLabels
     public static string Get(Campaign campaign, IReadOnlyList<string> owners, string field, ParameterInfo? parameter)
     {
         var name = GetName(field, parameter);
+        if (FindAssumedGroup(campaign, owners, field) is { } group)
+        {
+            return campaign.InputLabels.GetValueOrDefault(group.Name) ?? GetQualified(group);
+        }
+
         if (owners is not [var owner])
         {
             var shared = owners is [var first, var second] ? $"{first} and {second}" : $"{owners.Count} instances";
@@ -36,7 +41,7 @@ public static class SettingLabels
     }
 
     /// <summary>Returns a name from a campaign file as a label, such as "ETH depth" for "eth-depth".</summary>
-    public static string FromName(string name) => ToSentenceCase(SplitName(name));
+    public static string FromName(string name) => NamePattern.IsGroup(name) ? name : ToSentenceCase(SplitName(name));
 
     /// <summary>Returns a label for use within a sentence. Acronyms and proper names keep their capitals.</summary>
     public static string ToLowerCase(string label)
@@ -60,6 +65,7 @@ public static class SettingLabels
         return axis.Target switch
         {
             AxisTarget.Correlation => $"Correlation of {axis.Field.Replace(".", " and ", StringComparison.Ordinal)}",
+            _ when axis.IsGroup => GetQualified(axis),
             _ when name.Contains(' ', StringComparison.Ordinal) || name == axis.Owner => ToSentenceCase(name),
             _ => GetQualified(axis),
         };
@@ -68,9 +74,14 @@ public static class SettingLabels
     /// <summary>Returns the label of a setting with its owner, such as "Perps initial margin".</summary>
     internal static string GetQualified(Axis axis) => Qualify(axis.Owner, "", GetName(axis.Field, axis.Setting));
 
-    private static string Qualify(string owner, string kind, string name) => name.Split(' ').Length > MaxWordsAfterOwner
-        ? $"{ToSentenceCase(name)} ({owner})"
-        : ToSentenceCase($"{SplitName(owner)} {kind} {name}");
+    private static Axis? FindAssumedGroup(Campaign campaign, IReadOnlyList<string> owners, string field) =>
+        campaign.Assumptions.FirstOrDefault(
+            axis => axis.Group?.Count == owners.Count && owners.All(owner => axis.Sets($"{owner}.{field}")));
+
+    private static string Qualify(string owner, string kind, string name) =>
+        name.Split(' ').Length > MaxWordsAfterOwner || NamePattern.IsGroup(owner)
+            ? $"{ToSentenceCase(name)} ({owner})"
+            : ToSentenceCase($"{SplitName(owner)} {kind} {name}");
 
     private static string SplitName(string name) => name.Replace('.', ' ').Replace('-', ' ').Replace('_', ' ');
 

@@ -20,6 +20,11 @@ internal static class ShockComparison
             return false;
         }
 
+        if (axis.Group is { } members)
+        {
+            return members.All(member => IsWeaker(campaign, member, member.Factor * level, member.Factor * other));
+        }
+
         var spec = campaign.Shocks.First(shock => shock.Name == axis.Owner);
         if (Create(spec, axis, level) is not { } first || Create(spec, axis, other) is not { } second)
         {

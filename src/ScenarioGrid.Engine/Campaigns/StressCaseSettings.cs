@@ -60,8 +60,9 @@ public static class StressCaseSettings
         foreach (var (substituteAxis, substitute) in cases.Axes.Index())
         {
             var parameterAxes = cases.Axes.Index().Where(axis => substitute.Target == AxisTarget.Substitute
-                && axis.Item.Target == AxisTarget.Instance && axis.Item.Owner == substitute.Owner);
-            foreach (var (parameterAxis, _) in parameterAxes)
+                && axis.Item.Target == AxisTarget.Instance && axis.Item.HasOwner(substitute.Owner));
+            // A group still stresses its other members.
+            foreach (var (parameterAxis, _) in parameterAxes.Where(axis => axis.Item.Members.Count() == 1))
             {
                 var unused = margins[parameterAxis] < margins[substituteAxis] ? substituteAxis : parameterAxis;
                 worst[unused] = cases.BaseValues[unused];

@@ -50,6 +50,9 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <summary>True to compute only the measures that objectives and limits use. The others have no data.</summary>
     public bool MeasuresOnlyCriteria { get; init; }
 
+    /// <summary>True to append the measures that the campaign does not store.</summary>
+    public bool IncludesUnstoredMeasures { get; init; }
+
     /// <summary>
     /// True to return <see cref="CellResult.PathValues"/>, so that several cases can be pooled into one sample.
     /// Importance splitting then needs only one group of paths.

@@ -36,6 +36,7 @@ public static class CaseSimulator
     /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
     public static Campaign CreateCampaign(Campaign campaign, CaseRequest request)
     {
+        campaign = DetachOverridden(request.IncludesUnstoredMeasures ? campaign.WithAllMeasures() : campaign, request);
         Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
         double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
@@ -126,5 +127,17 @@ public static class CaseSimulator
             _ => throw Unknown(),
         };
         return campaign with { Shocks = [.. campaign.Shocks.Select(s => s == shock ? changedShock : s)] };
+    }
+
+    /// <summary>Removes overridden settings from their groups, whose levels would otherwise take precedence.</summary>
+    private static Campaign DetachOverridden(Campaign campaign, CaseRequest request)
+    {
+        var keys = request.Overrides.Select(input => input.Key).ToHashSet(StringComparer.Ordinal);
+        Axis Detach(Axis axis) => axis with { Group = axis.Group?.Where(m => !keys.Contains(m.Name)).ToArray() };
+        return campaign with
+        {
+            Sweep = campaign.Sweep with { Axes = [.. campaign.Sweep.Axes.Select(Detach)] },
+            StressCases = campaign.StressCases with { Axes = [.. campaign.StressCases.Axes.Select(Detach)] },
+        };
     }
 }

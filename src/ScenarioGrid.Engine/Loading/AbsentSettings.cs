@@ -22,11 +22,11 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
     public List<(string Name, SpecNode Value)> Find()
     {
         var prefix = $"{ScenarioTree.InstancePrefix}{lender}.";
-        var own = Descend(tree.Find(lender)).Where(node => node is SpecScalar)
+        var own = ScenarioTree.Descend(tree.Find(lender)).Where(node => node is SpecScalar)
             .Select(node => (node.Path[prefix.Length..], node));
-        var varied = Descend(tree.Root).OfType<SpecMap>().SelectMany(map => map.Entries)
-            .Where(entry => entry.Key.StartsWith(lender + '.', StringComparison.Ordinal));
-        return [.. own, .. varied.Select(entry => (entry.Key[(lender.Length + 1)..], entry.Value))];
+        var varied = ScenarioTree.Descend(tree.Root).OfType<SpecMap>().SelectMany(map => map.Entries)
+            .Where(entry => entry.Key.Contains('.') && NamePattern.Addresses(entry.Key, lender));
+        return [.. own, .. varied.Select(entry => (NamePattern.GetField(entry.Key), entry.Value))];
     }
 
     /// <summary>Removes the settings and figures to which nothing corresponds.</summary>
@@ -34,7 +34,10 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
     public void Remove(ComponentKind kind)
     {
         var book = kind.Data.OfType<PositionBook>().First();
-        var absent = Find().FindAll(setting => IsAbsent(setting.Name, kind, book));
+
+        // The setting of a group also concerns its other members. It stays, and the binder reports it.
+        var ofGroups = GroupAxes.FindEntries(tree.Root).SelectMany(same => same).Select(e => e.Value).ToHashSet();
+        var absent = Find().FindAll(item => !ofGroups.Contains(item.Value) && IsAbsent(item.Name, kind, book));
         foreach (var (name, value) in absent)
         {
             var section = value.Path.Split('.')[0];
@@ -50,9 +53,6 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
             RemoveNodes(nodes);
         }
     }
-
-    private static IEnumerable<SpecNode> Descend(SpecNode? node) =>
-        ScenarioTree.GetChildren(node).SelectMany(child => Descend(child).Prepend(child));
 
     private static string GetOwner(string name) => name[(name.IndexOf('.') + 1)..name.LastIndexOf('.')];
 
@@ -97,7 +97,8 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
         var sections = tree.Root.Entries.Where(entry => entry.Key is "limits" or "objectives");
         foreach (var item in sections.SelectMany(section => ScenarioTree.GetChildren(section.Value)))
         {
-            var words = Descend(item).Append(item).OfType<SpecScalar>().SelectMany(text => text.Text.Split(' '));
+            var words = ScenarioTree.Descend(item).Append(item).OfType<SpecScalar>()
+                .SelectMany(text => text.Text.Split(' '));
             if (words.FirstOrDefault(IsMissing) is { } figure)
             {
                 Removed.Add(figure[(lender.Length + 1)..]);
@@ -114,7 +115,7 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
             || (node is SpecMap { Entries.Count: > 0, Path: not "current" } map
                 && map.Entries.All(entry => IsGone(entry.Value)));
         var root = tree.Root;
-        tree.Remove(Descend(root).Where(IsGone).Select(node => node.Path));
+        tree.Remove(ScenarioTree.Descend(root).Where(IsGone).Select(node => node.Path));
         if (root.TryGet("limits", out var section) && section is SpecList limits && !limits.Items.All(IsGone))
         {
             var kept = limits.CopyUnder(null, "");

@@ -44,17 +44,22 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
         // A level that is set through a slot would replace the assumption in every stress case.
         foreach (var stressed in stressCases.Axes.Where(axis => axis.Target == AxisTarget.SlotParameter))
         {
-            foreach (var axis in axes.IntersectBy(GetKeys(stressed), axis => axis.Name))
+            foreach (var axis in axes.Where(axis => GetKeys(stressed).Any(axis.Sets)))
             {
                 keys.Problems.Add(Locate(axis), "CHOICE", $"{axis.Name} is also set by {stressed.Name} under "
                     + $"uncertainties; write {axis.Name} in both sections");
             }
         }
 
-        return axes.FindAll(axis => IsUsable(Locate(axis), axis, sweep.Axes.SelectMany(GetKeys)));
+        var groups = new GroupAxes(system, keys.Problems);
+        axes.ForEach(groups.RequireBaseValue);
+        groups.RejectOverlaps(axes, sweep);
+        var varied = sweep.Axes.SelectMany(GetKeys).ToHashSet(StringComparer.Ordinal);
+        return axes.FindAll(axis => IsUsable(Locate(axis), axis, varied))
+            .ConvertAll(axis => axis with { Group = axis.Group?.Where(m => !varied.Contains(m.Name)).ToArray() });
     }
 
-    private bool IsUsable(SpecNode node, Axis axis, IEnumerable<string> varied)
+    private bool IsUsable(SpecNode node, Axis axis, HashSet<string> varied)
     {
         if (axis.Target is not (AxisTarget.Instance or AxisTarget.Shock))
         {
@@ -64,11 +69,17 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
         }
 
         // These are not errors, so that a command can vary or set the input without editing the section.
-        if (varied.Contains(axis.Name))
+        if (axis.Members.All(member => varied.Contains(member.Name)))
         {
             keys.Problems.Warn(node, "NO_EFFECT", $"{axis.Name} is already varied by the sweep or the presets, "
                 + "so this entry has no effect; remove it");
             return false;
+        }
+
+        foreach (var member in axis.Members.Where(member => varied.Contains(member.Name)))
+        {
+            keys.Problems.Warn(node, "NO_EFFECT", $"{member.Name} is already varied by the sweep or the presets, "
+                + "so this entry applies only to the other members; narrow the pattern");
         }
 
         var value = system.GetBaseValue(axis);

@@ -21,7 +21,7 @@ internal static class BaseValueDefaults
                     && instance.Values[index] is Quantity.None)
                 {
                     var source = kind.IndexOf(name);
-                    var node = Find(root, "current", $"{instance.Name}.{name}");
+                    var node = CampaignFile.FindCurrent(root, $"{instance.Name}.{name}");
                     var current = node is null ? null : values.Read(node, kind.Parameters[source]);
                     instance.Values[index] = current ?? instance.Values[source];
                 }
@@ -73,7 +73,7 @@ internal static class BaseValueDefaults
 
     private static SpecScalar GetBaseValue(SpecMap root, string instance, ParameterInfo source)
     {
-        var written = Find(root, "current", $"{instance}.{source.Name}")
+        var written = CampaignFile.FindCurrent(root, $"{instance}.{source.Name}")
             ?? Find(root, "scenario", "instances", instance, source.Name);
         var defaultText = QuantityFormat.Exact(source.Default, source.Unit!);
         return written as SpecScalar

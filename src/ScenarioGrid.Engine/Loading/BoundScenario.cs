@@ -21,9 +21,17 @@ internal sealed record BoundScenario(
     /// <summary>True if the scenario has no errors, so that references to it can be checked.</summary>
     public bool IsValid { get; init; } = true;
 
+    public required GroupResolver Groups { get; init; }
+
+    /// <summary>The entries of all sections that name a setting of a group, by key.</summary>
+    public required ILookup<string, SpecEntry> GroupEntries { get; init; }
+
+    public IEnumerable<string> AttackNames => Instances.Where(i => i.Kind.IsAttack).Select(i => i.Name);
+
     /// <summary>Returns the unit, range and choices of the setting that an axis varies.</summary>
     public ParameterInfo GetParameter(Axis axis) => axis.Target switch
     {
+        _ when axis.IsGroup => axis.Setting!,
         AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Kind.Parameters[axis.Parameter],
         AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Kind.Parameters[axis.Parameter],
         AxisTarget.Correlation => CorrelationBinder.Parameter,
@@ -40,6 +48,7 @@ internal sealed record BoundScenario(
     /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
     public double GetBaseValue(Axis axis) => axis.Target switch
     {
+        _ when axis.Group is [var first, ..] => GetBaseValue(first) / first.Factor,
         AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Values[axis.Parameter],
         AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Values[axis.Parameter],
         AxisTarget.Correlation => Correlations[axis.Parameter].Value,
@@ -49,6 +58,10 @@ internal sealed record BoundScenario(
             .First(i => i.Item.Name == Instances.First(o => o.Name == axis.Owner).Slots[axis.Field][0]).Index,
         _ => GetTime(axis.Owner).Field(axis.Parameter),
     };
+
+    /// <summary>Returns a member to which the base value of its group does not apply, or null.</summary>
+    public Axis? FindDifferingMember(Axis axis) =>
+        axis.Group?.FirstOrDefault(member => GetBaseValue(member) / member.Factor != GetBaseValue(axis));
 
     private StressTime GetTime(string name) =>
         Shocks.FirstOrDefault(s => s.Name == name)?.Time

@@ -27,6 +27,7 @@ public static partial class CampaignAdjustments
     public static string Remove(string text, IEnumerable<string> paths, string reason)
     {
         var root = (SpecMap)SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), new DiagnosticBag())!;
+        root = SharedSettings.Expand(root, new DiagnosticBag())!;
         return Rewrite(text, Record(root.Without([.. paths]), [reason]));
     }
 

@@ -136,7 +136,7 @@ public static class CampaignEdits
     }
 
     private static string FormatMap(IEnumerable<AxisValue> values) =>
-        $"{{{string.Join(", ", values.Select(value => $"{value.Axis.Name}: {Format(value.Axis, value.Value)}"))}}}";
+        $"{{{string.Join(", ", values.Select(item => $"{item.Axis.YamlKey}: {Format(item.Axis, item.Value)}"))}}}";
 
     private static string Format(Axis axis, double value)
     {

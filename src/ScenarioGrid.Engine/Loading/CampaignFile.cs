@@ -23,7 +23,7 @@ public static class CampaignFile
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
-        "exhaustive", "draft", AssumptionBinder.Key, IncludedFiles.Key,
+        "exhaustive", "draft", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -65,9 +65,14 @@ public static class CampaignFile
             return null;
         }
 
-        return CheckVersion(map, problems) && !InstanceReferences.Reject(map, problems)
-            ? BindMap(map, text, catalog, problems, tables ?? TableSet.Empty)
-            : null;
+        if (!CheckVersion(map, problems) || SharedSettings.Expand(map, problems) is not { } expanded
+            || InstanceReferences.Reject(expanded, problems))
+        {
+            return null;
+        }
+
+        var storedText = expanded == map ? text : CampaignAdjustments.Rewrite(text, expanded);
+        return BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty);
     }
 
     private static Campaign? BindMap(
@@ -104,6 +109,7 @@ public static class CampaignFile
         var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
             .Read(map, sweep, stressCases, hasLimits: limits.Count > 0);
+        var stored = StoredMeasures.Read(map, system, measures.All, keys);
         if (problems.HasErrors)
         {
             return null;
@@ -139,11 +145,18 @@ public static class CampaignFile
             Text = text,
             Tables = tables,
         };
+        campaign = stored is null ? campaign : StoredMeasures.Select(campaign, stored);
         return CheckAndSchedule(campaign, system, clock, keys.OptionalList(map, "limits"), problems);
     }
 
-    /// <summary>Returns the section "current", or null if there is no such map.</summary>
-    internal static SpecMap? FindCurrent(SpecMap root) => root.TryGet("current", out var node) ? node as SpecMap : null;
+    /// <summary>Returns the entries of the section "current" that replace values of the scenario.</summary>
+    internal static IEnumerable<SpecEntry> ListCurrent(SpecMap root) =>
+        root.TryGet("current", out var node) && node is SpecMap current
+            ? current.Entries.Where(entry => !GroupAxes.HasMultiples(entry)) : [];
+
+    /// <summary>Returns the value that the section "current" gives to a setting or to its group, or null.</summary>
+    internal static SpecNode? FindCurrent(SpecMap root, string key) =>
+        ListCurrent(root).FirstOrDefault(entry => NamePattern.Covers(entry.Key, key))?.Value;
 
     private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems) =>
         new(ReadName(map, keys, problems), keys.OptionalText(map, "description") ?? "", keys.Switch(map, "draft"));
@@ -181,7 +194,9 @@ public static class CampaignFile
         }
 
         Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
+        new GroupAxes(system, problems).RejectOverlaps(axes, sweep);
         CrossChainChecks.Warn(system, axes, problems);
+        axes = [.. axes.SelectMany(axis => axis.Members)];
         SeriesBinder.CheckAlignment(system, axes, problems);
         ParameterWarnings.Warn(system, sweep, stressCases, problems);
         WarnAboutIneffectiveScaling(system, axes, problems);
@@ -253,13 +268,13 @@ public static class CampaignFile
     /// <summary>Warns about windows that are longer than the horizon and therefore never complete.</summary>
     private static void WarnAboutLongWindows(BoundScenario system, Sweep sweep, double horizon, DiagnosticBag problems)
     {
+        var axes = sweep.Axes.SelectMany(axis => axis.Members).ToLookup(axis => axis.Owner);
         foreach (var instance in system.Instances)
         {
             for (var p = 0; p < instance.Kind.Parameters.Count; p++)
             {
                 var parameter = instance.Kind.Parameters[p];
-                var axis = sweep.Axes.FirstOrDefault(
-                    a => a.Target == AxisTarget.Instance && a.Owner == instance.Name && a.Parameter == p);
+                var axis = axes[instance.Name].FirstOrDefault(a => a.Target == AxisTarget.Instance && a.Parameter == p);
                 var longest = axis?.Bounds.High ?? instance.Values[p];
                 if (parameter.Unit == Second.Info && longest > horizon
                     && parameter.Name.EndsWith("window", StringComparison.OrdinalIgnoreCase))

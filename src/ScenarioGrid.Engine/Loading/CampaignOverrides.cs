@@ -42,14 +42,14 @@ public static class CampaignOverrides
                 problems.Add(
                     Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (ResolvePath(root, changes, text[..equals]) is not { } path)
+            else if (ResolvePaths(root, changes, text[..equals]) is not [_, ..] paths)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
                     $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
             }
             else if (ParseValue($"{Option} {text[..equals]}", text[(equals + 1)..], problems) is { } value)
             {
-                changes[path] = value;
+                paths.ForEach(path => changes[path] = value);
             }
         }
 
@@ -77,10 +77,11 @@ public static class CampaignOverrides
     /// <param name="problems">The collector of errors.</param>
     internal static void RejectHidden(SpecMap root, DiagnosticBag problems)
     {
-        foreach (var entry in CampaignFile.FindCurrent(root)?.Entries ?? [])
+        foreach (var entry in CampaignFile.ListCurrent(root).Where(entry => !IsOverride(entry.Value)))
         {
-            if (root.TryGetNested($"scenario.instances.{entry.Key}", out var value) && IsOverride(value)
-                && !IsOverride(entry.Value))
+            var values = ExpandGroup(root, entry.Key)
+                .Select(key => root.TryGetNested(ScenarioTree.InstancePrefix + key, out var node) ? node : null);
+            if (values.OfType<SpecNode>().FirstOrDefault(IsOverride) is { } value)
             {
                 problems.Add(value, "OVERRIDE", $"the verdict is about the value of {entry.Key} under 'current', which "
                     + $"this does not change; write {Option} current.{entry.Key}=VALUE");
@@ -163,6 +164,33 @@ public static class CampaignOverrides
             }
         }
     }
+
+    /// <summary>Returns the path of a name, or one for each member of its group. An unknown name has none.</summary>
+    private static List<string> ResolvePaths(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)
+    {
+        var shortName = name.Replace(ScenarioTree.InstancePrefix, "", StringComparison.Ordinal);
+        if (!NamePattern.IsGroup(shortName))
+        {
+            return ResolvePath(root, earlierChanges, name) is { } path ? [path] : [];
+        }
+
+        if (ExpandGroup(root, shortName) is [_, ..] members)
+        {
+            return members.ConvertAll(member => ScenarioTree.InstancePrefix + member);
+        }
+
+        root.TryGetNested("scenario.stress", out var stress);
+        var entries = ScenarioTree.Descend(stress).OfType<SpecMap>()
+            .Where(entry => GetEntryName(entry) is { } entryName && NamePattern.Addresses(name, entryName));
+        return [.. entries.Select(entry => NamePattern.WithOwner(name, entry.Path))];
+    }
+
+    /// <summary>Returns a name once for each instance that it addresses, with that instance as its owner.</summary>
+    private static List<string> ExpandGroup(SpecMap root, string name) =>
+    [
+        .. (IncludedFiles.FindInstances(root)?.Entries ?? []).Where(entry => NamePattern.Addresses(name, entry.Key))
+            .Select(entry => NamePattern.WithOwner(name, entry.Key)),
+    ];
 
     /// <summary>Expands a short name such as "vaults.cohorts" to its path in the tree, or returns null.</summary>
     private static string? ResolvePath(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)

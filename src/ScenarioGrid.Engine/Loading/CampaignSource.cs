@@ -138,7 +138,8 @@ public sealed class CampaignSource
             return null;
         }
 
-        var isComposed = _root.TryGet(IncludedFiles.Key, out _) || InstanceReferences.IsUsedBy(_root);
+        var isComposed = _root.TryGet(IncludedFiles.Key, out _) || InstanceReferences.IsUsedBy(_root)
+            || SharedSettings.AreUsedBy(_root);
         if (overrides.Count + imported.Count == 0 && !isComposed)
         {
             return CampaignFile.Bind(_root, _text, _catalog, problems, tables);

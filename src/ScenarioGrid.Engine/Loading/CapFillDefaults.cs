@@ -12,7 +12,8 @@ internal static class CapFillDefaults
     /// <summary>Turns on the switches that fill those caps, unless the campaign sets them itself.</summary>
     public static void Apply(Sweep sweep, BoundScenario system)
     {
-        foreach (var axis in sweep.Axes.Where(axis => axis.Target is AxisTarget.Instance or AxisTarget.SlotParameter))
+        var members = sweep.Axes.SelectMany(axis => axis.Members);
+        foreach (var axis in members.Where(axis => axis.Target is AxisTarget.Instance or AxisTarget.SlotParameter))
         {
             if (SlotNames.Find(system.Instances, axis.Owner) is not { } lender)
             {

@@ -68,7 +68,7 @@ public static class CellFilter
             cell == campaign.Proposal || wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
         if (campaign.Sweep.Presets.Any(p => !IsWanted(p.Cell)))
         {
-            string FormatSetting(Axis axis, double value) => $"{axis.Name}: {FormatExactly(axis, value)}";
+            string FormatSetting(Axis axis, double value) => $"{axis.YamlKey}: {FormatExactly(axis, value)}";
             string FormatSettings(long cell) => string.Join(", ", grid.Axes.Zip(grid.Settings(cell), FormatSetting));
             var kept = campaign.Sweep.Presets.Where(p => IsWanted(p.Cell))
                 .Select(p => $"{p.Name}: {{{FormatSettings(p.Cell)}}}");

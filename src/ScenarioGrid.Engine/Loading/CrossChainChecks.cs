@@ -18,7 +18,8 @@ internal static class CrossChainChecks
             where axis.Target == AxisTarget.Slot
             from level in Enumerable.Range(0, axis.Levels)
             let name = system.Instances[(int)axis.Value(level)].Name
-            select SlotNames.Resolve(system.Instances, new SlotAssignment(axis.Owner, axis.Field, name));
+            let assignments = axis.Members.Select(member => new SlotAssignment(member.Owner, member.Field, name))
+            select SlotNames.Resolve(system.Instances, [.. assignments]);
         var trades = variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades).Distinct();
         foreach (var (trader, traderChain, venue, venueChain) in trades)
         {

@@ -41,15 +41,16 @@ internal sealed class IncludedFiles(InputFolders folders)
         _notes.Clear();
         if (!root.TryGet(Key, out _))
         {
-            return root;
+            return SharedSettings.Expand(root, problems);
         }
 
-        var merged = Expand(root, [], problems);
-        if (!problems.HasErrors)
+        var combined = Expand(root, [], problems);
+        if (problems.HasErrors || SharedSettings.Expand(combined, problems) is not { } merged)
         {
-            CheckInstancesAreDeclared(root, merged, problems);
+            return null;
         }
 
+        CheckInstancesAreDeclared(root, merged, problems);
         return problems.HasErrors ? null : AppendNotes(merged, _notes);
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
@@ -84,7 +85,7 @@ public sealed class InstanceReferences
     internal static bool IsChangedBy(string setting, SpecMap root)
     {
         var name = setting.Split('=')[0].Replace("scenario.instances.", "", StringComparison.Ordinal);
-        return FindEntries(root).Any(entry => Keys.Any(key => name == $"{entry.Key}.{key}"));
+        return FindEntries(root).Any(entry => Keys.Any(key => NamePattern.Covers(name, $"{entry.Key}.{key}")));
     }
 
     /// <summary>Reports each reference, for a caller that has no registry. Returns whether there is any.</summary>
@@ -191,7 +192,8 @@ public sealed class InstanceReferences
 
     private static SpecMap? Parse(string text, DiagnosticBag problems) =>
         text.Contains(FromKey, StringComparison.Ordinal)
-            ? SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), problems) as SpecMap
+            && SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), problems) is SpecMap root
+            ? SharedSettings.Expand(root, problems)
             : null;
 
     private static IEnumerable<SpecEntry> FindEntries(SpecMap root) =>

@@ -158,8 +158,9 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         }
     }
 
-    /// <summary>Reads the instance names in each slot.</summary>
-    public ReadOnlyDictionary<string, IReadOnlyList<string>> ReadSlots(SpecMap map, ComponentKind kind)
+    /// <summary>Reads the instance names in each slot. A group never includes the owner of the slot.</summary>
+    public ReadOnlyDictionary<string, IReadOnlyList<string>> ReadSlots(
+        SpecMap map, ComponentKind kind, GroupResolver groups, string? owner = null)
     {
         var slots = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var slot in kind.Slots)
@@ -185,6 +186,18 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
             {
                 keys.Problems.Add(node, "EMPTY", $"{slot.Name} is empty; name at least one instance"
                     + (slot.Required ? "" : ", or leave it out"));
+            }
+
+            if (slot.IsList)
+            {
+                IEnumerable<SpecNode> Expand(SpecNode item) =>
+                    item is SpecScalar name ? groups.Expand(name, except: owner) : new[] { item };
+                names = [.. names.SelectMany(Expand)];
+            }
+            else if (node is SpecScalar { Text: var text } && NamePattern.IsGroup(text))
+            {
+                keys.Problems.AddRootCause(node.File, node.Line, node.Column, "SEVERAL",
+                    $"{slot.Name} takes one instance, not a group; name one of its members");
             }
 
             if (kind.MaxSlotCounts.TryGetValue(slot.Name, out var maxCount) && names.Count > maxCount)

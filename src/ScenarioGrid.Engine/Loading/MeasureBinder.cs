@@ -139,10 +139,10 @@ internal sealed class MeasureBinder
         var limits = new List<LimitSpec>();
         foreach (var item in list?.Items ?? [])
         {
-            if (_keys.As<SpecScalar>(item, "a limit", "text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar
-                && ReadLimit(scalar) is { } limit)
+            if (_keys.As<SpecScalar>(item, "a limit", "text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar)
             {
-                limits.Add(limit);
+                var members = _system.Groups.Expand(scalar, _system.AttackNames);
+                limits.AddRange(members.Select(ReadLimit).TakeWhile(limit => limit is not null).OfType<LimitSpec>());
             }
         }
 
@@ -277,6 +277,13 @@ internal sealed class MeasureBinder
         if (_all.FindIndex(m => m.Name == name) is >= 0 and var known)
         {
             return known;
+        }
+
+        if (NamePattern.IsGroup(name))
+        {
+            _keys.Problems.Add(at, "SEVERAL", $"{Diagnostic.Quote(name)} names a group, but one measure is needed "
+                + "here; add up the group under 'measures', and name that sum");
+            return null;
         }
 
         var dot = name.LastIndexOf('.');

@@ -17,7 +17,7 @@ internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCase
     private readonly StressTimes _latest = StressTimes.Of(system.Shocks, system.Crises, system.Instances).With(
         stressCases.Axes.Index()
             .Where(a => a.Item.Target == AxisTarget.Schedule)
-            .Select(a => ToLatest(a.Item, stressCases.BaseValues[a.Index])));
+            .SelectMany(a => a.Item.Members, (a, m) => ToLatest(m, m.Factor * stressCases.BaseValues[a.Index])));
 
     /// <summary>Reports stresses that never start, and attacks whose onset varies between paths.</summary>
     /// <param name="latestOnset">The latest onset at which a stress takes effect, in seconds.</param>

@@ -13,7 +13,9 @@ internal static class ParameterWarnings
         var swept = sweep.Axes.Select(axis => new SettingRange(axis, axis.Bounds.Low, axis.Bounds.High));
         var stressed = stressCases.Axes.Zip(stressCases.BaseValues, (axis, baseValue) => new SettingRange(
             axis, Math.Min(axis.Bounds.Low, baseValue), Math.Max(axis.Bounds.High, baseValue)));
-        var ranges = swept.Concat(stressed)
+        var members = swept.Concat(stressed).SelectMany(range => range.Axis.Members, (range, member) =>
+            new SettingRange(member, member.Factor * range.Low, member.Factor * range.High));
+        var ranges = members
             .Where(range => range.Axis.Target is AxisTarget.Instance or AxisTarget.SlotParameter)
             .ToLookup(range => SlotNames.Find(system.Instances, range.Axis.Owner)?.Name);
         foreach (var instance in system.Instances)

@@ -16,6 +16,7 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueReader values)
 {
     private readonly SettingFinder _settings = new(system, keys.Problems);
+    private readonly GroupAxes _groups = new(system, keys.Problems);
     private readonly Dictionary<(string Axis, double Value), string> _labels = [];
 
     private DiagnosticBag Problems => keys.Problems;
@@ -51,6 +52,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         }
 
         List<double[]> cells = [.. declared.Select(p => ReadSettings(p.Map, axes))];
+        CheckGroups(sweep, axes, current, cells[^1]);
         if (Problems.HasErrors)
         {
             return (sweep, null);
@@ -65,9 +67,11 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
             }
         }
 
-        if (current is not null && sweep.Axes.Count == 0)
+        var lacksBaseValue = axes.Exists(axis => system.FindDifferingMember(axis) is not null);
+        if ((current is not null || lacksBaseValue) && sweep.Axes.Count == 0)
         {
             // The only cell of the grid is then the current configuration, instead of the scenario's values.
+            // Without one, it is the last preset, because no level of a group describes the scenario.
             axes = [.. axes.Zip(cells[^1], (axis, value) =>
                 axis with { ListedLevels = [value], LevelLabels = [GetLabel(axis, value)] })];
         }
@@ -113,6 +117,20 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         {
             Problems.Warn(map, "PROPOSAL_NAME",
                 $"the run can pass even if the preset {name} fails; to require that it passes, name it proposal");
+        }
+    }
+
+    private void CheckGroups(Sweep sweep, List<Axis> axes, SpecMap? current, double[] currentSettings)
+    {
+        // The cells of a sweep take the other settings from the scenario.
+        axes.FindAll(axis => !axis.IsSwept && sweep.Axes.Count > 0).ForEach(_groups.RequireBaseValue);
+        foreach (var (axis, value) in axes.Zip(currentSettings).Where(pair => pair.First.Unit == Axis.MultipleUnit))
+        {
+            if (current is not null && !Axis.IsSame(value, 1) && !Problems.HasErrors)
+            {
+                Problems.Add(current, "GROUP",
+                    $"{axis.Name} must be 1x under current; state the current values in the instances");
+            }
         }
     }
 
@@ -166,6 +184,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
     {
         if (!map.TryGet(axis.Name, out var node))
         {
+            _groups.RequireBaseValue(axis);
             return axis.Snap(system.GetBaseValue(axis));
         }
 
@@ -176,19 +195,21 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
 
     private void CheckConstraints(SpecMap map, List<Axis> axes, double[] settings)
     {
-        foreach (var group in axes.Index().Where(a => a.Item.Target == AxisTarget.Instance).GroupBy(a => a.Item.Owner))
+        var assigned = Axis.Assign(axes, settings).Where(a => a.Axis.Target == AxisTarget.Instance);
+        foreach (var group in assigned.GroupBy(a => a.Axis.Owner))
         {
             var spec = system.Instances.First(i => i.Name == group.Key);
             var changed = (double[])spec.Values.Clone();
-            foreach (var (i, axis) in group)
+            foreach (var (axis, value) in group)
             {
-                changed[axis.Parameter] = settings[i];
+                changed[axis.Parameter] = value;
             }
 
             foreach (var (parameter, message) in spec.Kind.Check(changed))
             {
                 var at = map.TryGet($"{group.Key}.{parameter}", out var node) ? node : map;
-                Problems.Add(at, "RANGE", $"with these settings {message}");
+                var member = axes.Exists(axis => axis.IsGroup && axis.HasOwner(group.Key)) ? $" of {group.Key}" : "";
+                Problems.Add(at, "RANGE", $"with these settings{member} {message}");
             }
         }
     }

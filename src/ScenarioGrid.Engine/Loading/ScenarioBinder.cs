@@ -26,13 +26,19 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
 
     public BoundScenario Read(SpecMap? scenario, SpecMap root)
     {
+        var names = (IncludedFiles.FindInstances(root)?.Entries ?? []).Select(entry => entry.Key);
+        var groups = new GroupResolver(names, Problems);
+        var entries = GroupAxes.FindEntries(root);
         if (scenario is null)
         {
-            return new BoundScenario([], [], [], [], _locations, _locations) { IsValid = false };
+            return new BoundScenario([], [], [], [], _locations, _locations)
+            {
+                IsValid = false, Groups = groups, GroupEntries = entries,
+            };
         }
 
-        ReadInstances(keys.Map(scenario, "instances"), root);
-        var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound);
+        ReadInstances(keys.Map(scenario, "instances"), root, groups);
+        var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound, groups);
         stress.Read(keys.OptionalList(scenario, "stress"));
         CheckColumnCollisions();
         LinkSeries();
@@ -42,18 +48,18 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         var correlations = new CorrelationBinder(keys).Read(keys.OptionalList(scenario, "correlations"), ordered);
         return new BoundScenario(ordered, stress.Shocks, stress.Crises, correlations, _locations, stress.Entries)
         {
-            IsValid = !Problems.HasErrors,
+            IsValid = !Problems.HasErrors, Groups = groups, GroupEntries = entries,
         };
     }
 
-    private void ReadInstances(SpecMap? instances, SpecMap root)
+    private void ReadInstances(SpecMap? instances, SpecMap root, GroupResolver groups)
     {
         foreach (var entry in instances?.Entries ?? [])
         {
             if (keys.ValidateName(instances!.GetFile(entry), entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecMap>(entry.Value, entry.Key, "a map with its kind and parameters") is { } map)
             {
-                ReadInstance(entry.Key, map, root);
+                ReadInstance(entry.Key, map, root, groups);
             }
         }
 
@@ -102,8 +108,8 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
     private static IEnumerable<string> FindVariedKeys(SpecNode node, string instance)
     {
         IEnumerable<string> FindInEntry(SpecEntry entry) =>
-            entry.Key.StartsWith(instance + ".", StringComparison.Ordinal)
-                ? [entry.Key[(instance.Length + 1)..]]
+            entry.Key.Contains('.', StringComparison.Ordinal) && NamePattern.Addresses(entry.Key, instance)
+                ? [NamePattern.GetField(entry.Key)]
                 : FindVariedKeys(entry.Value, instance);
 
         return node switch
@@ -114,7 +120,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         };
     }
 
-    private void ReadInstance(string name, SpecMap map, SpecMap root)
+    private void ReadInstance(string name, SpecMap map, SpecMap root, GroupResolver groups)
     {
         _locations[name] = map;
         _unbound[name] = "";
@@ -127,12 +133,9 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         }
 
         string[] otherKeys = kind.ReadsSeries ? ["kind", SeriesKey] : ["kind", .. FactorBinder.GetKeys(kind)];
-        SpecNode? FindCurrent(string parameter) =>
-            CampaignFile.FindCurrent(root) is { } current && current.TryGet($"{name}.{parameter}", out var value)
-                ? value
-                : null;
+        SpecNode? FindCurrent(string parameter) => CampaignFile.FindCurrent(root, $"{name}.{parameter}");
         var parameterValues = _kinds.ReadValues(map, kind, otherKeys, FindCurrent);
-        var slots = FactorBinder.AddAttackSlots(name, kind, _kinds.ReadSlots(map, kind));
+        var slots = FactorBinder.AddAttackSlots(name, kind, _kinds.ReadSlots(map, kind, groups, name));
         var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;
         _instances.Add(new InstanceSpec(name, kind, parameterValues, slots, null)
         {

@@ -19,6 +19,10 @@ internal sealed class ScenarioTree(SpecMap root, ComponentCatalog catalog)
     public static IEnumerable<SpecNode> GetChildren(SpecNode? node) =>
         (node as SpecMap)?.Entries.Select(entry => entry.Value) ?? (node as SpecList)?.Items ?? [];
 
+    /// <summary>Returns all nodes below a node, in the order of the file.</summary>
+    public static IEnumerable<SpecNode> Descend(SpecNode? node) =>
+        GetChildren(node).SelectMany(child => Descend(child).Prepend(child));
+
     /// <summary>Returns the node with a name such as "lending" or "lending.oracles.ETH", or null.</summary>
     public SpecNode? Find(string name) => Root.TryGetNested(InstancePrefix + name, out var node) ? node : null;
 

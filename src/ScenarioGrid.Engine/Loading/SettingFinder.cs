@@ -12,7 +12,37 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems)
 {
     /// <summary>Returns an axis for the setting, without levels, or null after reporting an error.</summary>
-    public Axis? Find(SpecMap map, SpecEntry entry) =>
+    public Axis? Find(SpecMap map, SpecEntry entry)
+    {
+        if (!NamePattern.IsGroup(entry.Key) || !entry.Key.Contains('.', StringComparison.Ordinal))
+        {
+            return FindSingle(map, entry);
+        }
+
+        var stresses = system.StressLocations.Keys.Concat(system.Crises.Select(crisis => crisis.Name));
+        var members = new List<Axis>();
+        var errors = new DiagnosticBag();
+        var finder = new SettingFinder(system, errors);
+        foreach (var name in system.Groups.Expand(entry.Value, entry.Key, stresses))
+        {
+            if (finder.FindSingle(map, entry with { Key = name }) is not { } member)
+            {
+                foreach (var error in errors.Sorted())
+                {
+                    problems.Add(error.File, error.Line, error.Column, error.Code,
+                        $"{entry.Key} includes {NamePattern.GetOwner(name)}, but {error.Message}");
+                }
+
+                return null;
+            }
+
+            members.Add(member);
+        }
+
+        return members.Count == 0 ? null : new GroupAxes(system, problems).Create(entry, members);
+    }
+
+    private Axis? FindSingle(SpecMap map, SpecEntry entry) =>
         Resolve(map, entry) is not var (target, owner, index, parameter) || parameter is null ? null : new Axis
         {
             Name = entry.Key,

@@ -31,7 +31,8 @@ internal sealed class SlotChecks(
     public void Check(Sweep sweep, StressCaseSet stressCases, SpecMap root, DiagnosticBag problems)
     {
         Axis[] axes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.Slot)];
-        _slotParameterAxes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.SlotParameter)];
+        _slotParameterAxes = [.. sweep.Axes.Concat(stressCases.Axes).SelectMany(axis => axis.Members)
+            .Where(a => a.Target == AxisTarget.SlotParameter)];
         if (!system.IsValid || axes.Length + _slotParameterAxes.Length == 0)
         {
             return;
@@ -43,7 +44,7 @@ internal sealed class SlotChecks(
         var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
         var extraCells = sweep.ExtraCells.Select(
             cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
-            .Select(a => GetAssignment(a.First, a.Second)).ToArray());
+            .SelectMany(a => GetAssignments(a.First, a.Second)).ToArray());
         foreach (var assignments in cells.Concat(extraCells))
         {
             if (FindError(assignments) is { } combinedError)
@@ -68,7 +69,7 @@ internal sealed class SlotChecks(
         {
             SpecMap map => map.Entries.SelectMany(entry => entry switch
             {
-                _ when entry.Key == key => FindNodes(entry.Value, "", name),
+                _ when NamePattern.Covers(entry.Key, key) => FindNodes(entry.Value, "", name),
                 { Value: SpecMap inner } => FindNodes(inner, key, name),
                 _ => [],
             }),
@@ -79,14 +80,14 @@ internal sealed class SlotChecks(
         return assignments.SelectMany(n => FindNodes(root, $"{n.Owner}.{n.Slot}", n.Instance)).FirstOrDefault(root);
     }
 
-    private SlotAssignment GetAssignment(Axis axis, double value) =>
-        new(axis.Owner, axis.Field, system.Instances[(int)value].Name);
+    private IEnumerable<SlotAssignment> GetAssignments(Axis axis, double value) =>
+        axis.Members.Select(member => new SlotAssignment(member.Owner, axis.Field, system.Instances[(int)value].Name));
 
-    private SlotAssignment[] GetCombination(Axis[] axes, int rest) => [.. axes.Select(axis =>
+    private SlotAssignment[] GetCombination(Axis[] axes, int rest) => [.. axes.SelectMany(axis =>
     {
         var level = rest % axis.Levels;
         rest /= axis.Levels;
-        return GetAssignment(axis, axis.Value(level));
+        return GetAssignments(axis, axis.Value(level));
     })];
 
     private (string Code, string Message)? FindError(params SlotAssignment[] assignments)
@@ -95,8 +96,8 @@ internal sealed class SlotChecks(
         var problems = new DiagnosticBag();
         new WiringChecks(problems, system.Locations, catalog).Check(wired, new Dictionary<string, string>());
         var wiringErrors = problems.Sorted().Select(p => (p.Code, p.Message));
-        var shockErrors = system.Shocks.SelectMany(s =>
-            FindMissingPort(wired, s.Target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput));
+        var shockErrors = system.Shocks.SelectMany(s => s.Targets.SelectMany(target =>
+            FindMissingPort(wired, target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput)));
         var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(
             m => FindMissingPort(wired, m.Slot!, m.Port.Name, m.Name,
                 p => p.Aggregation == m.Port.Aggregation && p.Unit.IsCompatibleWith(m.Port.Unit)));

@@ -53,7 +53,7 @@ internal static class StartChecks
     }
 
     private static bool CanChangePrices(Axis axis) =>
-        axis.Target is AxisTarget.Slot or AxisTarget.Substitute || axis.Unit == UsdPerToken.Info;
+        axis.Target is AxisTarget.Slot or AxisTarget.Substitute || axis.Members.Any(m => m.Unit == UsdPerToken.Info);
 
     private static ScenarioFaultException? FindFault(ScenarioPlan plan, double[] settings)
     {

@@ -17,9 +17,11 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="unbound">
 /// Has a key for each instance that could not be read. References to those are not reported.
 /// </param>
+/// <param name="groups">The resolver of patterns.</param>
 internal sealed class StressBinder(
     ComponentCatalog catalog, KeyReader keys, ValueReader values, KindReader kinds, List<InstanceSpec> instances,
-    Dictionary<string, SpecMap> locations, IReadOnlyDictionary<string, string> unbound)
+    Dictionary<string, SpecMap> locations, IReadOnlyDictionary<string, string> unbound,
+    GroupResolver groups)
 {
     /// <summary>Index of scale in <see cref="StressTime.Fields"/>.</summary>
     private const int ScaleField = 3;
@@ -112,14 +114,22 @@ internal sealed class StressBinder(
             return null;
         }
 
+        // The slots of several members may hold the same instance, which would then be shocked twice.
+        if (NamePattern.IsGroup(target.Text) && target.Text.Contains('.', StringComparison.Ordinal))
+        {
+            Problems.Add(target, "SEVERAL", $"{slot} cannot refer to the slots of a group; name the instances in them");
+        }
+
         string? first = null;
         foreach (var targetName in _crisis?.Roles[target.Text] ?? [target.Text])
         {
             var name = AddToSchedule(map, kind.Name, time);
             first ??= name;
-            CheckTarget(kind, slot, targetName, _crisis is null ? target : _crisis.Map);
+            var members = groups.Expand(target, targetName);
+            Array.ForEach(members, member => CheckTarget(kind, slot, member, _crisis is null ? target : _crisis.Map));
             _shocks.Add(new ShockSpec(name, kind, numbers, targetName, time)
             {
+                Targets = members,
                 WrittenParameters = KindReader.FindWritten(map, kind),
                 Crisis = FindCrisis(),
             });
@@ -160,7 +170,7 @@ internal sealed class StressBinder(
 
         string[] otherKeys = ["attack", TacticPins.Key, .. CommonKeys, .. StressTime.GetFields(kind)];
         var numbers = kinds.ReadValues(map, kind, otherKeys);
-        var slots = (IReadOnlyDictionary<string, IReadOnlyList<string>>)kinds.ReadSlots(map, kind);
+        var slots = (IReadOnlyDictionary<string, IReadOnlyList<string>>)kinds.ReadSlots(map, kind, groups);
         if (_crisis is { } crisis)
         {
             foreach (var role in kind.Slots.Where(s => !s.IsList).SelectMany(s => slots.GetValueOrDefault(s.Name, []))
@@ -252,13 +262,9 @@ internal sealed class StressBinder(
 
             var names = new List<string>();
             var targets = new HashSet<string>(StringComparer.Ordinal);
-            foreach (var item in (node as SpecList)?.Items ?? [node])
+            var items = ((node as SpecList)?.Items ?? [node]).Select(i => keys.As<SpecScalar>(i, role.Name, "a name"));
+            foreach (var scalar in items.OfType<SpecScalar>().SelectMany(item => groups.Expand(item)))
             {
-                if (keys.As<SpecScalar>(item, role.Name, "a name") is not { } scalar)
-                {
-                    continue;
-                }
-
                 var found = SlotNames.Find(instances, scalar.Text)?.Name;
                 if (found is null && !unbound.ContainsKey(scalar.Text))
                 {

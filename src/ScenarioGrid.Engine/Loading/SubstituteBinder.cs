@@ -26,7 +26,7 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
             return null;
         }
 
-        if (sweep.Axes.FirstOrDefault(a => a.Target == AxisTarget.Instance && a.Owner == entry.Key) is { } swept)
+        if (sweep.Axes.FirstOrDefault(a => a.Target == AxisTarget.Instance && a.HasOwner(entry.Key)) is { } swept)
         {
             keys.Problems.Add(list, "CHOICE_OR_CHANCE",
                 $"{swept.Name} is a decision variable, but it would have no effect when {entry.Key} is replaced");
@@ -61,7 +61,7 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
     public void CheckCombinations(SpecMap map, IReadOnlyList<Axis> axes, bool isCombined)
     {
         Axis[] substitutions = [.. axes.Where(a => a.Target == AxisTarget.Substitute)];
-        var ineffectiveAxes = axes.Where(
+        var ineffectiveAxes = axes.SelectMany(axis => axis.Members).Where(
             a => isCombined && a.Target == AxisTarget.Instance && substitutions.Any(p => p.Owner == a.Owner));
         foreach (var axis in ineffectiveAxes)
         {
@@ -120,7 +120,7 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
 
         var wiringErrors = new Wiring(Wiring.Substitute(wired, replaced, by)).Errors.Select(f => f.Message);
         var shockErrors = system.Shocks
-            .Where(s => IsReplaced(s.Target) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
+            .Where(s => s.Targets.Any(IsReplaced) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
             .Select(s => $"{s.Name} cannot be applied to {other.Kind.NameWithArticle}");
         var measureErrors = criteria
             .Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))

@@ -91,7 +91,7 @@ internal sealed class SumBinder(
 
     private void AddSum(SpecEntry entry, SpecScalar sum)
     {
-        Term?[] read = [.. sum.Text.Split('+').Select(t => ReadTerm(sum, t.Trim()))];
+        Term?[] read = [.. sum.Text.Split('+').SelectMany(t => ReadTerms(sum, t.Trim()))];
         if (read.Contains(null))
         {
             return;
@@ -148,6 +148,21 @@ internal sealed class SumBinder(
         };
     }
 
+    /// <summary>Reads a term, or one for each member of a group. The last is null after an error.</summary>
+    private List<Term?> ReadTerms(SpecScalar at, string text)
+    {
+        var name = NamePattern.IsGroup(text) ? text : text.Split('*', 2)[^1].TrimStart();
+        var price = text[..^name.Length];
+        var terms = new List<Term?>();
+        var members = system.Groups.Expand(at, name, system.AttackNames);
+        foreach (var member in members.TakeWhile(_ => terms is not [.., null]))
+        {
+            terms.Add(ReadTerm(at, price + member));
+        }
+
+        return terms.Count == 0 ? [null] : terms;
+    }
+
     /// <summary>
     /// Reads one term: an amount such as <c>-2M USD</c>, or a measure, a sum or a parameter.
     /// </summary>
@@ -200,7 +215,7 @@ internal sealed class SumBinder(
             };
         }
 
-        var dot = name.LastIndexOf('.');
+        var dot = name.IndexOf('.', StringComparison.Ordinal);
         var owner = system.Instances.Index().FirstOrDefault(i => dot > 0 && i.Item.Name == name[..dot]);
         var setting = owner.Item?.Kind.IndexOf(name[(dot + 1)..]) ?? -1;
         if (setting >= 0 && all.All(m => m.Name != name)

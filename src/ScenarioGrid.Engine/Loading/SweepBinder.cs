@@ -274,7 +274,8 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
     private void CheckConstraints(SpecMap map, List<Axis> axes)
     {
         const int MaxCombinations = 10_000;
-        foreach (var group in axes.Where(a => a.Target == AxisTarget.Instance).GroupBy(a => a.Owner))
+        var members = axes.Where(axis => axis.Target == AxisTarget.Instance).SelectMany(axis => axis.Members);
+        foreach (var group in members.GroupBy(axis => axis.Owner))
         {
             var spec = system.Instances.First(i => i.Name == group.Key);
             var instanceAxes = group.ToArray();
@@ -299,8 +300,10 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
                 {
                     var name = $"{group.Key}.{parameter}";
                     var key = instanceAxes.FirstOrDefault(a => a.Name == name)?.Name ?? instanceAxes[0].Name;
-                    map.TryGetEntry(key, out var at);
-                    Problems.Add(map.File, at!.Line, at.Column, "RANGE", $"in some configurations {message}{advice}");
+                    var written = axes.First(axis => axis.Sets(key));
+                    var scope = written.IsGroup ? $"configurations of {group.Key}" : "configurations";
+                    map.TryGetEntry(written.Name, out var at);
+                    Problems.Add(map.File, at!.Line, at.Column, "RANGE", $"in some {scope} {message}{advice}");
                 }
             }
         }

@@ -56,7 +56,7 @@ internal static class TacticPins
     public static IReadOnlyList<InstanceSpec> PinVaried(
         IReadOnlyList<InstanceSpec> instances, Sweep sweep, StressCaseSet stressCases)
     {
-        var varied = sweep.Axes.Concat(stressCases.Axes)
+        var varied = sweep.Axes.Concat(stressCases.Axes).SelectMany(axis => axis.Members)
             .Where(axis => axis.Target is AxisTarget.Instance or AxisTarget.Schedule)
             .ToLookup(axis => axis.Owner, axis => axis.Field, StringComparer.Ordinal);
         return [.. instances.Select(spec => spec.Kind.IsAttack ? Pin(spec, varied[spec.Name]) : spec)];

@@ -41,7 +41,7 @@ public sealed record UncertainInput(string Direction, Axis Axis, double BaseValu
 
     /// <summary>Returns the uncertain inputs that are not swept and that their stress changes.</summary>
     public static IEnumerable<UncertainInput> FindUnswept(Campaign campaign) => FindAll(campaign).Where(input =>
-        input.StressedValue != input.BaseValue && campaign.Sweep.Axes.All(axis => axis.Name != input.Axis.Name));
+        input.StressedValue != input.BaseValue && campaign.Sweep.Axes.All(axis => !axis.Sets(input.Axis.Name)));
 
     /// <summary>Returns the severities, except those of nested entries, which inherit that of their parent.</summary>
     private static IEnumerable<UncertainInput> FindSeverities(

@@ -43,12 +43,13 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         axes.AddRange(
             correlations.Select(c => correlationBinder.ReadAxis(map, c, system.Correlations, values)).OfType<Axis>());
         axes.AddRange(ReadListedAxes(map, axes));
+        axes.ForEach(new GroupAxes(system, keys.Problems).RequireBaseValue);
         correlationBinder.CheckStressCases(map, axes, system);
         substitutes.CheckCombinations(map, axes, map.TryGet("sample", out _) || map.TryGet("design", out _));
         foreach (var axis in axes.Where(a => sweep.Axes.Any(s => s.Name == a.Name)))
         {
             map.TryGetEntry(axis.Name, out var at);
-            keys.Problems.Add(map.File, at!.Line, at.Column, "CHOICE_OR_CHANCE",
+            keys.Problems.Add(map.File, at?.Line ?? map.Line, at?.Column ?? map.Column, "CHOICE_OR_CHANCE",
                 $"{axis.Name} is also listed under sweep; it cannot be both a decision and an uncertainty");
         }
 

@@ -19,8 +19,8 @@ internal static class UnusedStressChecks
             return;
         }
 
-        var uncertain = stressCases.Axes.Where(axis => axis.Target == AxisTarget.Instance);
-        var stressed = campaign.Shocks.Select(shock => shock.Target).Concat(uncertain.Select(axis => axis.Owner));
+        var uncertain = stressCases.Axes.Where(axis => axis.Target == AxisTarget.Instance).SelectMany(a => a.Members);
+        var stressed = campaign.Shocks.SelectMany(shock => shock.Targets).Concat(uncertain.Select(axis => axis.Owner));
         var unused = campaign.Instances.Select(instance => instance.Name).Except(FindUsed(campaign));
         foreach (var name in unused.Intersect(stressed))
         {

@@ -49,7 +49,7 @@ public sealed partial class CampaignSchema
         var listOrRange = new JsonArray(levels, WithRequired(range, "from", "to", "steps"));
         map["patternProperties"] = new JsonObject
         {
-            [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = new JsonObject { ["anyOf"] = listOrRange },
+            [$@"^{NameOrGroup}(\.[A-Za-z0-9_-]+)+$"] = new JsonObject { ["anyOf"] = listOrRange },
         };
         return map;
     }
@@ -106,7 +106,7 @@ public sealed partial class CampaignSchema
         ["type"] = "object",
         ["description"] = description,
         ["minProperties"] = minCount,
-        ["patternProperties"] = new JsonObject { [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = Scalar() },
+        ["patternProperties"] = new JsonObject { [$@"^{NameOrGroup}(\.[A-Za-z0-9_-]+)+$"] = Scalar() },
         ["additionalProperties"] = false,
     };
 }

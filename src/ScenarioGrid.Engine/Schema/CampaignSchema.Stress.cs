@@ -89,5 +89,5 @@ public sealed partial class CampaignSchema
     };
 
     private static JsonObject OneOrMore() =>
-        new() { ["anyOf"] = new JsonArray(Identifier(NameOrSlot), List(Identifier(NameOrSlot))) };
+        new() { ["anyOf"] = new JsonArray(Identifier(GroupOrSlot), List(Identifier(GroupOrSlot))) };
 }

@@ -21,9 +21,12 @@ namespace ScenarioGrid.Engine.Schema;
 public sealed partial class CampaignSchema
 {
     private const string Name = "[A-Za-z][A-Za-z0-9_-]*";
+    private const string NameOrGroup = "[A-Za-z*][A-Za-z0-9_*-]*";
+    private const string GroupOrSlot = NameOrGroup + @"(\.[A-Za-z0-9_-]+)*";
+    private const string SumTerm = @$"([-0-9][^*+]*\* *)?{GroupOrSlot}";
     private const string NumberPattern = @"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
     private const string NameOrSlot = Name + @"(\.[A-Za-z0-9_-]+)*";
-    private const string Sum = @$"([^*+]+\* *)?{NameOrSlot}( *\+ *([^*+]+\* *)?{NameOrSlot})*";
+    private const string Sum = @$"{SumTerm}( *\+ *{SumTerm})*";
     /// <summary>A measure with its statistic, or an exact figure, which may end in any token symbol.</summary>
     private const string Measure = Name + @"\.[^ <>]+";
 
@@ -37,6 +40,7 @@ public sealed partial class CampaignSchema
     private readonly ComponentCatalog _catalog;
     private readonly Func<MemberInfo, string> _describe;
     private readonly JsonObject _definitions = [];
+    private readonly List<(string Kind, string[] Keys)> _requiredKeys = [];
 
     private CampaignSchema(ComponentCatalog catalog, Func<MemberInfo, string> describe)
     {
@@ -77,7 +81,9 @@ public sealed partial class CampaignSchema
             ("costs", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
                 + "'totalCost' is the total of all entries."))),
             ("objectives", MapOf(Objective())),
-            ("limits", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
+            ("limits", List(Pattern($@"{NameOrGroup}\.[^ <>]+ (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
+            (StoredMeasures.Key, List(Pattern($@"{NameOrGroup}(\.[^ ]+)?",
+                "A measure to store besides those that the verdict and the memo need, such as pool-*.price."))),
             ("rareEvent", Pattern(
                 $"{NameOrSlot}( +(rises|falls))?",
                 "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")),
@@ -100,7 +106,7 @@ public sealed partial class CampaignSchema
         var shocks = _catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal).ToList();
         _definitions["stress"] = StressEntry(shocks, attacks);
         var instances = MapOf(WithReferenceKeys(OneOfKinds(components)));
-        instances["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" };
+        instances["propertyNames"] = new JsonObject { ["pattern"] = $"^{NameOrGroup}$" };
         var correlation = Map(
             ("between", List(Identifier())),
             ("correlation", new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 }));
@@ -120,12 +126,25 @@ public sealed partial class CampaignSchema
     };
 
     /// <summary>Creates the rules that apply only if no included file can supply instances or their kinds.</summary>
-    private static JsonObject DeclaresInstances()
+    private JsonObject DeclaresInstances()
     {
         var declared = new JsonArray(WithRequired([], "kind"), WithRequired([], InstanceReferences.FromKey));
-        var instances = MapOf(new JsonObject { ["anyOf"] = declared });
-        instances["minProperties"] = 1;
+        var instance = new JsonObject { ["anyOf"] = declared, ["allOf"] = new JsonArray([.. RequireSlots()]) };
+
+        // With shared settings, an entry may leave its kind and its slots to another.
+        var hasNoGroup = new JsonObject { ["propertyNames"] = Identifier() };
+        var instances = new JsonObject { ["if"] = hasNoGroup, ["then"] = MapOf(instance), ["minProperties"] = 1 };
         return WithProperty("scenario", WithRequired(WithProperty("instances", instances), "instances"));
+    }
+
+    private IEnumerable<JsonObject> RequireSlots()
+    {
+        foreach (var (kind, keys) in _requiredKeys.Where(entry => entry.Keys.Length > 1))
+        {
+            var rule = Case("kind", kind);
+            rule["then"] = WithRequired([], keys);
+            yield return rule;
+        }
     }
 
     /// <summary>Adds the keys with which an instance names a snapshot instead of a kind.</summary>
@@ -194,7 +213,7 @@ public sealed partial class CampaignSchema
 
         if (kind.Shock is { } shock)
         {
-            properties[shock.Slot] = Identifier(NameOrSlot);
+            properties[shock.Slot] = Identifier(GroupOrSlot);
             required.Add(shock.Slot);
         }
 
@@ -216,6 +235,12 @@ public sealed partial class CampaignSchema
         {
             AddFactorKeys(properties, multiAsset);
             required.RemoveAll(name => name != key && multiAsset.Slots.All(slot => slot.Name != name));
+        }
+
+        if (key == "kind")
+        {
+            _requiredKeys.Add((kind.Name, [.. required]));
+            required = [key];
         }
 
         map["required"] = StringArray(required);

@@ -22,6 +22,10 @@ public sealed class ScenarioPlan
     public const string BlockSizeRule = "a multiple of 8 between 8 and 65536";
 
     private readonly StressTimes _times;
+
+    /// <summary>Every single setting that varies, with the position of its axis.</summary>
+    private readonly (int Position, Axis Axis)[] _members;
+
     private readonly bool _sweepsSchedule;
     private readonly bool _withoutFeedback;
     private readonly double[][] _cholesky;
@@ -45,6 +49,7 @@ public sealed class ScenarioPlan
             .Where(p => p.Kind == LaneKind.Factor).Select(p => p.Address).ToArray();
         _times = StressTimes.Of(campaign);
         Axes = [.. Cells.Axes, .. campaign.StressCases.Axes];
+        _members = [.. Axes.Index().SelectMany(a => a.Item.Group ?? [a.Item], (a, member) => (a.Index, member))];
         _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Schedule);
         WiringVariants = new WiringVariants(campaign.Instances, Axes, withoutFeedback);
         _cholesky = ComputeCholeskyFactor(campaign.Correlations, []);
@@ -152,13 +157,13 @@ public sealed class ScenarioPlan
     {
         var spec = Campaign.Instances[instance];
         var values = spec.Values;
-        for (var axis = 0; axis < settings.Length; axis++)
+        foreach (var (position, axis) in _members)
         {
-            var parameter = FindParameter(Axes[axis], spec, settings);
+            var parameter = position < settings.Length ? FindParameter(axis, spec, settings) : -1;
             if (parameter >= 0)
             {
                 values = ReferenceEquals(values, spec.Values) ? [.. values] : values;
-                values[parameter] = settings[axis];
+                values[parameter] = axis.Factor * settings[position];
             }
         }
 
@@ -202,14 +207,15 @@ public sealed class ScenarioPlan
         }
 
         var times = GetSchedule(settings);
-        var shocks = Campaign.Shocks.Select(s => CreateShockEntry(s, times.Of(s.Name), settings));
+        var shocks = Campaign.Shocks.SelectMany(
+            s => s.Targets, (s, target) => CreateShockEntry(s, target, times.Of(s.Name), settings));
         return [.. CalmPeriod.AddTo(shocks, Campaign)];
     }
 
     /// <summary>Returns the stress schedule of a cell.</summary>
     public StressTimes GetSchedule(double[] settings) => _sweepsSchedule
-        ? _times.With(Axes.Zip(settings).Where(a => a.First.Target == AxisTarget.Schedule)
-            .Select(a => new ScheduleChange(a.First.Owner, a.First.Parameter, a.Second)))
+        ? _times.With(Axis.Assign(Axes, settings).Where(a => a.Axis.Target == AxisTarget.Schedule)
+            .Select(a => new ScheduleChange(a.Axis.Owner, a.Axis.Parameter, a.Value)))
         : _times;
 
     /// <summary>
@@ -229,21 +235,21 @@ public sealed class ScenarioPlan
         ArgumentNullException.ThrowIfNull(spec);
         ArgumentNullException.ThrowIfNull(settings);
         var values = (double[])spec.Values.Clone();
-        for (var axis = 0; axis < settings.Length; axis++)
+        foreach (var (position, axis) in _members)
         {
-            var swept = Axes[axis];
-            if (swept.Owner == spec.Name && swept.Target == AxisTarget.Shock)
+            if (position < settings.Length && axis.Target == AxisTarget.Shock && axis.Owner == spec.Name)
             {
-                values[swept.Parameter] = settings[axis];
+                values[axis.Parameter] = axis.Factor * settings[position];
             }
         }
 
         return values;
     }
 
-    private ShockSchedule.Entry CreateShockEntry(ShockSpec spec, EffectiveStress timing, double[] settings) => new(
+    private ShockSchedule.Entry CreateShockEntry(
+        ShockSpec spec, string target, EffectiveStress timing, double[] settings) => new(
         spec.Kind.CreateShock(GetParameterValues(spec, settings)),
-        WiringVariants.ResolveInstance(spec.Target, settings),
+        WiringVariants.ResolveInstance(target, settings),
         spec.Kind.Shock!.StressInput,
         timing,
         GetRandomDelays(timing));

@@ -23,7 +23,8 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
     private readonly ILookup<int, InboxWires> _inboxes = wiring.Inboxes.ToLookup(inbox => inbox.To.Instance);
 
     private readonly ILookup<string, ShockSpec> _shocks = plan.Campaign.Shocks
-        .ToLookup(shock => plan.WiringVariants.ResolveInstance(shock.Target, settings), StringComparer.Ordinal);
+        .SelectMany(shock => shock.Targets, (shock, target) => (Shock: shock, Target: target))
+        .ToLookup(use => plan.WiringVariants.ResolveInstance(use.Target, settings), use => use.Shock);
 
     private readonly ILookup<int, LaneAddress> _outputs = wiring.Inputs
         .Concat(wiring.Inboxes.SelectMany(inbox => inbox.Wires)).Select(wire => wire.From).Distinct()

@@ -28,7 +28,8 @@ public sealed class WiringVariants
         _withoutFeedback = withoutFeedback;
         Declared = new Wiring(instances, withoutFeedback);
         _substitutionAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute)];
-        _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)];
+        _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)
+            .SelectMany(a => a.Item.Members, (a, member) => (a.Index, member))];
     }
 
     /// <summary>The wiring as declared in the campaign file.</summary>

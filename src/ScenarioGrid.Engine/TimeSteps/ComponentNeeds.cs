@@ -89,7 +89,7 @@ internal sealed class ComponentNeeds
 
     private static bool CanChangeTiming(Axis axis, Campaign campaign) =>
         axis.Unit is null || axis.Unit == Second.Info || axis.Unit == Block.Info
-        || campaign.Instances.Any(instance => instance.Name == axis.Owner && instance.Kind.IsAttack);
+        || campaign.Instances.Any(instance => instance.Kind.IsAttack && axis.HasOwner(instance.Name));
 
     private void Read(Instance[] instances, IReadOnlyList<InstanceSpec> specs)
     {

@@ -184,12 +184,12 @@ internal sealed class StressVariants(ScenarioPlan plan, SettingValues values)
     {
         if (axis.Target != AxisTarget.Schedule)
         {
-            return axis.Target == AxisTarget.Shock && axis.Owner == name;
+            return axis.Target == AxisTarget.Shock && axis.HasOwner(name);
         }
 
         var time = _declared[name];
         var isPassedOn = time.IsNested || axis.Parameter != StressTime.SeverityField;
-        return axis.Owner == name || (time.After is not null && isPassedOn && Affects(axis, time.After));
+        return axis.HasOwner(name) || (time.After is not null && isPassedOn && Affects(axis, time.After));
     }
 }
 

@@ -34,7 +34,9 @@ internal static class SnapshotOverrides
             var prefix = instance.Name + '.';
             var supplied = ListSupplied(instance, definitions[name]).Select(key => prefix + key).ToList();
             var own = ListKeys(declared).Select(key => prefix + key).Concat(settings);
-            found.AddRange(own.Where(key => supplied.Exists(other => IsPartOf(key, other) || IsPartOf(other, key))));
+            bool IsSupplied(string key) => supplied.Exists(other => IsPartOf(key, other) || IsPartOf(other, key));
+            found.AddRange(own.Where(key =>
+                NamePattern.Addresses(key, instance.Name) && IsSupplied(NamePattern.WithOwner(key, instance.Name))));
         }
 
         return [.. found.Distinct()];
@@ -62,7 +64,8 @@ internal static class SnapshotOverrides
     private static string GetEvaluatedSection(string text) => HasCurrent(text) ? "current" : "sweep";
 
     private static SpecNode? Parse(string text) =>
-        SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), new DiagnosticBag());
+        SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), new DiagnosticBag()) is SpecMap root
+            ? SharedSettings.Expand(root, new DiagnosticBag()) : null;
 
     private static IEnumerable<string> ListSupplied(InstanceSpec instance, string definition) =>
         instance.Kind.Parameters.Where(parameter => parameter.IsDefaultFromData || IsOptionalTerm(parameter.Name))
@@ -83,6 +86,6 @@ internal static class SnapshotOverrides
         node is SpecMap map && map.TryGet(key, out var child) ? child : null;
 
     private static IEnumerable<string> ListKeys(SpecNode? node) =>
-        ((node as SpecMap)?.Entries ?? []).SelectMany(entry =>
+        ((node as SpecMap)?.Entries ?? []).Where(entry => !GroupAxes.HasMultiples(entry)).SelectMany(entry =>
             entry.Value is SpecMap ? ListKeys(entry.Value).Select(key => $"{entry.Key}.{key}") : [entry.Key]);
 }

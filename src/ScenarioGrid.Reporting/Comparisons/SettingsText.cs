@@ -15,7 +15,12 @@ public static class SettingsText
         var settings = Format(cell.Campaign);
         foreach (var (axis, value) in cell.Grid.Axes.Zip(cell.Grid.Settings(cell.Result.Cell)))
         {
-            settings[axis.Name] = axis.FormatValue(value);
+            foreach (var member in axis.Members)
+            {
+                settings[member.Name] = axis.Unit == Axis.MultipleUnit
+                    ? ReportData.ParameterText(member.Setting!, member.Factor * value)
+                    : axis.FormatValue(value);
+            }
         }
 
         return settings;
@@ -44,7 +49,7 @@ public static class SettingsText
         foreach (var shock in campaign.Shocks)
         {
             Add(settings, shock.Name, shock.Kind, shock.Values, shock.Time);
-            settings[$"{shock.Name}.target"] = shock.Target;
+            settings[$"{shock.Name}.target"] = string.Join(", ", shock.Targets);
         }
 
         foreach (var pair in campaign.Correlations)

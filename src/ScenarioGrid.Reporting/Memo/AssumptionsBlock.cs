@@ -66,7 +66,8 @@ internal static partial class AssumptionsBlock
         var summary = Parenthesis().Replace(property is null ? "" : XmlDocs.Summary(property), "");
         var sentence = summary.Split(". ")[0].TrimEnd('.');
         var meaning = sentence.Length == 0 ? "" : $" {Prose.Shorten($"{sentence}.", MaxDefinitionWords)}";
-        return new MemoNote("Definition", $"{input.Key}:{meaning}".TrimEnd(':'));
+        var key = campaign.Assumptions.FirstOrDefault(axis => axis.Sets(input.Key))?.Name ?? input.Key;
+        return new MemoNote("Definition", $"{key}:{meaning}".TrimEnd(':'));
     }
 
     /// <summary>States that the results describe the long run, if positions follow the swept parameters.</summary>

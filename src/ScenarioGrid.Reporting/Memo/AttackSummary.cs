@@ -147,7 +147,7 @@ internal sealed class AttackSummary
     {
         const string Budget = WellKnownNames.Parameters.Budget;
         var index = attack.Kind.IndexOf(Budget);
-        if (index < 0 || _context.Data.Axes.Any(axis => axis.Name == $"{attack.Name}.{Budget}"))
+        if (index < 0 || _context.Data.Axes.Any(axis => axis.Sets($"{attack.Name}.{Budget}")))
         {
             return "";
         }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -56,7 +57,8 @@ internal sealed class CapSweepText(MemoContext context, int axis)
         return parts.Length == 0 ? null : $"{scope}, {parts}.";
     }
 
-    private string Format(EvaluatedCell cell) => context.Data.Axes[axis].Unit == Usd.Info
+    private string Format(EvaluatedCell cell) =>
+        context.Data.Axes[axis].Unit == Usd.Info || context.Data.Axes[axis].Unit == Axis.MultipleUnit
         ? context.FormatSetting(axis, cell.Settings[axis])
         : cell.Settings[axis].ToString("#,0.##", CultureInfo.InvariantCulture);
 }

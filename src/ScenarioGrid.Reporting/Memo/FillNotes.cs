@@ -19,7 +19,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     public IEnumerable<MemoNote> DescribeFill()
     {
         var lenders = context.Campaign.Instances.Index().Where(entry => entry.Item.FilledCaps.Any()
-            || change.Axes.Any(axis => axis.Owner == entry.Item.Name && CapSweep.IsCap(axis))).ToList();
+            || change.Axes.Any(axis => axis.HasOwner(entry.Item.Name) && CapSweep.IsCap(axis))).ToList();
         return lenders.Select(entry =>
             new MemoNote("Caps", (lenders.Count > 1 ? $"{entry.Item.Name}: " : "") + Describe(entry.Index)));
     }

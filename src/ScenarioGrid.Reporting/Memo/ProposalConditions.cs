@@ -25,7 +25,7 @@ internal static class ProposalConditions
         const int MaxEvents = 3;
         var campaign = context.Campaign;
         var shocks = campaign.Shocks.Where(shock => shock.Time.Severity > 0)
-            .OrderByDescending(shock => change.Concerns(shock.Target)).ToLookup(s => s.Kind.Name == "price-jump");
+            .OrderByDescending(shock => shock.Targets.Any(change.Concerns)).ToLookup(s => s.Kind.Name == "price-jump");
         List<string> sentences = [$"{campaign.PathsText} random paths of {Prose.Duration(campaign.Grid.Horizon)}."];
         sentences.AddRange(shocks[true].Take(MaxEvents).Select(shock => DescribeMove(campaign, shock)));
         void Add(string label, IEnumerable<string> kinds)
@@ -72,7 +72,7 @@ internal static class ProposalConditions
     {
         var market = Name(campaign, shock.Target);
         var isAsWritten = shock is { Time: { Severity: 1, IsNested: false, Scale: 1 } }
-            && campaign.Sweep.Axes.All(axis => axis.Owner != shock.Name);
+            && campaign.Sweep.Axes.All(axis => !axis.HasOwner(shock.Name));
         if (!isAsWritten)
         {
             return $"{market} moves as stated under Shocks.";
@@ -92,7 +92,7 @@ internal static class ProposalConditions
     private static string DescribeSeverity(Campaign campaign, ShockSpec shock)
     {
         var cases = campaign.StressCases;
-        var axis = cases.Axes.ToList().FindIndex(axis => axis.Name == $"{shock.Name}.severity");
+        var axis = cases.Axes.ToList().FindIndex(axis => axis.Sets($"{shock.Name}.severity"));
         if (axis < 0 || cases.All.Max(stressCase => stressCase.Settings?[axis]) is not (> 1 and var severity))
         {
             return "";
@@ -126,7 +126,7 @@ internal static class ProposalConditions
         + (sentences.Count > MaxItems ? $" The file has {sentences.Count - MaxItems} more." : "");
 
     private static bool IsFixed(Campaign campaign, InstanceSpec spec, string parameter) =>
-        campaign.Sweep.Axes.All(axis => axis.Name != $"{spec.Name}.{parameter}");
+        campaign.Sweep.Axes.All(axis => !axis.Sets($"{spec.Name}.{parameter}"));
 
     private static bool IsPassive(Campaign campaign, InstanceSpec spec) =>
         spec.Kind.Family == Family.Lending && GetChoice(spec, "policy") == "passive"

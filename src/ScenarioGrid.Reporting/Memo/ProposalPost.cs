@@ -37,7 +37,7 @@ internal sealed class ProposalPost
         var withoutRuns = _context.Campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending)
             .Where(spec => spec.Kind.IndexOf("depositRunSpeed") is >= 0 and var index && spec.Values[index] == 0);
         var changesRates = _change.Axes.Any(axis =>
-            axis.Field.StartsWith("rate", StringComparison.Ordinal) && withoutRuns.Any(s => s.Name == axis.Owner));
+            axis.Field.StartsWith("rate", StringComparison.Ordinal) && withoutRuns.Any(s => axis.HasOwner(s.Name)));
         return notes.Concat(changesRates ? [ExactBlocks.RunNotTested with { Text = "A run on deposits." }] : [])
             .Concat(new FillNotes(_context, _change).DescribeDollarLoans());
     }

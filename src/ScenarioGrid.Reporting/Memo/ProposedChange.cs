@@ -33,16 +33,19 @@ internal sealed class ProposedChange
     /// <summary>The settings that the proposal changes.</summary>
     public IReadOnlyList<Axis> Axes { get; }
 
+    /// <summary>The number of changed settings, in which each member of a group counts.</summary>
+    public int SettingCount => Axes.Sum(axis => axis.Members.Count());
+
     public IReadOnlyList<(InstanceSpec Lender, BookComparison Comparison)> Books { get; }
 
     public IReadOnlyList<ChangedAsset> Assets { get; }
 
     /// <summary>True if only the rates of a book's assets change, which the simulation does not use.</summary>
-    public bool ChangesOnlyRates => Axes.Count > 0 && Axes.Count == Books.SelectMany(book => book.Comparison.Changes)
+    public bool ChangesOnlyRates => Axes.Count > 0 && SettingCount == Books.SelectMany(book => book.Comparison.Changes)
         .Count(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
 
     /// <summary>Returns false for a price factor if the proposal changes only the terms of other collateral.</summary>
-    public bool Concerns(string factor) => Axes.Count > Books.Sum(book => book.Comparison.Changes.Count)
+    public bool Concerns(string factor) => SettingCount > Books.Sum(book => book.Comparison.Changes.Count)
         || Assets.Any(asset => asset is { ChangesBorrowing: true, IsListing: false })
         || Assets.Any(asset => asset.Current.Asset.Factor.Equals(factor, StringComparison.OrdinalIgnoreCase));
 

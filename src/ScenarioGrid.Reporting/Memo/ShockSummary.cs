@@ -38,14 +38,14 @@ internal static class ShockSummary
     {
         var index = shock.Kind.IndexOf(name);
         var parameter = shock.Kind.Parameters[index];
-        var isSwept = campaign.Sweep.Axes.Any(axis => axis.Name == $"{shock.Name}.{name}");
+        var isSwept = campaign.Sweep.Axes.Any(axis => axis.Sets($"{shock.Name}.{name}"));
         var value = isSwept ? "varied" : Figures.FormatInput(parameter, shock.Values[index]);
         return $"{SettingLabels.GetName(name, parameter)} {value}";
     }
 
     private static string DescribeTime(Campaign campaign, string name, StressTime time)
     {
-        if (campaign.Sweep.Axes.Any(axis => axis.Target == AxisTarget.Schedule && axis.Owner == name))
+        if (campaign.Sweep.Axes.Any(axis => axis.Target == AxisTarget.Schedule && axis.HasOwner(name)))
         {
             return "with varied timing or severity";
         }

@@ -122,8 +122,9 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
     private IEnumerable<string> FindCurrentKeys()
     {
         var values = Campaign.Current is { } cell ? new ScenarioPlan(Campaign).Cells.Settings(cell) : [];
-        bool IsDefault(Axis axis, double value) => axis.Target == AxisTarget.Instance && axis.Owner == Instance.Name
-            && Axis.IsSame(Instance.Values[axis.Parameter], value);
+        bool IsDefault(Axis axis, double value) => axis.Target == AxisTarget.Instance && axis.HasOwner(Instance.Name)
+            && axis.Members.All(member => Axis.IsSame(GetStated(member), member.Factor * value));
+        double GetStated(Axis axis) => Campaign.Instances.First(i => i.Name == axis.Owner).Values[axis.Parameter];
         return Campaign.Sweep.Axes.Zip(values).Where(pair => !IsDefault(pair.First, pair.Second))
             .Select(pair => pair.First.Name);
     }

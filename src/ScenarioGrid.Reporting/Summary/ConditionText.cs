@@ -38,7 +38,8 @@ public static class ConditionText
         Figures.FormatInput(FindParameter(campaign, input), value, Math.Max(value, input.Value));
 
     internal static ParameterInfo FindParameter(Campaign campaign, AssumedRange input) =>
-        new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
+        campaign.Assumptions.FirstOrDefault(axis => axis.Sets(input.Key))?.Setting
+        ?? new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
 
     private static string Name(Campaign campaign, AssumedRange input) =>
         SettingLabels.ToLowerCase(GetLabel(campaign, input));

@@ -256,7 +256,7 @@ public sealed class PathTimeline
         {
             var settings = _recording.Plan.Cells.Settings(_recording.Cell);
             return _campaign.Shocks.FirstOrDefault(s => s.Kind.Shock!.StressInput == source.Port.Name
-                && _recording.Plan.WiringVariants.ResolveInstance(s.Target, settings) == Name(source))
+                && s.Targets.Any(t => _recording.Plan.WiringVariants.ResolveInstance(t, settings) == Name(source)))
                 ?.Kind.Name.Replace('-', ' ') ?? source.Port.DisplayName;
         }
 

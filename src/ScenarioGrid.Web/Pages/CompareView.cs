@@ -68,9 +68,12 @@ public sealed class CompareView : IPageView
 
         var instance = run.Campaign.Instances.FirstOrDefault(candidate => candidate.Name == axis.Owner);
         var index = instance?.Kind.Parameters.ToList().FindIndex(parameter => parameter.Name == axis.Field) ?? -1;
+        var texts = SettingsText.Format(cell);
+        var values = axis.Members.Select(member => texts.GetValueOrDefault(member.Name, NotSet)).Distinct().ToList();
+        var text = values is [var common] ? common : "differs by instance";
         return index >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
             ? ConfigurationText.FormatValue(axis, instance!.Values[index])
-            : SettingsText.Format(cell).GetValueOrDefault(axis.Name, NotSet);
+            : text;
     }
 
     private static Outcome CreateOutcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)

@@ -200,7 +200,9 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
 
         Terminal.WriteWarnings(campaign.Warnings);
         var overridden = (parsed.GetValue(Set) ?? []).Select(setting => setting.Split('=')[0]).ToHashSet();
-        foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && overridden.Contains(axis.Name)))
+        bool IsReplaced(Axis axis) => axis.Unit != Axis.MultipleUnit
+            && axis.Members.Any(member => overridden.Any(name => NamePattern.Covers(name, member.Name)));
+        foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && IsReplaced(axis)))
         {
             Terminal.WriteError($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value in its cells; "
                 + $"select levels with --cells {axis.Name}=VALUE, "

@@ -28,12 +28,12 @@ public sealed class ParametersView(ReportData data)
     private CampaignInputs Inputs => field ??= new CampaignInputs(data.Campaign);
 
     /// <summary>Returns whether the sweep varies the parameter at an index of an instance or shock.</summary>
-    internal static bool IsSwept(ReportData data, string owner, int index, ParameterInfo parameter) =>
+    internal static bool IsSwept(ReportData data, string owner, ParameterInfo parameter) =>
         data.Outcome.Grid.SweptAxes.Any(axis => axis.Target switch
         {
             AxisTarget.Schedule or AxisTarget.Slot => false,
             AxisTarget.SlotParameter => axis.Setting!.Property == parameter.Property,
-            _ => axis.Owner == owner && axis.Parameter == index,
+            _ => axis.Field == parameter.Name && axis.HasOwner(owner),
         });
 
     private static string DescribeAxis(Axis axis) => axis switch
@@ -96,7 +96,7 @@ public sealed class ParametersView(ReportData data)
     {
         var parameters = kind.Parameters.Select((parameter, i) => new ParameterRow(
             parameter.Name,
-            IsSwept(data, name, i, parameter) ? null : ReportData.ParameterText(parameter, values[i]),
+            IsSwept(data, name, parameter) ? null : ReportData.ParameterText(parameter, values[i]),
             DescribeOrigin(name, parameter),
             DescribeRange(parameter),
             XmlDocs.Summary(parameter.Property)));

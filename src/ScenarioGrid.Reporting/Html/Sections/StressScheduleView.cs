@@ -61,7 +61,7 @@ public sealed class StressScheduleView(ReportData data)
     {
         var timing = data.Stress.Of(name);
         var marker = MarkerNumbers.TryGetValue(name, out var number) ? $"{number}" : "\u2013";
-        var parameters = kind.Parameters.Select((parameter, i) => ParametersView.IsSwept(data, name, i, parameter)
+        var parameters = kind.Parameters.Select((parameter, i) => ParametersView.IsSwept(data, name, parameter)
             ? $"{parameter.Name} swept"
             : $"{parameter.Name} {ReportData.ParameterText(parameter, values[i])}");
         return new StressRow(

@@ -1,0 +1,95 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using Ports = ScenarioGrid.Kernel.Components.WellKnownNames.Ports;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The section <c>store</c>, which restricts results to the listed measures and those that are needed.
+/// </summary>
+internal static class StoredMeasures
+{
+    public const string Key = "store";
+
+    private const int MaxEntries = 200;
+
+    /// <summary>The ports that a check or the memo reads by name.</summary>
+    private static readonly string[] AssessedPorts =
+    [
+        Ports.BadDebt, Ports.PeakBadDebt, Ports.AttackBadDebt, Ports.StillPaused, Ports.Downtime, Ports.PegRatio,
+        Ports.InitialDepthAt2Percent, Ports.FlowToDepth,
+    ];
+
+    /// <summary>Returns the indices of the listed measures, or null if the campaign stores all measures.</summary>
+    public static HashSet<int>? Read(SpecMap root, BoundScenario system, IReadOnlyList<MeasureSpec> all, KeyReader keys)
+    {
+        if (keys.OptionalList(root, Key) is not { } list || !system.IsValid)
+        {
+            return null;
+        }
+
+        if (list.Items.Count > MaxEntries)
+        {
+            keys.Problems.Add(list, "RANGE", $"{Key} has more than {MaxEntries} entries; combine them with *");
+            return null;
+        }
+
+        var byOwner = Enumerable.Range(0, all.Count).ToLookup(index => NamePattern.GetOwner(all[index].Name));
+        var listed = new HashSet<int>();
+        var items = list.Items.Select(item => keys.As<SpecScalar>(item, Key, "names of measures"));
+        foreach (var item in items.OfType<SpecScalar>())
+        {
+            var names = system.Groups.Expand(item, item.Text, system.AttackNames);
+            var matches = names.SelectMany(
+                name => byOwner[NamePattern.GetOwner(name)].Where(m => NamePattern.Matches(name, all[m].Name)))
+                .ToList();
+            listed.UnionWith(matches);
+            if (names.Length > 0 && matches.Count == 0)
+            {
+                keys.Problems.Add(item, "UNKNOWN_MEASURE", $"{Diagnostic.Quote(item.Text)} matches no measure; write "
+                    + $"instance.measure without a statistic{Suggestion.Text(names[0], all.Select(m => m.Name))}");
+            }
+        }
+
+        return listed;
+    }
+
+    /// <summary>Returns the campaign with only the listed and the needed measures, in their original order.</summary>
+    public static Campaign Select(Campaign campaign, HashSet<int> listed)
+    {
+        HashSet<int> used = [.. listed, .. campaign.CriterionStatistics().Select(criterion => criterion.Measure)];
+        used.UnionWith(campaign.Measures.SelectMany(measure => measure.Terms));
+        var byIsStored = campaign.Measures.Index().ToLookup(
+            m => used.Contains(m.Index) || m.Index == campaign.RareEvent?.Measure || IsNeeded(campaign, m.Item));
+        var positions = byIsStored[true].Index().ToDictionary(m => m.Item.Index, m => m.Index);
+        int[] Renumber(IEnumerable<int> measures) => [.. measures.Select(measure => positions[measure])];
+
+        var stored = byIsStored[true].Select(m => m.Item with { Terms = Renumber(m.Item.Terms) });
+        var objectives = campaign.Objectives.Select(item => item with { Measure = positions[item.Measure] });
+        var limits = campaign.Limits.Select(item => item with { Measure = positions[item.Measure] });
+        var rareEvent = campaign.RareEvent is { } score ? score with { Measure = positions[score.Measure] } : null;
+        return campaign with
+        {
+            Measures = [.. stored],
+            UnstoredMeasures = [.. byIsStored[false].Select(m => m.Item)],
+            Objectives = [.. objectives],
+            Limits = [.. limits],
+            Costs = Renumber(campaign.Costs),
+            RareEvent = rareEvent,
+        };
+    }
+
+    /// <summary>Returns true if the verdict, a check or the memo may read a measure that no criterion names.</summary>
+    private static bool IsNeeded(Campaign campaign, MeasureSpec measure)
+    {
+        var kind = campaign.Instances[measure.Instance].Kind;
+        var port = measure.Port;
+        var isLoss = port.HasExposure || port.Property.IsDefined(typeof(BorneByAttribute), inherit: true);
+        var isAssessed = AssessedPorts.Contains(port.Name.Split('.')[0])
+            || (kind.Family == Family.Markets && port.Name == Ports.Price);
+        var isInLoop = kind.Ports.Any(p => p.FeedbackLoop?.Forced == port.Name || p.FeedbackLoop?.Loss == port.Name);
+        return measure.IsSum || isLoss || port.IsReserve || isAssessed || isInLoop || kind.IsAttack
+            || kind.Name == WellKnownNames.Kinds.ServiceLevel;
+    }
+}

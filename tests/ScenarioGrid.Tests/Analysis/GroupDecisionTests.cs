@@ -1,0 +1,75 @@
+using System.Text;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Assumptions;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Engine.Loading;
+
+namespace ScenarioGrid.Tests.Analysis;
+
+[Trait("Length", "Long")]
+public class GroupDecisionTests
+{
+    private const string Limit = "limits=[loss.p50 < 500M USD]";
+
+    [Fact]
+    public void The_members_of_an_assumption_move_together_from_their_own_values()
+    {
+        var plan = new ScenarioPlan(GroupTests.Bind("assumptions={pool-*.liquidity: [0.25x]}", Limit));
+
+        var assumption = Assert.Single(Assumption.FindAll(plan, []), candidate => candidate.IsListed);
+
+        Assert.Equal([2e6, 6e6], assumption.Set(assumption.Ends[0]).Select(input => input.Value));
+    }
+
+    [Fact]
+    public void Break_even_values_scale_the_members_of_a_varied_group()
+    {
+        const string Tight = "limits=[loss.p50 < 300k USD]";
+        var group = Run("current={pool-*.liquidity: 9M USD}", Tight).Evidence.BreakEven!;
+        var stated = Run("pool-*.liquidity=9M USD", "current={}", Tight).Evidence.BreakEven!;
+
+        Assert.Equal(stated.Values, group.Values);
+        Assert.Contains(group.Values, value => value.Quantity == StressQuantity.Liquidity);
+    }
+
+    [Theory]
+    [InlineData("supplyCap: 2x", "seed=1", null)]
+    [InlineData("supplyCap: 2x", "lend-b.fillSupplyCap=false", UntestedReason.NewLoans)]
+    [InlineData("liquidationThreshold: 1.02x", "lend-*.borrowersAdapt=true", null)]
+    [InlineData("liquidationThreshold: 1.02x", "lend-a.borrowersAdapt=true", UntestedReason.FixedPositions)]
+    public void A_proposal_is_tested_only_if_it_is_tested_for_every_member(
+        string change, string setting, UntestedReason? expected)
+    {
+        var outcome = Run($"presets={{proposal: {{lend-*.{change}}}}}", setting, Limit);
+
+        Assert.Equal(expected, Assert.Single(outcome.Evidence.ChangeChecks).Untested.SingleOrDefault()?.Reason);
+    }
+
+    [Theory]
+    [InlineData("presets={proposal: {lend-*.supplyCap: 2x}}")]
+    [InlineData("presets={proposal: {slow.deviation: 0.1 %}}")]
+    [InlineData("sweep={lend-*.supplyCap: [1x, 2x, 400x]}")]
+    public void The_choice_of_stored_measures_changes_neither_the_verdict_nor_the_memo(string question)
+    {
+        const string Stress = "uncertainties={pool-*.liquidity: [0.5x]}";
+        var all = Run(question, Stress, Limit);
+        var few = Run(question, Stress, Limit, "store=[]");
+
+        Assert.Equal(all.Assessment.Status, few.Assessment.Status);
+        Assert.Equal(WriteMemo(all), WriteMemo(few with { Provenance = all.Provenance }));
+        Assert.All(ReportFormats.All.Values, format => format.Write(new ReportData(few), new MemoryStream()));
+    }
+
+    private static RunOutcome Run(params string[] overrides) => CampaignRuns.RunAllCells(GroupTests.Bind(overrides));
+
+    private static string WriteMemo(RunOutcome outcome)
+    {
+        using var stream = new MemoryStream();
+        new MarkdownReport().Write(new ReportData(outcome), stream);
+        return Encoding.UTF8.GetString(stream.ToArray());
+    }
+}
