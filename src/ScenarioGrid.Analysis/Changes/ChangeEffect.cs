@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Positions;

@@ -46,7 +46,7 @@ internal sealed class ProposalPost
     public DecisionMemo Arrange(DecisionMemo memo)
     {
         var headline = string.Join(' ', memo.Verdict);
-        var sentences = _summaries.SelectMany(entry => entry.Summary.Sentences).Concat(DescribeSimulation()).ToList();
+        var sentences = _summaries.SelectMany(GetSentences).Concat(DescribeSimulation()).ToList();
         var effects = sentences.FindAll(text => !headline.Contains(text.TrimEnd('.'), StringComparison.Ordinal));
 
         var isLong = Prose.GetWords(memo.Description).Length > MaxDescriptionWords;
@@ -91,6 +91,9 @@ internal sealed class ProposalPost
         texts.AddRange(notes.Select(note => $"{note?.Label} {note?.Text} {note?.Command}"));
         return LayoutWords + texts.Sum(text => Prose.GetWords(text).Length);
     }
+
+    private IEnumerable<string> GetSentences((string Lender, ChangeSummary Summary) entry) =>
+        entry.Summary.Sentences.Select(text => _summaries.Count == 1 ? text : $"{entry.Lender}: {text}");
 
     private IEnumerable<MemoBlock> GetBlocks((string Lender, ChangeSummary Summary) entry, int position)
     {

@@ -6,6 +6,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Analysis;

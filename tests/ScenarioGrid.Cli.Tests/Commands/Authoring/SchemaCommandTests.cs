@@ -53,10 +53,26 @@ public class SchemaCommandTests
     }
 
     [Fact]
+    public void A_campaign_with_groups_satisfies_the_schema()
+    {
+        var text = File.ReadAllText(Repository.Path("tests", "cases", "groups.yaml")) + """
+            sweep: {lend-*.supplyCap: [1x, 2x]}
+            current: {lend-*.supplyCap: 1x}
+            costs: {caps: 1 % * lend-*.supplyCap + loss}
+            limits: [lend-*.badDebt.p99 < 1M USD]
+            store: [pool-*.price, eth.*]
+            """;
+
+        Assert.Empty(Faults(Encoding.UTF8.GetBytes(text)));
+    }
+
+    [Fact]
     public void Choices_units_and_slots_come_from_the_catalog()
     {
         var oracle = (JsonObject)Schema["definitions"]!["kind:twap-oracle"]!;
-        Assert.Contains("venue", oracle["required"]!.AsArray().Select(r => (string?)r));
+        var withoutVenue = "{version: 1, campaign: a, paths: 8, scenario: {horizon: 1d, instances: "u8
+            + "{twap: {kind: twap-oracle}}}}"u8;
+        Assert.Contains("venue", Assert.Single(Faults(withoutVenue.ToArray())), StringComparison.Ordinal);
         var window = (string)oracle["properties"]!["window"]!["pattern"]!;
         Assert.Matches(window, "30m");
         Assert.Matches(window, "1.5 h");
