@@ -25,7 +25,8 @@ public static class CampaignOverrides
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems,
-        TableSet? tables = null) => Apply(file, root, overrides, catalog, problems) is { } changed
+        TableSet? tables = null) => SharedSettings.Expand(root, problems) is { } expanded
+        && Apply(file, expanded, overrides, catalog, problems) is { } changed
         ? CampaignFile.Bind(changed, ToYaml(changed), catalog, problems, tables)
         : null;
 

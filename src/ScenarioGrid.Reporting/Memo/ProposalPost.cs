@@ -49,8 +49,12 @@ internal sealed class ProposalPost
         var sentences = _summaries.SelectMany(GetSentences).Concat(DescribeSimulation()).ToList();
         var effects = sentences.FindAll(text => !headline.Contains(text.TrimEnd('.'), StringComparison.Ordinal));
 
+        
+        // Each lender of a group has similar sentences, which would crowd out the caveats.
+        var ofOtherLenders = _summaries.Skip(1).SelectMany(GetSentences).ToList();
+        effects.RemoveAll(ofOtherLenders.Contains);
         var isLong = Prose.GetWords(memo.Description).Length > MaxDescriptionWords;
-        var appendix = memo.Appendix.Except(sentences).Concat(isLong ? [memo.Description] : []);
+        var appendix = memo.Appendix.Except(sentences).Concat(ofOtherLenders).Concat(isLong ? [memo.Description] : []);
         memo = memo with
         {
             IsPost = true,
@@ -92,6 +96,13 @@ internal sealed class ProposalPost
         return LayoutWords + texts.Sum(text => Prose.GetWords(text).Length);
     }
 
+    /// <summary>Adds the lender to the first heading of a table, because a terminal shows no title.</summary>
+    private static MemoTable NameLender(MemoTable table, string lender)
+    {
+        var first = table.Columns[0] with { Heading = $"{table.Columns[0].Heading} ({lender})" };
+        return table with { Columns = [first, .. table.Columns.Skip(1)] };
+    }
+
     private IEnumerable<string> GetSentences((string Lender, ChangeSummary Summary) entry) =>
         entry.Summary.Sentences.Select(text => _summaries.Count == 1 ? text : $"{entry.Lender}: {text}");
 
@@ -100,9 +111,10 @@ internal sealed class ProposalPost
         foreach (var block in entry.Summary.Blocks.Where(block => block.Id != ChangeSummary.SpecificationId))
         {
             var shown = block with { Notes = [.. block.Notes.Where(note => note.Rank is null)] };
+            var title = $"{block.Title} ({entry.Lender})";
+            var tables = block.Tables.Select(table => NameLender(table, entry.Lender));
             yield return _summaries.Count == 1
-                ? shown
-                : shown with { Id = $"{block.Id}-{position}", Title = $"{block.Title} ({entry.Lender})" };
+                ? shown : shown with { Id = $"{block.Id}-{position}", Title = title, Tables = [.. tables] };
         }
     }
 

@@ -23,8 +23,8 @@ internal sealed class ProposalText
         Cell = proposal;
         var current = context.Current ?? proposal;
         var plan = new ScenarioPlan(context.Campaign);
-        var comparisons = BookComparison.Find(plan, current.Settings, proposal.Settings)
-            .Select(lender => lender.Comparison).ToList();
+        var books = BookComparison.Find(plan, current.Settings, proposal.Settings).ToList();
+        var comparisons = books.ConvertAll(book => book.Comparison);
         var summaries = comparisons.ConvertAll(ChangeSummary.Create);
 
         bool ChangesBook(int axis)
@@ -33,12 +33,16 @@ internal sealed class ProposalText
             return summaries.Count > 0 && BookComparison.Find(plan, current.Settings, alone).Any();
         }
 
-        var others = MemoContext.GetDifferences(proposal, current).Where(axis => !ChangesBook(axis)).ToList();
-        string Describe(int axis) => others.Count > MaxDetailedChanges
+        // The title names the change of a group once, instead of repeating it for every member.
+        var changed = MemoContext.GetDifferences(proposal, current).ToList();
+        var hasGroup = changed.Exists(axis => context.Data.Axes[axis].IsGroup);
+        var others = changed.FindAll(axis => !ChangesBook(axis));
+        var described = hasGroup ? changed : others;
+        string Describe(int axis) => described.Count > MaxDetailedChanges
             ? $"{context.NameParameter(axis)} to {context.FormatSetting(axis, proposal.Settings[axis])}"
             : $"{context.NameParameter(axis)} from {context.FormatSetting(axis, current.Settings[axis])} "
                 + $"to {context.FormatSetting(axis, proposal.Settings[axis])}";
-        var changes = summaries.Select(summary => summary.Title).Concat(others.Select(Describe));
+        var changes = (hasGroup ? [] : summaries).Select(summary => summary.Title).Concat(described.Select(Describe));
         Title = Prose.List(changes.DefaultIfEmpty("the proposal"));
 
         var cost = context.HasChangeCost(proposal)
@@ -47,7 +51,9 @@ internal sealed class ProposalText
         var changesRates = comparisons.SelectMany(comparison => comparison.Changes)
             .All(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
         LeavesLimitsUnchanged = changesRates && others.Count == 0 && current.Limits.SequenceEqual(proposal.Limits);
-        MainEffect = summaries.SelectMany(summary => summary.Sentences).FirstOrDefault() ?? cost;
+        var effects = books.Zip(summaries).SelectMany(
+            pair => pair.Second.Sentences, (pair, text) => books.Count == 1 ? text : $"{pair.First.Lender}: {text}");
+        MainEffect = books.Count > 1 && cost is not null ? cost : effects.FirstOrDefault() ?? cost;
     }
 
     /// <summary>The proposal.</summary>

@@ -73,6 +73,23 @@ public sealed class MarketEventTests : IAsyncLifetime
     }
 
     /// <remarks>To save time, the runs use neither the grid nor the checks that follow a sweep.</remarks>
+    [Fact]
+    public async Task A_group_cannot_hide_a_value_that_a_snapshot_supplies()
+    {
+        const string Shared = "    lend*: {assets: {WETH: {liquidationThreshold: 85 %}}}\n  stress:";
+        const string Current = "current: {lend*.assets.WETH.liquidationThreshold: ";
+        var text = CreateCampaign(Factors);
+
+        foreach (var hiding in new[] { text.Replace("  stress:", Shared), text + Current + "85 %}" })
+        {
+            var error = await Assert.ThrowsAnyAsync<Exception>(
+                () => EvaluateAsync(new TestMarket("cdp-lending"), hiding, TestSnapshots.CreateUser()));
+            Assert.Contains("would miss a change", error.Message);
+        }
+
+        await AssertVerdictAsync(text + Current + "1x}", RunStatus.Pass, "", _ => { });
+    }
+
     [Theory]
     [InlineData("cdp-lending", TwoFactors, 1)]
     [InlineData("compound-lending", TwoFactors, 2)]

@@ -1,13 +1,17 @@
 using System.Text;
+using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Reporting.Memo;
 
 namespace ScenarioGrid.Tests.Analysis;
 
@@ -61,11 +65,38 @@ public class GroupDecisionTests
         var few = Run(question, Stress, Limit, "store=[]");
 
         Assert.Equal(all.Assessment.Status, few.Assessment.Status);
-        Assert.Equal(WriteMemo(all), WriteMemo(few with { Provenance = all.Provenance }));
+        Assert.Equal(WriteMemo(all), WriteMemo(few));
         Assert.All(ReportFormats.All.Values, format => format.Write(new ReportData(few), new MemoryStream()));
     }
 
-    private static RunOutcome Run(params string[] overrides) => CampaignRuns.RunAllCells(GroupTests.Bind(overrides));
+    [Fact]
+    public void A_cap_of_lenders_with_books_is_filled_in_each_and_named_once()
+    {
+        const string Cap = "lend*.assets.rsETH.supplyCap";
+        var file = Path.Combine(ChangeSummaryTests.Folder, "campaign.yaml");
+        var text = File.ReadAllText(file).Replace("    lending:", "    lending: {}\n    lend-b: {}\n    lend*:");
+        var source = CampaignSource.Open(file, Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new())!;
+
+        var campaign = source.Bind([$"presets={{proposal: {{{Cap}: 1.2x}}}}", $"labels={{{Cap}: Caps}}"], new())!;
+        var outcome = Run(campaign);
+
+        Assert.Equal(2, campaign.Instances.Count(lender => lender.FilledCaps.Contains("assets.rsETH.fillSupplyCap")));
+        Assert.Empty(Assert.Single(outcome.Evidence.ChangeChecks).Untested);
+        Assert.Matches("^## .*: [Cc]aps from 1x to 1.2x", WriteMemo(outcome));
+        MemoLimits.AssertMet(outcome);
+    }
+
+    private static RunOutcome Run(params string[] overrides) => Run(GroupTests.Bind(overrides));
+
+    private static RunOutcome Run(Campaign campaign)
+    {
+        var run = CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 1 }).GetAwaiter().GetResult();
+        var provenance = new Provenance("run", "engine", new string('0', 64), new string('0', 64), "machine");
+        return new RunOutcome(run.Campaign, run.Grid, run.Results, run.Frontier, run.Assessment, provenance)
+        {
+            Evidence = run.Evidence,
+        };
+    }
 
     private static string WriteMemo(RunOutcome outcome)
     {

@@ -60,7 +60,7 @@ public class SchemaCommandTests
             current: {lend-*.supplyCap: 1x}
             costs: {caps: 1 % * lend-*.supplyCap + loss}
             limits: [lend-*.badDebt.p99 < 1M USD]
-            store: [pool-*.price, eth.*]
+            store: [pool-*.volume, eth.*]
             """;
 
         Assert.Empty(Faults(Encoding.UTF8.GetBytes(text)));

@@ -187,10 +187,10 @@ public class GroupTests
     {
         const string Costs = "costs={idle: 1M USD * lend-*.utilisation}";
         var all = Bind(Costs);
-        var few = Bind(Costs, "store=[pool-*.price]");
+        var few = Bind(Costs, "store=[pool-*.volume]");
         var names = few.Measures.Select(measure => measure.Name).ToList();
 
-        Assert.Contains("pool-b.price", names);
+        Assert.Contains("pool-b.volume", names);
         Assert.InRange(names.Count, 1, all.Measures.Count / 2);
         Assert.DoesNotContain(few.UnstoredMeasures, measure => measure.Port.IsLossOrForcedTransfer);
         Assert.Equal(names.Select(CampaignRun.Means(all)), names.Select(CampaignRun.Means(few)));
