@@ -2,102 +2,118 @@
 version: 1
 campaign: flagship
 description: >-
-  What should a market that spans three chains change first, what does the change cost, and what would still make it
-  fail? The campaign simulates a ten-day crisis. It covers lending on Ethereum and on a validity rollup, perpetual
-  futures on an optimistic rollup, a bridge, and the validators, provers, councils and hosts that they depend on.
-seed: 20260101
-paths: 128
+  Which mix of signer threshold, outflow limit, supply caps and guardian delay contains a bridge exploit at the lowest
+  cost? One bridged token is collateral at ten lenders and trades at twenty venues on five chains. An attacker obtains
+  unbacked tokens, and sells or pledges them wherever they yield most. All sizes and prices are invented.
+seed: 20260418
+paths: 256
 scenario:
-  horizon: 10d
-  tick: 30m
+  horizon: 8h
   instances:
-    eth: {kind: merton-jump-market, spot: 3000 USD, systemicIntensity: 12 /yr}
-    btc: {kind: merton-jump-market, spot: 60000 USD, volatility: 55 %/yr, systemicIntensity: 12 /yr, systemicLoading: 0.8}
-    region: {kind: shared-host}
-    elsewhere: {kind: shared-host}
-    validators: {kind: validator-stake, market: eth, securedValue: 2000M USD}
-    council: {kind: security-council}
-    # One chain and two rollups on it.
-    ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
-    prover: {kind: prover-fleet, chain: ethereum}
-    optimistic: {kind: optimistic-rollup, chain: ethereum, host: region, council: council, tvl: 600M USD}
-    validity: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, tvl: 400M USD}
-    # Bitcoin arrives over a bridge. The wrapped token is worth only as much as the reserves that back it.
-    bridge: {kind: multisig-bridge, chain: ethereum, market: btc, host: region, secondHost: region, signers: 9,
-             threshold: 5, largestOrganisation: 4, tvl: 200M USD, limit: governor, keyCompromise: 0.3 /yr,
-             detectionTime: 3h}
-    wrapped: {kind: peg-market, underlying: btc, bridge: bridge, par: 60000 USD, spot: 60000 USD, supply: 3333 token}
-    main-pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 120M USD, fee: 30 bps, liquiditySpeed: 0 /yr}
-    main-book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 200M USD, fee: 5 bps, liquiditySpeed: 0 /yr}
-    router: {kind: optimal-router, chain: ethereum, venues: [main-pool, main-book]}
-    perps-book: {kind: constant-product-venue, chain: optimistic, market: eth, liquidity: 400M USD, fee: 5 bps, liquiditySpeed: 0 /yr}
-    wrapped-pool: {kind: constant-product-venue, chain: validity, market: wrapped, liquidity: 80M USD, fee: 30 bps, liquiditySpeed: 0 /yr}
-    main-feed: {kind: push-feed, chain: ethereum, market: eth}
-    perps-feed: {kind: push-feed, chain: optimistic, market: eth, host: region}
-    second-feed: {kind: push-feed, chain: optimistic, market: eth, host: elsewhere}
-    both-feeds: {kind: composite-oracle, chain: optimistic, market: eth, sources: [perps-feed, second-feed],
-                 rule: liquity}
-    wrapped-feed: {kind: push-feed, chain: validity, market: wrapped}
-    # A question about the long run: borrowers keep their health factors under every threshold.
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: main-feed, router: router, debt: 250M USD, cohorts: 16,
-             borrowersAdapt: true}
-    loans: {kind: cdp-lending, chain: validity, oracle: wrapped-feed, router: wrapped-pool, debt: 60M USD, cohorts: 16}
-    # A question about the long run: traders open their positions under each initial margin.
-    perps: {kind: perpetual-margin, chain: optimistic, oracle: perps-feed, router: perps-book, openInterest: 150M USD,
-            marginMode: cross, leverage: 3, tradersAdapt: true}
-    guard: {kind: outflow-guard, watched: bridge, targets: bridge, reaction: 1h, hold: 12h}
-  correlations:
-    - {between: [eth, btc], correlation: 0.84}
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
+    nodes: {kind: shared-host}
+    bridge: {kind: multisig-bridge, chain: main, market: eth, host: nodes, tvl: 400M USD, signers: 9, threshold: 3,
+             limit: token-bucket, bucketRate: 10k USD/s, launchRate: 1M /yr, detectionTime: 3h}
+    token: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 200k token,
+            pegReversion: 10k /yr, runSpeed: 0 /yr, impactDepth: 5M USD}
+    guard: {kind: outflow-guard, watched: bridge, targets: bridge, freezes: [lend-*], sampleInterval: 5m,
+            averagingPeriod: 8h, threshold: 50, hold: 1d}
+
+    # Each chain has four venues and two lenders, which share a router. One lender values the token at its exchange
+    # rate to ETH and so ignores a depeg. The other follows the market price and liquidates.
+    eth-feed: {kind: push-feed, market: eth}
+    rate: {kind: exchange-rate-oracle, market: token, underlying: eth-feed}
+    feed: {kind: push-feed, market: token}
+    pool-*: {kind: constant-product-venue, market: token, refillTime: 5m}
+    router-*: {kind: optimal-router, market: token}
+    lend-*: {kind: cdp-lending, borrowed: eth, initialUtilisation: 40 %, supplyCap: 35M USD, cohorts: 8,
+             ratioDecay: 2, ratioHigh: 3, depositRunSpeed: 1000 /yr}
+    lend-*-rate: {oracle: rate, liquidationThreshold: 93 %, liquidationBonus: 2 %}
+    lend-*-feed: {oracle: feed, liquidationThreshold: 80 %, liquidationBonus: 7 %}
+
+    main: {kind: proof-of-stake-chain, market: eth}
+    pool-main-1: {chain: main, liquidity: 30M USD}
+    pool-main-2: {chain: main, liquidity: 20M USD}
+    pool-main-3: {chain: main, liquidity: 10M USD}
+    pool-main-4: {chain: main, liquidity: 5M USD}
+    router-main: {chain: main, venues: [pool-main-*]}
+    lend-main-rate: {chain: main, router: router-main, debt: 10M USD}
+    lend-main-feed: {chain: main, router: router-main, debt: 9M USD}
+
+    north: {kind: proof-of-stake-chain, market: eth}
+    pool-north-1: {chain: north, liquidity: 15M USD}
+    pool-north-2: {chain: north, liquidity: 10M USD}
+    pool-north-3: {chain: north, liquidity: 5M USD}
+    pool-north-4: {chain: north, liquidity: 2M USD}
+    router-north: {chain: north, venues: [pool-north-*]}
+    lend-north-rate: {chain: north, router: router-north, debt: 9M USD}
+    lend-north-feed: {chain: north, router: router-north, debt: 8M USD}
+
+    south: {kind: proof-of-stake-chain, market: eth}
+    pool-south-1: {chain: south, liquidity: 10M USD}
+    pool-south-2: {chain: south, liquidity: 6M USD}
+    pool-south-3: {chain: south, liquidity: 4M USD}
+    pool-south-4: {chain: south, liquidity: 2M USD}
+    router-south: {chain: south, venues: [pool-south-*]}
+    lend-south-rate: {chain: south, router: router-south, debt: 8M USD}
+    lend-south-feed: {chain: south, router: router-south, debt: 7M USD}
+
+    east: {kind: proof-of-stake-chain, market: eth}
+    pool-east-1: {chain: east, liquidity: 8M USD}
+    pool-east-2: {chain: east, liquidity: 4M USD}
+    pool-east-3: {chain: east, liquidity: 2M USD}
+    pool-east-4: {chain: east, liquidity: 1M USD}
+    router-east: {chain: east, venues: [pool-east-*]}
+    lend-east-rate: {chain: east, router: router-east, debt: 7M USD}
+    lend-east-feed: {chain: east, router: router-east, debt: 6M USD}
+
+    west: {kind: proof-of-stake-chain, market: eth}
+    pool-west-1: {chain: west, liquidity: 4M USD}
+    pool-west-2: {chain: west, liquidity: 2M USD}
+    pool-west-3: {chain: west, liquidity: 1M USD}
+    pool-west-4: {chain: west, liquidity: 1M USD}
+    router-west: {chain: west, venues: [pool-west-*]}
+    lend-west-rate: {chain: west, router: router-west, debt: 7M USD}
+    lend-west-feed: {chain: west, router: router-west, debt: 6M USD}
+
+    # The attacker has no access to the chain west, which the loss reaches only through the price.
+    exit: {kind: optimal-router, market: token, venues: [pool-main-*, pool-north-*, pool-south-*, pool-east-*]}
   stress:
-    - {name: fall, at: 2d, shock: price-jump, market: eth, size: -35 %, fall: 12h, recovery: 10d}
-    - {name: fall-of-btc, at: 2d, shock: price-jump, market: btc, size: -25 %, fall: 12h, recovery: 10d}
-    - {at: 2d, shock: gas-demand, chain: ethereum, multiple: 2.5, for: 2d}
-    - {at: 2d, shock: liquidity-flight, venue: main-pool, fraction: 60 %, for: 2d}
-    - {at: 2d, shock: liquidity-flight, venue: wrapped-pool, fraction: 60 %, for: 2d}
-    - {at: 2d, shock: liquidity-flight, venue: perps-book, fraction: 60 %, for: 2d}
-    - {name: outage, at: 54h, shock: pause, target: region, for: 6h}
-    # An attacker who takes over the host can send false data to every service that relies on it.
-    - {name: takeover, at: 6d, shock: host-takeover, host: region, for: 2h, severity: 0}
-    - {name: halt, at: 50h, shock: chain-halt, chain: ethereum, for: 30m}
-costs:
-  bad-debt-on-ethereum: vaults.badDebt
-  bad-debt-of-wrapped-loans: loans.badDebt
-  losses-of-the-exchange: perps.badDebt
-  thefts: bridge.expectedLoss
-  rollups: optimistic.expectedLoss + validity.expectedLoss
-  keys-and-hosts: bridge.runningCost
-  waiting: bridge.livenessCost + optimistic.lockedCost + validity.lockedCost
-sweep:
-  vaults.liquidationThreshold: [60 %, 65 %, 70 %, 75 %, 83 %]
-  perps.oracle: [perps-feed, both-feeds]
-  perps.initialMargin: [5 %, 10 %, 20 %]
-  bridge.secondHost: [region, elsewhere]
-current: {vaults.liquidationThreshold: 83 %, perps.oracle: perps-feed, perps.initialMargin: 5 %,
-          bridge.secondHost: region}
+    # A wave of phishing takes each key with a probability of one in five.
+    - {name: phishing, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2000 /yr, for: 1h,
+       repeat: false, fixed: all}
+    # False data from the signers' nodes forges one transfer, whatever the threshold. It is a stress case.
+    - {name: forgery, at: 1h, shock: host-takeover, host: nodes, severity: 0}
+    - {name: theft, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,
+       lenders: [lend-main-*, lend-north-*, lend-south-*, lend-east-*], fixed: at}
 uncertainties:
-  fall.size: [-45 %]
-  outage.for: [15h]
-  halt.for: [6h]
-  # A takeover is a once-a-century event that hits all services at once, so it is a stress case, not the base case.
-  takeover.severity: [1]
-change:
-  vaults.liquidationThreshold: {step: 3 points}
-  perps.initialMargin: {step: 5 points}
+  forgery.severity: [1]
+sweep:
+  bridge.threshold: [3, 6]
+  bridge.bucketCapacity: [20M USD, 60M USD, 150M USD]
+  lend-*.supplyCap: [20M USD, 35M USD]
+  guard.reaction: [15m, 2h]
+current: {bridge.threshold: 3, bridge.bucketCapacity: 150M USD, lend-*.supplyCap: 35M USD, guard.reaction: 2h}
 labels:
-  perps.oracle: Oracle of the exchange
-  bridge.secondHost: Second host of the bridge
-assumptions:
-  main-pool.refillTime: [5m]
-  main-book.refillTime: [5m]
-  perps-book.refillTime: [5m]
-  wrapped-pool.refillTime: [5m]
+  bridge.threshold: Signer threshold
+  bridge.bucketCapacity: Outflow limit
+  lend-*.supplyCap: Supply cap of each lender
+  guard.reaction: Guardian delay
+measures:
+  bad-debt: lend-*.badDebt
+  guardian-delay: guard.reaction
+# Costs per year. The attack is assumed to occur once in twenty years, and tighter limits to cost income.
+costs:
+  lenders: 5 % * theft.lenderLoss
+  liquidity-providers: 5 % * theft.liquidityLoss
+  holders: 5 % * theft.holderLoss
+  signatures: 200k USD * bridge.threshold
+  lost-transfers: 3M USD + -2 % * bridge.bucketCapacity
+  lost-loans: 1.75M USD + -0.5 % * lend-*.supplyCap
 objectives:
   cost: minimise totalCost.mean
-  # Assumed prices: a year of income from a point of LTV, and a year at 5 % on a point of the open interest.
-  ltv: {maximise: vaults.capitalEfficiency.mean, worth: 40k USD per point}
-  margin: {minimise: perps.capitalPerNotional.mean, worth: 75k USD per point}
-  delay: {report: bridge.delay.mean}
+  delay: {maximise: guardian-delay.mean, worth: 200k USD per 1h}
 limits:
-  # This is 0.1 % per day of the 2 billion USD at stake.
-  - totalCost.mean < 20M USD
-  - vaults.haircut.p95 < 1 %
+  # A fifth of the value locked, and 2 % of it.
+  - theft.victimLoss.p95 < 80M USD
+  - bad-debt.p95 < 8M USD
