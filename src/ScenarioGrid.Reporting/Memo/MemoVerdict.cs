@@ -65,7 +65,7 @@ internal sealed class MemoVerdict(MemoContext context)
             var reasons = Judge(proposal.Cell);
             if (proposal.LeavesLimitsUnchanged && context.Status is RunStatus.Fail or RunStatus.Conditional)
             {
-                reasons = [reasons[0], "This risk is the same under the current terms.", .. reasons[1..]];
+                reasons = [reasons[0], "This risk is about the same under the current terms.", .. reasons[1..]];
             }
 
             // The main effect of a passing proposal must fit into the headline, because no limit may cover it.

@@ -26,7 +26,7 @@ internal sealed class ProposalPost
             ChangeSummary.Create(book.Comparison, asset => depths.FindLiquidity(book.Lender, asset))))];
     }
 
-    /// <summary>True if the simulation neither depends on the proposal nor stands in its way.</summary>
+    /// <summary>True if the simulation says little about the proposal and does not stand in its way.</summary>
     public bool FoldsSimulation => _change is { ChangesOnlyRates: true, Proposal.Verdict: Verdict.Pass }
         && !_change.Proposal.IsConditional && !_context.Limits.Any(limit => limit.IsExact);
 
@@ -123,7 +123,7 @@ internal sealed class ProposalPost
     {
         if (_change.ChangesOnlyRates)
         {
-            yield return "These rates do not enter the simulation of losses.";
+            yield return "The simulation omits the lasting effects of these rates.";
         }
 
         var costs = _context.Data.Outcome.Evidence.ChangeCosts.Where(cost =>

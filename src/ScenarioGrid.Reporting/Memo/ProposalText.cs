@@ -15,6 +15,9 @@ internal sealed class ProposalText
     /// <summary>The number of changes that a title states with their values.</summary>
     private const int MaxDetailedChanges = 2;
 
+    /// <summary>The relative difference up to which a limited figure counts as about the same.</summary>
+    private const double SameRiskTolerance = 0.01;
+
     private readonly MemoContext _context;
 
     private ProposalText(MemoContext context, EvaluatedCell proposal)
@@ -50,7 +53,8 @@ internal sealed class ProposalText
             : null;
         var changesRates = comparisons.SelectMany(comparison => comparison.Changes)
             .All(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
-        LeavesLimitsUnchanged = changesRates && others.Count == 0 && current.Limits.SequenceEqual(proposal.Limits);
+        LeavesLimitsUnchanged = changesRates && others.Count == 0
+            && current.Limits.Count == proposal.Limits.Count && current.Limits.Zip(proposal.Limits).All(AreAlike);
         var effects = books.Zip(summaries).SelectMany(
             pair => pair.Second.Sentences, (pair, text) => books.Count == 1 ? text : $"{pair.First.Lender}: {text}");
         MainEffect = books.Count > 1 && cost is not null ? cost : effects.FirstOrDefault() ?? cost;
@@ -65,7 +69,7 @@ internal sealed class ProposalText
     /// <summary>The sentence with the main exact figure, or null if there is none.</summary>
     public string? MainEffect { get; }
 
-    /// <summary>True if only rates change, and every limit has the same result under the current terms.</summary>
+    /// <summary>True if only rates change, and every limit has about the same result as today.</summary>
     public bool LeavesLimitsUnchanged { get; }
 
     /// <summary>Returns the text, or null if the run judges no proposal.</summary>
@@ -127,5 +131,12 @@ internal sealed class ProposalText
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),
         };
         return [$"{subject} {problem}.", $"{remedy}."];
+    }
+
+    private static bool AreAlike((LimitVerdict Current, LimitVerdict Proposed) limit)
+    {
+        var (current, proposed) = limit;
+        var difference = Math.Abs(proposed.Margin - current.Margin) / (1 + Math.Abs(current.Margin));
+        return current == proposed || (current.Verdict == proposed.Verdict && difference <= SameRiskTolerance);
     }
 }

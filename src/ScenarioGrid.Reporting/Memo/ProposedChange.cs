@@ -40,7 +40,7 @@ internal sealed class ProposedChange
 
     public IReadOnlyList<ChangedAsset> Assets { get; }
 
-    /// <summary>True if only the rates of a book's assets change, which the simulation does not use.</summary>
+    /// <summary>True if only the rates of a book's assets change, whose effects outlast a simulation.</summary>
     public bool ChangesOnlyRates => Axes.Count > 0 && SettingCount == Books.SelectMany(book => book.Comparison.Changes)
         .Count(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
 

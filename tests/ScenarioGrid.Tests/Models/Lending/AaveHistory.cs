@@ -37,12 +37,13 @@ internal sealed class AaveHistory
             .ToLookup(row => (row["network"], Normalise(row["asset"])));
     }
 
-    /// <summary>Returns a column of a reserve some days after 18 April, or 0 if it is not listed.</summary>
-    public double Get(string network, string asset, string column, int day = 0) => _rows.Contains((network, asset))
-        ? double.Parse(
-            _rows[(network, asset)].Single(row => row["date"] == $"2026-04-{18 + day}")[column],
-            CultureInfo.InvariantCulture)
-        : 0;
+    /// <summary>Returns a column some days after 18 April: 0 for an unlisted reserve, and NaN for a gap.</summary>
+    public double Get(string network, string asset, string column, int day = 0)
+    {
+        var row = _rows[(network, asset)].SingleOrDefault(candidate => candidate["date"] == $"2026-04-{18 + day}");
+        var missing = _rows.Contains((network, asset)) ? double.NaN : 0;
+        return row is null ? missing : double.Parse(row[column], CultureInfo.InvariantCulture);
+    }
 
     public double GetUtilisation(string network, string asset, int day) =>
         Math.Min(Get(network, asset, "borrowed", day) / Get(network, asset, "supplied", day), 1);

@@ -99,6 +99,16 @@ public sealed class April2026ReplayTests : IDisposable
         ValidationPage.AssertTable("april-networks", lines);
     }
 
+    /// <summary>A known defect of the fit, which the documentation reports.</summary>
+    [SkippableFact]
+    public void The_fitted_depositors_also_empty_two_reserves_without_a_theft()
+    {
+        var campaign = Load(Networks, Fitted, "bridge.bucketCapacity=1 USD");
+        var daily = RecordDays(campaign, Networks.Select(name => $"{name}.reserveUtilisation.WETH"));
+
+        Assert.Equal([Ethereum, "linea"], Networks.Where((_, index) => daily[index].Max() >= FullyLent));
+    }
+
     private static string GetName(string network) => char.ToUpperInvariant(network[0]) + network[1..];
 
     private static string DescribePeak(double[] daily) => daily.Max() >= FullyLent
@@ -149,7 +159,7 @@ public sealed class April2026ReplayTests : IDisposable
     }
 
     /// <summary>Loads a campaign in which the bridge releases 116,500 tokens on top of 630,000.</summary>
-    private Campaign Load(string[] networks, Behaviour behaviour)
+    private Campaign Load(string[] networks, Behaviour behaviour, params string[] overrides)
     {
         var file = Path.Combine(_folder.FullName, "campaign.yaml");
         File.WriteAllText(file, $$"""
@@ -178,7 +188,8 @@ public sealed class April2026ReplayTests : IDisposable
                 - {at: 16h, attack: stolen-funds-sale, target: bridge, market: rseth, venue: rseth-venue,
                    lenders: [ethereum, arbitrum]}
             """);
-        return CampaignLoader.Load(file, BuiltInComponents.Catalog, []) with { StressCases = StressCaseSet.None };
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog, overrides);
+        return campaign with { StressCases = StressCaseSet.None };
     }
 
     /// <summary>The fitted parameters. The speed is per day.</summary>
