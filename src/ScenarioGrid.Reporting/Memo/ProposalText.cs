@@ -54,7 +54,7 @@ internal sealed class ProposalText
         var changesRates = comparisons.SelectMany(comparison => comparison.Changes)
             .All(change => change.Setting is { IsRate: true } or { Term: BookTerm.ReserveFactor });
         LeavesLimitsUnchanged = changesRates && others.Count == 0
-            && current.Limits.Count == proposal.Limits.Count && current.Limits.Zip(proposal.Limits).All(AreAlike);
+            && current.Limits.Length == proposal.Limits.Length && current.Limits.Zip(proposal.Limits).All(AreAlike);
         var effects = books.Zip(summaries).SelectMany(
             pair => pair.Second.Sentences, (pair, text) => books.Count == 1 ? text : $"{pair.First.Lender}: {text}");
         MainEffect = books.Count > 1 && cost is not null ? cost : effects.FirstOrDefault() ?? cost;

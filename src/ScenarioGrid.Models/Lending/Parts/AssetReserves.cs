@@ -33,7 +33,7 @@ internal sealed class AssetReserves(ReserveList list, ReserveSetup[] setups, Loa
     /// <summary>Amount owed to the depositors of each asset.</summary>
     public Lane<Usd> AssetDeposits { get; } = Lane.State<Usd>(0, setups.Length);
 
-    /// <summary>The part of each asset's deposits that secures loans.</summary>
+    /// <summary>The part of each asset's deposits that loans need as collateral.</summary>
     public Lane<Usd> AssetCollateral { get; } = Lane.State<Usd>(0, setups.Length);
 
     /// <summary>Realised bad debt in each asset that no fund has covered.</summary>
@@ -135,7 +135,7 @@ internal sealed class AssetReserves(ReserveList list, ReserveSetup[] setups, Loa
             return;
         }
 
-        AssetCollateral[asset, i] += pledged;
+        AssetCollateral[asset, i] = Vec.Max(AssetCollateral[asset, i] + pledged, 0);
         AddDeposits(asset, pledged, i);
         AddCash(asset, pledged + repaid, i);
     }

@@ -71,8 +71,7 @@ internal sealed class ReserveList
     public ReserveSetup[] CreateSetups(FactorBook book, LoanRules rules, double utilisation)
     {
         var cash = GetCash(book, 1 / utilisation - 1);
-        var pledges = book.Rows.Where(row => row is { IsCreditLine: false, Group: not RowGroup.Responsive })
-            .Where(row => row.Total.Debt > 0).SelectMany(row => row.Assets).ToLookup(leg => leg.Asset);
+        var needed = GetNeededCollateral(book);
 
         ReserveSetup Create(Reserve reserve, int index)
         {
@@ -85,7 +84,7 @@ internal sealed class ReserveList
             // A cap that is a parameter already allows for the unlisted debt.
             var isShifted = _stated.AssetSettings.Find(AssetTerms.GetName(asset, nameof(AssetTerms.BorrowCap))) >= 0;
             var cap = Math.Max(book.Terms[index].BorrowCap - (isShifted ? 0 : unlisted), 0);
-            var collateral = holdsCollateral ? pledges[index].Sum(leg => leg.Supplied) : 0;
+            var collateral = holdsCollateral ? needed[index] : 0;
             return new ReserveSetup(index, book.GetFactor(index), ApplyRates(rules, asset))
             {
                 Cash = cash[index],
@@ -100,6 +99,19 @@ internal sealed class ReserveList
         }
 
         return [.. _file.All.Select(Create)];
+    }
+
+    /// <summary>Returns the deposits of each asset that the accounts' loans need at the maximum LTV.</summary>
+    private static double[] GetNeededCollateral(FactorBook book)
+    {
+        var needed = new double[book.Terms.Length];
+        foreach (var row in book.Rows.Where(row => row is { IsCreditLine: false, Group: not RowGroup.Responsive }))
+        {
+            var share = row.Total.Debt > 0 ? Math.Min(row.Total.Debt / row.Total.BorrowLimit, 1) : 0;
+            Array.ForEach(row.Assets, leg => needed[leg.Asset] += share * leg.Supplied);
+        }
+
+        return needed;
     }
 
     private static double EstimateCash(Reserve reserve) => AssetParameters.EstimateCash(

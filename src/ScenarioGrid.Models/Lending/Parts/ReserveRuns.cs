@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <remarks>
 /// <para>
 /// Each reserve follows the equations of <see cref="Parts.Depositors"/> with its own loss and utilisation. Deposits
-/// that secure loans stay. Q_a is the queue of the asset a, and X_a the deposits that have left it for an exit loan:
+/// that loans need stay. Q_a is the queue of the asset a, and X_a the deposits that have left it for an exit loan:
 /// </para>
 /// <code>
 /// pledged_a  = max(exitLoanShare * (Q_a + X_a) - X_a, 0), as far as other reserves can lend

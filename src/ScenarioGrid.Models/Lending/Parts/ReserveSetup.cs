@@ -15,7 +15,7 @@ internal sealed record ReserveSetup(int Asset, int Factor, LoanRules Rules)
     /// <summary>Loans of accounts that the book omits. They pay interest and are never liquidated.</summary>
     public double UnlistedDebt { get; init; }
 
-    /// <summary>The deposits that secure loans, and therefore cannot run.</summary>
+    /// <summary>The deposits that loans need as collateral, and that therefore cannot run.</summary>
     public double Collateral { get; init; }
 
     /// <summary>The most that the simulated accounts may owe. It may be infinite.</summary>

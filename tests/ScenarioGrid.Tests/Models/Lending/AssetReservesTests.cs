@@ -103,6 +103,17 @@ public class AssetReservesTests
         Assert.Equal(320_000 - liquidated, rig["lateLiquidations"], 1e-6);
     }
 
+    [Theory]
+    [InlineData(640_000, 0)]
+    [InlineData(7.2e6, 600_000)]
+    public void Borrowers_withdraw_the_collateral_that_their_loans_do_not_need(double debt, double cash)
+    {
+        BookAccount onlyDepositor = new("all", [new(0, 5000, 0, null, null), new(2, 0, debt, null, null)]);
+        var rig = new MultiAssetRig(Book with { Accounts = [Book.Accounts[0], onlyDepositor] }, 9, (RunSpeed, 1e6));
+
+        Assert.Equal(cash, rig.SetPrice("RS", 0.8, oracleRatio: 1).Step(4)["cash.WETH"], 1e-3);
+    }
+
     [Fact]
     public void Exit_loans_become_bad_debt_when_their_collateral_falls()
     {
