@@ -79,7 +79,8 @@ scenario:
     # The attacker has no access to the chain west, which the loss reaches only through the price.
     exit: {kind: optimal-router, market: token, venues: [pool-main-*, pool-north-*, pool-south-*, pool-east-*]}
   stress:
-    # A wave of phishing takes each key with a probability of one in five.
+    # A wave of phishing takes each key with a probability of one in five. Its length is assumed, and so pinned.
+    # No threshold withstands an attacker who can keep up this rate.
     - {name: phishing, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2000 /yr, for: 1h,
        repeat: false, fixed: all}
     # False data from the signers' nodes forges one transfer, whatever the threshold. It is a stress case.
