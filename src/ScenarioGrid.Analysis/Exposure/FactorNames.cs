@@ -15,6 +15,9 @@ public static partial class FactorNames
     public static bool IsMajor(string name) =>
         name.ToUpperInvariant() is "ETH" or "WETH" or "ETHER" or "BTC" or "WBTC" or "BITCOIN";
 
+    /// <summary>Returns true if a name refers to the dollar alone, as USDT and DAI do.</summary>
+    public static bool IsDollar(string name) => FindCurrency(name) == BookAsset.DollarFactor;
+
     /// <summary>Returns true for Lido's stETH and its wrapped form.</summary>
     public static bool IsStakedEther(string name) => name.ToUpperInvariant() is "STETH" or "WSTETH";
 

@@ -33,7 +33,7 @@ internal static class InstancePrinter
         }
 
         terminal.WriteTable(
-            ["instance", "owner", "type", "kind", "version", "data age", "refresh", "monitors"],
+            ["instance", "owner", "type", "kind", "chain", "version", "data age", "refresh", "monitors"],
             instances.Select(CreateRow));
     }
 
@@ -42,6 +42,7 @@ internal static class InstancePrinter
     {
         terminal.WriteParagraph(
             StyledText.Bold(status.Name) + $": {FormatCategory(status)} of kind {status.Kind}, owner {status.Owner}");
+        terminal.WriteItem("Chain:    ", status.Chain ?? "not stated");
         terminal.WriteItem("Latest:   ", status.Latest is { } latest ? Describe(latest) : "no snapshot yet");
         terminal.WriteItem("Refresh:  ", StyledText.From(FormatRefresh(status.Refresh)));
         if (status.Refresh is { Schedule: var schedule } refresh)
@@ -75,6 +76,8 @@ internal static class InstancePrinter
             terminal.WriteItem("Shown:    ", Describe(snapshot.Summary));
         }
 
+        var assets = answers.Assets.Select(stake => stake.Asset).DefaultIfEmpty("not stated");
+        terminal.WriteItem("Assets:   ", string.Join(", ", assets));
         if (snapshot.Content.Description is { Length: > 0 } description)
         {
             terminal.WriteItem("Source:   ", description);
@@ -107,6 +110,33 @@ internal static class InstancePrinter
         PrintTable("Parameters", ["parameter", "from", "to"], diff.Parameters,
             change => [change.Name, change.From ?? "-", change.To ?? "-"], terminal);
     }
+
+    /// <summary>Prints the instances that are exposed to an asset, and those for which that is unknown.</summary>
+    public static void PrintExposure(SystemExposure exposure, Terminal terminal)
+    {
+        PrintTable($"Exposure to {exposure.Asset}",
+            ["instance", "chain", "asset", "held", "loss", "open credit", "data age"], exposure.Exposed,
+            row => CreateStakeRow(row.Instance, row.Stake), terminal);
+        Terminal.WriteLine();
+        if (exposure.Unknown.Length > 0)
+        {
+            terminal.WriteParagraph(StyledText.Yellow(
+                $"These instances state no asset, and may be exposed too: {string.Join(", ", exposure.Unknown)}."));
+        }
+
+        Array.ForEach(exposure.Notes, note => terminal.WriteParagraph(StyledText.Yellow(note)));
+        terminal.WriteParagraph(StyledText.Faint("The loss of a lender or a venue assumes that the asset is "
+            + "worthless. That of a bridge is what a theft can take, so do not add it to the others. Open credit is "
+            + "what new deposits can borrow in addition."));
+    }
+
+    private static MemoValue[] CreateStakeRow(InstanceStatus status, AssetStake stake) =>
+    [
+        status.Name, status.Chain ?? "-", stake.Asset, FormatBound(stake.Held), FormatBound(stake.Loss),
+        FormatBound(stake.OpenCredit), TimeText.FormatAge(status.Latest?.ConfirmedTime),
+    ];
+
+    private static string FormatBound(double? value) => value is { } known ? Figures.FormatDollars(known) : "unknown";
 
     private static void PrintAnswers(InstanceAnswers answers, Terminal terminal)
     {
@@ -143,8 +173,8 @@ internal static class InstancePrinter
 
     private static MemoValue[] CreateRow(InstanceStatus status) =>
     [
-        status.Name, status.Owner, FormatCategory(status), status.Kind, FormatNumber(status.Latest?.Version),
-        TimeText.FormatAge(status.Latest?.ConfirmedTime), FormatRefresh(status.Refresh),
+        status.Name, status.Owner, FormatCategory(status), status.Kind, status.Chain ?? "-",
+        FormatNumber(status.Latest?.Version), TimeText.FormatAge(status.Latest?.ConfirmedTime), FormatRefresh(status.Refresh),
         FormatNumber(status.Monitors.Length),
     ];
 

@@ -59,6 +59,15 @@ public interface IRegistryService
     [Alias("Answers")]
     Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller);
 
+    /// <summary>Asks all instances of one owner for their exposure to an asset. It fails if one cannot answer.
+    /// </summary>
+    /// <param name="subject">The name of a bridge, for the asset that it backs, or else a symbol in any case. An
+    /// operator may put <c>OWNER:</c> before it.</param>
+    /// <param name="caller">The user who reads.</param>
+    /// <exception cref="GridException">UNKNOWN_INSTANCE: no instance has the asset. INVALID.</exception>
+    [Alias("SystemExposure")]
+    Task<SystemExposure> GetExposureAsync(string subject, Caller caller);
+
     /// <summary>Compares two versions.</summary>
     /// <param name="instance">The instance.</param>
     /// <param name="from">The first version, or null for the one before the second.</param>

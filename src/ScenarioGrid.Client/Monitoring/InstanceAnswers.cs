@@ -16,7 +16,12 @@ public sealed record InstanceAnswers(
     [property: Id(2)] string[] Notes,
     [property: Id(3)] ProtocolExposure? Exposure = null,
     [property: Id(4)] VenueDepth? Depth = null,
-    [property: Id(5)] BridgeSecurity? Security = null);
+    [property: Id(5)] BridgeSecurity? Security = null)
+{
+    /// <summary>The assets that the instance holds, trades or backs. It is empty if the snapshot names none.</summary>
+    [Id(6)]
+    public AssetStake[] Assets { get; init; } = [];
+}
 
 /// <summary>One key figure of an instance.</summary>
 /// <param name="Name">The stable name, such as <c>debtBelowHealth105</c>.</param>

@@ -40,6 +40,10 @@ public sealed record InstanceStatus(
     [property: Id(7)] RefreshStatus? Refresh,
     [property: Id(8)] string[] Monitors)
 {
+    /// <summary>The name of its chain, or null if no snapshot has stated it.</summary>
+    [Id(9)]
+    public string? Chain { get; init; }
+
     /// <summary>The text <c>OWNER:NAME</c>, by which an operator can name the instance of any user.</summary>
     public string Id => $"{Owner}:{Name}";
 }

@@ -17,7 +17,26 @@ public sealed record SnapshotContent(
     [property: Id(1)] DateTimeOffset DataTime,
     [property: Id(2)] SnapshotBlock? Block = null,
     [property: Id(3)] string? Description = null,
-    [property: Id(4)] string[]? Warnings = null);
+    [property: Id(4)] string[]? Warnings = null)
+{
+    /// <summary>The name of the chain, such as "arbitrum". It is needed only without a block.</summary>
+    /// <remarks>The chain and the two assets cannot change. A later snapshot that omits them keeps them.</remarks>
+    [Id(5)]
+    public string? Chain { get; init; }
+
+    /// <summary>The symbol that a venue trades or a bridge backs. A lender's book lists its own assets.</summary>
+    [Id(6)]
+    public string? Asset { get; init; }
+
+    /// <summary>The symbol that sellers receive at a venue, or null for dollars.</summary>
+    [Id(7)]
+    public string? QuoteAsset { get; init; }
+
+    /// <summary>The known addresses of at most 256 tokens, by symbol. They distinguish namesakes on one chain.
+    /// </summary>
+    [Id(8)]
+    public Dictionary<string, string>? Addresses { get; init; }
+}
 
 /// <summary>The block at which a snapshot was read.</summary>
 /// <param name="ChainId">The id of the chain, such as 1 for Ethereum.</param>

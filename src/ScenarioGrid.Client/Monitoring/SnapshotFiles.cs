@@ -56,9 +56,21 @@ public static class SnapshotFiles
             ? null
             : new SnapshotBlock(provenance.ChainId, provenance.BlockNumber, provenance.BlockHash!);
         string[] warnings = [.. instance.Warnings, .. FindEdits(file, provenance)];
-        var content = new SnapshotContent(instance.Definition, time, block, instance.Description, warnings);
+        var imported = provenance?.Instances?.FirstOrDefault(item => item.Name == (options.Instance ?? item.Name));
+        var content = new SnapshotContent(instance.Definition, time, block, instance.Description, warnings)
+        {
+            Asset = imported?.Asset,
+            QuoteAsset = imported?.QuoteAsset,
+            Addresses = imported?.Addresses,
+        };
         return new PreparedSnapshot(content, instance.Tables);
     }
+
+    /// <summary>Returns the names of the instances of an import.</summary>
+    /// <exception cref="CampaignException">Its provenance is invalid.</exception>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    public static IReadOnlyList<string> ListImported(string path) =>
+        [.. (ReadProvenance(GetProvenanceFile(GetFile(path))).Instances ?? []).Select(instance => instance.Name)];
 
     private static string GetFile(string path) => Directory.Exists(path) ? Path.Combine(path, InstancesFile) : path;
 
@@ -72,7 +84,8 @@ public static class SnapshotFiles
         {
             var provenance = JsonSerializer.Deserialize<Provenance>(
                 BoundedFile.ReadAllBytes(path), JsonSerializerOptions.Web);
-            var isComplete = provenance is { BlockHash: not null, BlockTime: not null };
+            var isComplete = provenance is { BlockHash: not null, BlockTime: not null }
+                && Array.TrueForAll(provenance.Instances ?? [], instance => instance is { Name: not null });
             return isComplete ? provenance! : throw Invalid(path, Problem);
         }
         catch (JsonException)
@@ -109,5 +122,8 @@ public static class SnapshotFiles
 
     private sealed record Provenance(
         long ChainId, long BlockNumber, string? BlockHash, DateTimeOffset? BlockTime,
-        Dictionary<string, string>? Sha256);
+        Dictionary<string, string>? Sha256, ImportedAssets[]? Instances);
+
+    private sealed record ImportedAssets(
+        string Name, string? Asset, string? QuoteAsset, Dictionary<string, string>? Addresses);
 }

@@ -3,8 +3,8 @@ namespace ScenarioGrid.Client.Monitoring;
 /// <summary>One version in the history of an instance.</summary>
 /// <param name="Version">The number of the version, from 1. It is never used again, even after the instance is removed.
 /// </param>
-/// <param name="Hash">The SHA-256 of the definition, which includes the hashes of the tables, and of the warnings.
-/// </param>
+/// <param name="Hash">The SHA-256 of the definition, which includes the hashes of the tables, and of the warnings,
+/// the chain and the assets.</param>
 /// <param name="DataTime">The time of the data when this content was first seen.</param>
 /// <param name="Block">The block at which this content was first seen, if any.</param>
 /// <param name="ConfirmedTime">The time of the latest data with the same content. The age of the data is counted from

@@ -47,6 +47,9 @@ public sealed class HttpRegistryService(HttpTransport http) : IRegistryService
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller) =>
         GetAsync<InstanceAnswers>($"{InstancePath(instance)}/answers{FormatQuery(("version", version))}");
 
+    public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
+        GetAsync<SystemExposure>($"api/v1/exposure/{Uri.EscapeDataString(subject)}");
+
     public Task<SnapshotDiff> DiffSnapshotsAsync(string instance, int? from, int? to, Caller caller) =>
         GetAsync<SnapshotDiff>($"{InstancePath(instance)}/diff{FormatQuery(("from", from), ("to", to))}");
 

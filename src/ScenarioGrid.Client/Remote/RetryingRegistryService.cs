@@ -32,6 +32,9 @@ public sealed class RetryingRegistryService(IRegistryService inner, RetryPolicy 
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller) =>
         retries.CallAsync(() => inner.GetAnswersAsync(instance, version, caller));
 
+    public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
+        retries.CallAsync(() => inner.GetExposureAsync(subject, caller));
+
     public Task<SnapshotDiff> DiffSnapshotsAsync(string instance, int? from, int? to, Caller caller) =>
         retries.CallAsync(() => inner.DiffSnapshotsAsync(instance, from, to, caller));
 

@@ -12,12 +12,14 @@ namespace ScenarioGrid.Engine.Loading;
 /// the instance are kept, and take precedence with a warning. The result does not depend on the registry.</remarks>
 public sealed class InstanceReferences
 {
+    /// <summary>The most different references of a campaign.</summary>
+    public const int MaxReferences = 128;
+
     internal const string FromKey = "from";
     internal const string VersionKey = "version";
     internal const string AsOfKey = "asOf";
 
     private const string Code = "FROM";
-    private const int MaxReferences = 32;
 
     private static readonly string[] Keys = [FromKey, VersionKey, AsOfKey];
     private static readonly string[] TimeFormats = ["yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];

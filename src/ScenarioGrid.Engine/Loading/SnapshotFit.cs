@@ -1,6 +1,7 @@
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
@@ -109,7 +110,13 @@ internal sealed class SnapshotFit
             absent.Remove(kind);
         }
 
-        if (fit.IsMaterial || absent.IsMaterial)
+        var unreached = FindUnreachedToken(name, book);
+        if (unreached is not null)
+        {
+            _notes.Add((name, $"{unreached} is listed but is not the attackAsset, so a theft cannot use it"));
+        }
+
+        if (fit.IsMaterial || absent.IsMaterial || unreached is not null)
         {
             _tree.Set("draft", "true");
             _notes.Add((name, CampaignAdjustments.MaterialClause));
@@ -117,6 +124,22 @@ internal sealed class SnapshotFit
 
         _notes.AddRange(fit.Notes.Select(note => (name, note)));
         _notes.AddRange(absent.Removed.Distinct().Select(item => (name, $"{item} applies to nothing and is left out")));
+    }
+
+    /// <summary>Returns a bridged token that attackers pledge elsewhere and that this lender lists too, or null.
+    /// </summary>
+    private string? FindUnreachedToken(string lender, PositionBook book)
+    {
+        string? GetPledged(string name) => _tree.GetText($"{name}.{FactorPricing.AttackAssetKey}");
+        var hasBridgedToken = _tree.Instances.Any(name => _tree.Find($"{name}.bridge") is not null);
+        if (!hasBridgedToken || GetPledged(lender) is not null || GetOracles(lender).Count == 0)
+        {
+            return null;
+        }
+
+        var pledged = _tree.Instances.Select(GetPledged).OfType<string>().ToList();
+        return book.Assets.Select(asset => asset.Name)
+            .FirstOrDefault(symbol => pledged.Exists(other => AssetSymbols.IsSameOrWrapped(symbol, other)));
     }
 
     private void FitPair(string name, BookFit fit)

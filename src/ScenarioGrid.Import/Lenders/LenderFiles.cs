@@ -68,6 +68,7 @@ internal sealed class LenderFiles
         var modes = ModeColumns is null ? "" : $", modes: {ModesFile}";
         Parameters = result.AddInstance("lending", "cdp-lending").Read("positions",
             $"{{file: {PositionsFile}, assets: {AssetsFile}{modes}, units: tokens{underwater}}}", "all borrowers");
+        result.SetTokens(tokens);
         var state = liquidatable > 0
             ? $"Accounts that owe {ValueText.Dollars(liquidatable)} have a health factor below 1."
             : "No account has a health factor below 1.";

@@ -67,6 +67,7 @@ internal abstract class ImportedPool(Address address, PoolToken first, PoolToken
         }
 
         AddVenue(result, name, baseToken, quotePrice);
+        result.SetTokens([baseToken, quoteToken], baseToken.Symbol, quoteToken.Symbol);
         AddToken(result, $"{name}.token0", first);
         AddToken(result, $"{name}.token1", second);
         return price;

@@ -3,7 +3,17 @@ using ScenarioGrid.Import.Chains;
 namespace ScenarioGrid.Import.Results;
 
 /// <summary>An instance whose parameters come from the chain.</summary>
-public sealed record ImportedInstance(string Name, string Kind, ValueList Parameters);
+public sealed record ImportedInstance(string Name, string Kind, ValueList Parameters)
+{
+    /// <summary>The symbol that a venue trades, or null.</summary>
+    public string? Asset { get; init; }
+
+    /// <summary>The symbol that its sellers receive, or null.</summary>
+    public string? QuoteAsset { get; init; }
+
+    /// <summary>The addresses of its tokens by symbol, or null if it has none.</summary>
+    public IReadOnlyDictionary<string, string>? Addresses { get; init; }
+}
 
 /// <summary>A CSV file, with the meaning and origin of each column.</summary>
 public sealed record ImportedTable(string FileName, string Text, ValueList Columns);
@@ -56,6 +66,15 @@ public sealed class ImportResult(string kind, Address address, PinnedBlock block
         _instances.Add(new ImportedInstance(name, instanceKind, new ValueList()));
         return _instances[^1].Parameters;
     }
+
+    /// <summary>Records the tokens of the instance that was added last.</summary>
+    internal void SetTokens(IEnumerable<Erc20Token> tokens, string? asset = null, string? quoteAsset = null) =>
+        _instances[^1] = _instances[^1] with
+        {
+            Asset = asset,
+            QuoteAsset = quoteAsset,
+            Addresses = tokens.ToDictionary(token => token.Symbol, token => token.Address.ToString()),
+        };
 
     /// <summary>Adds a table, and returns the list in which to describe its columns.</summary>
     /// <param name="fileName">The name of the file.</param>

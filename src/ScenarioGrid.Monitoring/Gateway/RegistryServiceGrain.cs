@@ -33,6 +33,9 @@ internal sealed class RegistryServiceGrain(IRegistryService service) : Grain, IR
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller) =>
         service.GetAnswersAsync(instance, version, caller);
 
+    public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
+        service.GetExposureAsync(subject, caller);
+
     public Task<SnapshotDiff> DiffSnapshotsAsync(string instance, int? from, int? to, Caller caller) =>
         service.DiffSnapshotsAsync(instance, from, to, caller);
 

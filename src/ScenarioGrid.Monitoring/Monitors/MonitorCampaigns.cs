@@ -13,8 +13,8 @@ namespace ScenarioGrid.Monitoring.Monitors;
 /// <summary>The campaigns that the text of a monitor gives with particular snapshots.</summary>
 internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatalog catalog)
 {
-    /// <summary>The most limits and the most references of a monitor. They bound the size of its entries.</summary>
-    private const int MaxItems = 32;
+    /// <summary>The most limits of a monitor. It bounds the size of its entries.</summary>
+    private const int MaxLimits = 32;
 
     /// <summary>Binds the text of a monitor and checks that it can be monitored.</summary>
     /// <param name="text">The campaign with its references.</param>
@@ -30,7 +30,6 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         string text, TableSet tables, MonitorInput[] inputs, Caller owner, bool needsSweep = true)
     {
         var references = InstanceReferences.Find(text);
-        Require(references.Count <= MaxItems, $"a monitor may refer to at most {MaxItems} registered instances");
         var versions = references.Zip(inputs).ToDictionary(pair => pair.First, pair => (int)pair.Second.Version);
         var source = new PinnedSource(new RegistrySource(registry, owner), versions);
         var problems = new DiagnosticBag();
@@ -110,7 +109,7 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
     private static void Check(Campaign campaign)
     {
         Require(campaign.Limits.Count > 0, "the campaign has no limits, so it can neither pass nor fail; add 'limits'");
-        Require(campaign.Limits.Count <= MaxItems, $"a monitor may have at most {MaxItems} limits");
+        Require(campaign.Limits.Count <= MaxLimits, $"a monitor may have at most {MaxLimits} limits");
         Require(campaign.Current is not null || !HasSweep(campaign),
             "the campaign varies settings but does not include the current configuration, which is the one that a "
             + "monitor evaluates; add 'current: {}' to use the values of the scenario and its snapshots");

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Monitoring.Registry;
 /// <summary>The operations of every registered instance. The key is an <see cref="InstanceKey"/>.</summary>
 /// <remarks><see cref="IRegistryService"/> describes the operations and their errors.</remarks>
 [Alias("ScenarioGrid.IRegisteredInstanceGrain")]
-[Version(1)]
+[Version(2)]
 internal interface IRegisteredInstanceGrain : IGrainWithStringKey
 {
     [Alias("Push")]
@@ -16,6 +16,10 @@ internal interface IRegisteredInstanceGrain : IGrainWithStringKey
     /// <summary>Returns the status, or null if the instance is not registered.</summary>
     [Alias("Status")]
     Task<InstanceStatus?> GetStatusAsync();
+
+    /// <summary>Returns the assets of the latest version, or null if the instance is not registered.</summary>
+    [Alias("Assets")]
+    Task<InstanceAssets?> GetAssetsAsync();
 
     [Alias("History")]
     Task<SnapshotSummary[]> GetHistoryAsync(int? before);
@@ -48,7 +52,7 @@ internal interface IRegisteredInstanceGrain : IGrainWithStringKey
 
 /// <summary>A registered protocol.</summary>
 [Alias("ScenarioGrid.IProtocolGrain")]
-[Version(1)]
+[Version(2)]
 internal interface IProtocolGrain : IRegisteredInstanceGrain
 {
     /// <summary>Returns the debt at risk in a version, or in the latest.</summary>
@@ -58,7 +62,7 @@ internal interface IProtocolGrain : IRegisteredInstanceGrain
 
 /// <summary>A registered venue.</summary>
 [Alias("ScenarioGrid.IVenueGrain")]
-[Version(1)]
+[Version(2)]
 internal interface IVenueGrain : IRegisteredInstanceGrain
 {
     /// <summary>Returns the depth and the price impact in a version, or in the latest.</summary>
@@ -68,7 +72,7 @@ internal interface IVenueGrain : IRegisteredInstanceGrain
 
 /// <summary>A registered bridge or set of signers.</summary>
 [Alias("ScenarioGrid.IBridgeGrain")]
-[Version(1)]
+[Version(2)]
 internal interface IBridgeGrain : IRegisteredInstanceGrain
 {
     /// <summary>Returns the signers, the limits and the value at risk in a version, or in the latest.</summary>

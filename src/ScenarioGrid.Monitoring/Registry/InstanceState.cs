@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Registry;
 
@@ -29,6 +30,10 @@ internal sealed record InstanceState
     /// <summary>True until the tables of the versions that were dropped are deleted.</summary>
     [Id(5)]
     public bool HasDroppedVersions { get; init; }
+
+    /// <summary>The chain and the assets of the latest version, or null if there is none.</summary>
+    [Id(6)]
+    public InstanceLinks? Links { get; init; }
 }
 
 /// <summary>One version of an instance.</summary>

@@ -52,6 +52,17 @@ internal abstract partial class RegisteredInstanceGrain(
     public async Task<InstanceStatus?> GetStatusAsync() =>
         await ReadAsync() is { Kind: not null } state ? GetStatus(state) : null;
 
+    public async Task<InstanceAssets?> GetAssetsAsync()
+    {
+        if (await ReadAsync() is not { Kind: not null } state)
+        {
+            return null;
+        }
+
+        var body = state.Versions is [.., var latest] ? await ReadBodyAsync(latest) : null;
+        return new InstanceAssets(GetStatus(state), body?.Answers.Assets ?? [], body?.Content.Warnings ?? []);
+    }
+
     public async Task<SnapshotSummary[]> GetHistoryAsync(int? before)
     {
         var summaries = (await ReadRegisteredAsync()).Versions.Select(version => version.Summary);
@@ -183,7 +194,10 @@ internal abstract partial class RegisteredInstanceGrain(
         string[] monitors = [.. state.Subscriptions.Select(subscription => subscription.Monitor)];
         var latest = state.Versions.LastOrDefault()?.Summary;
         return new InstanceStatus(
-            Key.Name, Key.Owner, category, state.Kind!, latest, state.Versions.Length, bytes, refresh, monitors);
+            Key.Name, Key.Owner, category, state.Kind!, latest, state.Versions.Length, bytes, refresh, monitors)
+        {
+            Chain = state.Links?.Chain,
+        };
     }
 
     /// <summary>Stores a snapshot, and returns when it is durable.</summary>
@@ -196,6 +210,7 @@ internal abstract partial class RegisteredInstanceGrain(
 
         // A time from a clock that is ahead would make the next snapshot seem older than this one.
         content = content.DataTime > Now ? content with { DataTime = Now } : content;
+        content = state.Links?.Complete(content, Key.Name) ?? content;
         var hash = SnapshotRules.ComputeHash(content);
         var repeated = VersionHistory.FindRepeated(state, content, hash, Key.Name);
         state = repeated is null
@@ -226,7 +241,8 @@ internal abstract partial class RegisteredInstanceGrain(
         var time = content.DataTime.ToUniversalTime();
         var summary = new SnapshotSummary(
             number, hash, time, content.Block, time, content.Block, Now, sizes.Values.Sum(size => (long)size));
-        return state with { LastVersion = number, Versions = [.. remaining, new(summary, body.Hash, sizes)] };
+        StoredVersion[] versions = [.. remaining, new(summary, body.Hash, sizes)];
+        return state with { LastVersion = number, Versions = versions, Links = InstanceLinks.From(content) };
     }
 
     private Table CreateBody(SnapshotContent content, TableSet tables)
@@ -234,7 +250,9 @@ internal abstract partial class RegisteredInstanceGrain(
         try
         {
             var instance = SnapshotRules.Bind(content, tables, context.Catalog);
-            return new SnapshotBody(content, ComputeAnswers(instance)).Encode();
+            var answers = ComputeAnswers(instance);
+            answers = answers with { Assets = AssetStakes.Compute(instance, content, answers) };
+            return new SnapshotBody(content, answers).Encode();
         }
         catch (TableException e)
         {

@@ -55,18 +55,19 @@ internal sealed class RegistryService(IGrainFactory grains, RegistryContext cont
         string[] owners = caller.Role == Role.Operator
             ? await grains.GetGrain<IInstanceOwnersGrain>(0).ListAsync()
             : [caller.Name];
-        var statuses = new List<InstanceStatus?>();
+        var statuses = new List<InstanceStatus>();
         foreach (var owner in owners.Order(StringComparer.Ordinal))
         {
-            var entries = await grains.GetGrain<IInstanceIndexGrain>(owner).ListAsync();
-            foreach (var batch in entries.OrderBy(entry => entry.Name, StringComparer.Ordinal).Chunk(CallsAtOnce))
-            {
-                var calls = batch.Select(entry => GetGrain(new(owner, entry.Name), entry.Category).GetStatusAsync());
-                statuses.AddRange(await Task.WhenAll(calls));
-            }
+            statuses.AddRange(await AskAllAsync(owner, grain => grain.GetStatusAsync()));
         }
 
-        return [.. statuses.OfType<InstanceStatus>()];
+        return [.. statuses];
+    }
+
+    public async Task<SystemExposure> GetExposureAsync(string subject, Caller caller)
+    {
+        var key = InstanceKey.ParseSubject(subject, caller);
+        return ExposureQuery.Combine(key.Name, await AskAllAsync(key.Owner, grain => grain.GetAssetsAsync()));
     }
 
     public async Task<InstanceStatus> GetInstanceAsync(string instance, Caller caller)
@@ -152,6 +153,22 @@ internal sealed class RegistryService(IGrainFactory grains, RegistryContext cont
         }
 
         return key;
+    }
+
+    /// <summary>Calls the grains of an owner in parallel, and returns their answers in the order of their names.
+    /// </summary>
+    private async Task<List<T>> AskAllAsync<T>(string owner, Func<IRegisteredInstanceGrain, Task<T?>> ask)
+        where T : class
+    {
+        var answers = new List<T>();
+        var entries = await grains.GetGrain<IInstanceIndexGrain>(owner).ListAsync();
+        foreach (var batch in entries.OrderBy(entry => entry.Name, StringComparer.Ordinal).Chunk(CallsAtOnce))
+        {
+            var calls = batch.Select(entry => ask(GetGrain(new(owner, entry.Name), entry.Category)));
+            answers.AddRange((await Task.WhenAll(calls)).OfType<T>());
+        }
+
+        return answers;
     }
 
     private async Task<IndexEntry> FindAsync(InstanceKey key) =>

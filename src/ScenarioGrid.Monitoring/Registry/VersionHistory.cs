@@ -24,8 +24,7 @@ internal static class VersionHistory
     }
 
     /// <summary>Returns the version that a push repeats or confirms, or null if the push is a new version.</summary>
-    /// <exception cref="GridException">CONFLICT: the data is older than the latest version, or of another chain.
-    /// </exception>
+    /// <exception cref="GridException">CONFLICT: the data is older than the latest version.</exception>
     public static StoredVersion? FindRepeated(InstanceState state, SnapshotContent content, string hash, string name)
     {
         if (state.Versions is not [.., var latest])
@@ -34,11 +33,6 @@ internal static class VersionHistory
         }
 
         var block = state.Versions.Select(version => version.Summary.ConfirmedBlock).LastOrDefault(b => b is not null);
-        if (block is not null && content.Block is { } other && other.ChainId != block.ChainId)
-        {
-            throw Conflict($"{name} is on chain {block.ChainId}, but the snapshot is from chain {other.ChainId}; "
-                + "use another name");
-        }
 
         if (!IsOlder(content, latest.Summary) && !(content.Block?.Number < block?.Number))
         {

@@ -22,7 +22,7 @@ internal static class BridgeAnswers
     {
         var signers = Figures.FindValue(instance, "signers");
         var threshold = signers is null ? null : Figures.FindValue(instance, "threshold");
-        var value = ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(v => v > 0);
+        var value = FindHeld(instance);
         var unstated = ListUnstatedLimits(instance);
         var limit = unstated.Length == 0 ? FindDailyLimit(instance) : null;
         var theft = unstated.Length == 0 ? FindLargestTheft(instance) : null;
@@ -48,6 +48,10 @@ internal static class BridgeAnswers
             Security = new((int?)signers, (int?)threshold, limit, limit is null ? null : DaySeconds, atRisk),
         };
     }
+
+    /// <summary>Returns the value held in dollars, or null if it depends on other instances.</summary>
+    public static double? FindHeld(InstanceSpec instance) =>
+        ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(value => value > 0);
 
     private static string Explain(double? theft, double? value) => (theft, value) switch
     {
@@ -81,7 +85,7 @@ internal static class BridgeAnswers
     }
 
     /// <summary>Returns the sizes of the outflow limits that have only their default, and so are no evidence.</summary>
-    private static string[] ListUnstatedLimits(InstanceSpec instance)
+    public static string[] ListUnstatedLimits(InstanceSpec instance)
     {
         string[] sizes = FindLimiter(instance) switch
         {

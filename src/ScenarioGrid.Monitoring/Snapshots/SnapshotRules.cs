@@ -39,7 +39,10 @@ internal static partial class SnapshotRules
         Require(content.Block is null || IsValid(content.Block),
             "a block needs a positive chain id, a number, and a hash of 0x and 64 hexadecimal digits");
         var problems = new DiagnosticBag();
-        return InstanceDefinition.ReadKind(content.Definition, catalog, problems) ?? throw Invalid(problems.ToString());
+        var kind = InstanceDefinition.ReadKind(content.Definition, catalog, problems)
+            ?? throw Invalid(problems.ToString());
+        InstanceLinks.Check(content, GetCategory(kind));
+        return kind;
     }
 
     /// <summary>Checks the parameters and the tables.</summary>
@@ -54,7 +57,9 @@ internal static partial class SnapshotRules
     /// <summary>Computes the hash of a snapshot. It omits the description, which names the block.</summary>
     public static string ComputeHash(SnapshotContent content)
     {
-        string[] parts = [CanonicalText.From(content.Definition), .. content.Warnings ?? []];
+        var addresses = content.Addresses?.OrderBy(token => token.Key, StringComparer.Ordinal).ToArray();
+        object?[] parts =
+            [CanonicalText.From(content.Definition), content.Warnings ?? [], InstanceLinks.From(content), addresses];
         return Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(parts)));
     }
 

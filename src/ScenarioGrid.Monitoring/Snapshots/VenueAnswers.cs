@@ -41,10 +41,29 @@ internal static class VenueAnswers
         };
     }
 
+    /// <summary>Returns the dollars that an unlimited sale or purchase takes out of a venue that has a depth.</summary>
+    public static double? Drain(InstanceSpec instance, bool isSale)
+    {
+        const double Order = 1e14;
+        if (instance.Kind.FindPort("buy") is null || instance.Kind.FindPort("boughtBase") is null)
+        {
+            return null;
+        }
+
+        var venue = Start(instance);
+        var spot = venue["spot"].Span[0];
+        venue[isSale ? "sell" : "buy"].Span[0] = isSale ? Order / spot : Order;
+        venue.Step();
+        var taken = isSale ? venue["proceeds"].Span[0] : venue["boughtBase"].Span[0] * spot;
+        return double.IsFinite(taken) ? taken : null;
+    }
+
+    private static IsolatedComponent Start(InstanceSpec instance) =>
+        new(instance, instance.Kind.Data.OfType<PoolTicks>().FirstOrDefault()?.BasePrice ?? 1);
+
     private static SaleImpact[] Sell(InstanceSpec instance)
     {
-        var price = instance.Kind.Data.OfType<PoolTicks>().FirstOrDefault()?.BasePrice ?? 1;
-        var venue = new IsolatedComponent(instance, price);
+        var venue = Start(instance);
         var spot = venue["spot"].Span[0];
         var fee = instance.Kind.FindPort("fee") is null ? 0 : venue["fee"].Span[0];
         var amounts = new double[LadderPoints.SellPrices.Length];

@@ -32,7 +32,10 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
 
     private double Value => factor.Assets.Sum(total => total.Supplied + total.Borrowed);
 
-    private string Links => $"chain: chain, market: {Quote(factor.Market)}";
+    /// <summary>The name of the chain in a campaign with several, or null.</summary>
+    public string? Chain { get; init; }
+
+    private string Links => $"chain: {Chain ?? "chain"}, market: {Quote(factor.Market)}";
 
     private double? VenuePrice =>
         imported is not null && imported.VenuePrices.TryGetValue(factor.Name, out var price) ? price : null;
@@ -68,7 +71,12 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         return string.Concat(lines.Select(line => $"\n    {line}"));
     }
 
-    private IEnumerable<string> FormatMarket()
+    /// <summary>Returns the name of a factor's feed, venue or router on one of several chains.</summary>
+    public static string GetName(string role, StarterFactor factor, string? chain) =>
+        chain is null ? $"{factor.Prefix}-{role}" : $"{role}-{factor.Prefix}-{chain}";
+
+    /// <summary>Returns the lines of the market, which has further settings of the form "key: value".</summary>
+    public IEnumerable<string> FormatMarket(params string[] further)
     {
         List<string> settings = [];
         if (factor.FittedMarket is { } name)
@@ -95,7 +103,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
             yield break;
         }
 
-        settings.Add($"assetClass: {AssetClass}");
+        settings.AddRange([$"assetClass: {AssetClass}", .. further]);
         var needsImpact = AssetClass == "pegged" && !factor.FittedKeys.Any(key => key is "impactDepth" or "feedback");
         if (needsImpact && FactorNames.IsStakedEther(factor.Name))
         {
@@ -124,11 +132,11 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         };
     }
 
-    private string FormatOracle()
+    public string FormatOracle()
     {
         var oracle = question.Oracles.GetValueOrDefault(factor.Name);
         var market = $"market: {Quote(factor.Market)}";
-        var underlying = factor.PegTarget is { } other ? $", underlying: {other.Prefix}-feed" : "";
+        var underlying = factor.PegTarget is { } other ? $", underlying: {GetName("feed", other, Chain)}" : "";
         var updates = question.Protocol == LendingProtocol.Maker ? "osmDelay: 1h" : "heartbeat: 1h, deviation: 0.5 %";
         var feed = $"kind: push-feed, {Links}, {updates}";
         return oracle.Type switch
@@ -140,7 +148,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         };
     }
 
-    private string FormatVenue()
+    public string FormatVenue()
     {
         if (VenuePrice is not null)
         {
@@ -165,7 +173,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         }
 
         var guess = Math.Clamp(DepthShare * Value, MinDepth, MaxDepth);
-        return MajorDepth is { } depth && imported is null or { ChainId: EthereumChainId }
+        return MajorDepth is { } depth && imported is null or { ChainId: EthereumChainId } && Chain is null or "ethereum"
             ? $"{{{venue}, depthAt2Percent: {Dollars(depth)}}}  # ASSUMED: {DepthSource}"
             : $"{{{venue}, depthAt2Percent: {Dollars(guess)}}}  # ASSUMED: a guess from the size of the book";
     }

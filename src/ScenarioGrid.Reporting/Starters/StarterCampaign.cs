@@ -24,12 +24,12 @@ public sealed class StarterCampaign
 
     /// <summary>The deepest plausible discount of a pegged token whose oracle ignores it, in percent (assumed).
     /// </summary>
-    private const int FailedPegDiscount = 30;
+    internal const int FailedPegDiscount = 30;
 
     /// <summary>The fall of a long-tail token against which a proposal lends more, in percent (assumed).</summary>
     private const int LongTailCrash = 50;
 
-    private const string UncertaintiesHeading =
+    internal const string UncertaintiesHeading =
         "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too";
 
     private readonly StarterQuestion _question;
@@ -109,7 +109,7 @@ public sealed class StarterCampaign
     }
 
     /// <summary>Returns the reason why the chosen oracle does not fit a factor, or null.</summary>
-    private static string? CheckOracle(StarterFactor factor, StarterQuestion question) =>
+    internal static string? CheckOracle(StarterFactor factor, StarterQuestion question) =>
         question.Oracles.GetValueOrDefault(factor.Name) switch
         {
             { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
@@ -120,7 +120,7 @@ public sealed class StarterCampaign
             _ => null,
         };
 
-    private static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
+    internal static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
     {
         using var stream = File.OpenRead(path);
         var bytes = new byte[SpecText.MaxBytes + 1];
@@ -169,16 +169,8 @@ public sealed class StarterCampaign
     private string FormatFactor(StarterFactor factor) =>
         new FactorInstances(factor, _question, _files.Imported).Format();
 
-    private static string FormatStress(StarterShock shock)
-    {
-        var factor = shock.Factor;
-        var jump = $"name: {shock.Name}, shock: price-jump, market: {Quote(factor.Market)}, size: {shock.Size} %";
-        var move = factor.IsPegged
-            ? $"at: 12h, {jump}, fall: 2h, recovery: 0s"
-            : $"at: 6h, {jump}, fall: 12h, recovery: 0s";
-        var flight = $"name: {factor.Prefix}-flight, shock: liquidity-flight, venue: {factor.Prefix}-venue";
-        return $"    - {{{move}}}\n    - {{at: 6h, {flight}, halfLife: 2h}}  # half of the depth leaves";
-    }
+    private static string FormatStress(StarterShock shock) =>
+        $"{shock.Format()}\n{StarterShock.FormatFlight(shock.Factor.Prefix, $"{shock.Factor.Prefix}-venue")}";
 
     /// <summary>Returns the alternatives to the scenario's shocks.</summary>
     /// <remarks>
@@ -234,7 +226,7 @@ public sealed class StarterCampaign
 
     /// <summary>Returns the settings that cancel other crashes during a rally, because markets are correlated.
     /// </summary>
-    private static string FormatUnmoved(StarterShock[] shocks, StarterShock reversed)
+    internal static string FormatUnmoved(StarterShock[] shocks, StarterShock reversed)
     {
         var unmoved = shocks.Where(other => other != reversed && reversed.IsCrash && other.IsCrash);
         return string.Concat(unmoved.Select(other => $", {other.Name}.size: 0 %"));
@@ -317,7 +309,7 @@ public sealed class StarterCampaign
         string[] lines =
         [
             FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
-            .. FormatCorrelations(), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
+            .. FormatCorrelations(_factors), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
             .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(), "",
         ];
         return string.Join('\n', lines).ReplaceLineEndings("\n");
@@ -449,9 +441,9 @@ public sealed class StarterCampaign
         return lines.Prepend(modes).OfType<string>().Select(line => $"        {line}");
     }
 
-    private string[] FormatCorrelations()
+    internal static string[] FormatCorrelations(StarterFactor[] factors)
     {
-        var free = Array.FindAll(_factors, factor => !factor.IsPegged);
+        var free = Array.FindAll(factors, factor => !factor.IsPegged);
         var pairs =
             from first in free.Index()
             from second in free.Skip(first.Index + 1)

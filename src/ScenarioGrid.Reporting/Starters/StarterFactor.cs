@@ -69,6 +69,14 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
     }
 
+    /// <summary>Returns the factor of a bridged token, after one for the locked asset if it has no other peg.</summary>
+    public StarterFactor[] AsBridged()
+    {
+        var locked = this with { Name = $"{Name}-LOCKED" };
+        var peg = new FactorPeg(locked.Name, "a bridge backs it");
+        return HasKnownPeg ? [this] : [locked, this with { Peg = peg, PegTarget = locked }];
+    }
+
     private static void Assign(StarterFactor[] factors, SpecEntry market, DiagnosticBag problems)
     {
         bool Matches(string name) => name.Equals(market.Key, StringComparison.OrdinalIgnoreCase);

@@ -37,6 +37,20 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
     public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;
 
+    /// <summary>Returns the entry of the price move under <c>stress</c>.</summary>
+    public string Format()
+    {
+        var jump = $"name: {Name}, shock: price-jump, market: {StarterYaml.Quote(Factor.Market)}, size: {Size} %";
+        return Factor.IsPegged
+            ? $"    - {{at: 12h, {jump}, fall: 2h, recovery: 0s}}"
+            : $"    - {{at: 6h, {jump}, fall: 12h, recovery: 0s}}";
+    }
+
+    /// <summary>Returns the entry of the flight of liquidity that accompanies a price move.</summary>
+    public static string FormatFlight(string prefix, string venue) =>
+        $"    - {{at: 6h, name: {prefix}-flight, shock: liquidity-flight, venue: {venue}, halfLife: 2h}}"
+        + "  # half of the depth leaves";
+
     /// <summary>Chooses the direction that makes more debt liquidatable, or else the one that lowers equity.</summary>
     /// <param name="book">The book.</param>
     /// <param name="factor">The factor.</param>

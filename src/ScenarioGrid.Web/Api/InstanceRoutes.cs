@@ -18,6 +18,9 @@ internal static class InstanceRoutes
     {
         MapReading(app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("instances"));
         MapChanging(app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("instances"));
+        app.MapGet("/api/v1/exposure/{id}", GetExposureAsync).RequireAuthorization(Callers.Viewer)
+            .WithTags("instances").ProducesErrors(400, 404).WithName("systemExposure")
+            .WithSummary("Returns the caller's instances that are exposed to an asset, or to the asset of a bridge.");
     }
 
     private static void MapReading(RouteGroupBuilder group)
@@ -76,6 +79,10 @@ internal static class InstanceRoutes
     private static Task<InstanceAnswers> GetAnswersAsync(
         string id, HttpContext http, [FromServices] IRegistryService service, int? version) =>
         service.GetAnswersAsync(id, version, http.Caller()).WaitAsync(http.RequestAborted);
+
+    private static Task<SystemExposure> GetExposureAsync(
+        string id, HttpContext http, [FromServices] IRegistryService service) =>
+        service.GetExposureAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
 
     private static Task<SnapshotDiff> DiffAsync(
         string id, HttpContext http, [FromServices] IRegistryService service, int? from, int? to) =>

@@ -50,6 +50,9 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
             : answers with { Depth = new VenueDepth([new(1e5, 0.002, 0.004), new(1e7, 0.174, 0.094)]) });
     }
 
+    public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
+        throw new NotSupportedException();
+
     public Task<SnapshotDiff> DiffSnapshotsAsync(string instance, int? from, int? to, Caller caller)
     {
         var first = CreateFigure(from!.Value);

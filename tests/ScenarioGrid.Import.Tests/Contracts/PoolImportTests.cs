@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Text;
+using System.Text.Json.Nodes;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Pools;
 using ScenarioGrid.Import.Results;
@@ -43,6 +44,15 @@ public sealed class PoolImportTests : IDisposable
     private static PoolImporter V3 => new(PoolImporter.UniswapV3, Pool);
 
     public void Dispose() => _node.Dispose();
+
+    [Fact]
+    public async Task The_provenance_names_the_traded_tokens_and_their_addresses()
+    {
+        var files = ImportFiles.Format(await DefineV3().ImportAsync(V3));
+
+        var pool = JsonNode.Parse(files[ImportFiles.Provenance])!["instances"]![0]!;
+        Assert.Equal($"ABC DAI {Token0}", $"{pool["asset"]} {pool["quoteAsset"]} {pool["addresses"]!["ABC"]}");
+    }
 
     [Fact]
     public async Task Every_tick_is_found_in_the_bitmap()

@@ -41,12 +41,12 @@ public sealed class ReferenceTests(RegistryFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task Too_many_references_are_rejected_before_any_is_read()
     {
-        var lines = Enumerable.Range(0, 31).Select(i => $"\n    p{i}: {{from: pool, asOf: {2030 + i}-01-01}}");
+        var lines = Enumerable.Range(0, 127).Select(i => $"\n    p{i}: {{from: pool, asOf: {2030 + i}-01-01}}");
         var source = new RegistrySource(Registry, _user);
 
         Assert.Null(await InstanceReferences.ResolveAsync(
             Text + string.Concat(lines), source, MonitoringCluster.Catalog, _problems));
-        Assert.Contains("33 different references", _problems.ToString());
+        Assert.Contains("129 different references", _problems.ToString());
         Assert.Empty(source.Snapshots);
     }
 

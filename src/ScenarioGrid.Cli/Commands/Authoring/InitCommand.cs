@@ -3,8 +3,11 @@ using System.Text;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Monitoring.Snapshots;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Starters;
@@ -18,6 +21,7 @@ internal sealed class InitCommand
 {
     private readonly PositionInput _book = new();
     private readonly FactorOptions _factors = new();
+    private readonly SystemInput _system = new();
 
     private readonly Argument<string?> _template = new("template")
     {
@@ -54,14 +58,46 @@ internal sealed class InitCommand
         depth.File is { } path ? depth with { File = GetLocalName(path, folder) } : depth;
 
     /// <summary>Throws a usage error if the book does not fit the campaign, so that no unusable file is left.</summary>
-    private static void RequireValid(string text, string[] folders, ParseResult parsed)
+    private static async Task RequireValidAsync(
+        string text, string[] folders, ParseResult parsed, IInstanceSource? registry = null)
     {
         var problems = new DiagnosticBag();
         string[] existing = [.. folders.Select(folder => Path.GetFullPath(folder)).Where(Directory.Exists)];
         var inputs = InputFiles.Search(existing, parsed.GetCatalog());
-        CampaignSource.Open("campaign.yaml", Encoding.UTF8.GetBytes(text), inputs, problems)?.Bind([], problems);
+        var source = CampaignSource.Open("campaign.yaml", Encoding.UTF8.GetBytes(text), inputs, problems);
+        if (source is not null && registry is not null)
+        {
+            await source.ResolveAsync([], registry);
+        }
+
+        source?.Bind([], problems);
         var reasons = string.Join(". ", problems.Sorted().Select(problem => problem.Message).Distinct());
         CommonOptions.Require(!problems.HasErrors, $"the inputs do not fit this template: {reasons}");
+    }
+
+    /// <summary>Writes the instances that come from imports, with their tables.</summary>
+    private static void WriteImported(SystemSnapshots snapshots, string folder)
+    {
+        if (snapshots.FormatImported() is { } text)
+        {
+            File.WriteAllText(Path.Combine(folder, SystemCampaign.InstancesFile), text);
+        }
+
+        foreach (var table in snapshots.ImportedTables.All)
+        {
+            var tables = Directory.CreateDirectory(Path.Combine(folder, TableSet.FolderName));
+            File.WriteAllBytes(Path.Combine(tables.FullName, table.Hash), table.Bytes.Span);
+        }
+    }
+
+    private static IEnumerable<string> ListFiles(Dictionary<string, StarterDepth> depths) =>
+        depths.Values.Select(depth => depth.File).OfType<string>().DistinctBy(Path.GetFullPath);
+
+    private static List<string> GetLocalNames(List<string> paths, string folder)
+    {
+        var names = paths.ConvertAll(path => GetLocalName(path, folder));
+        CommonOptions.Require(names.Distinct().Count() == names.Count, "two input files have one name; rename one");
+        return names;
     }
 
     private Command CreateCommand()
@@ -70,6 +106,8 @@ internal sealed class InitCommand
         var command = new Command("init", "Create campaign.yaml from a template or for your own book.\n\n"
             + string.Concat(Template.All.Select(template => $"{template}\n"))
             + "\nWith --positions and --assets, a lender's campaign uses your accounts instead of synthetic ones.\n\n"
+            + "With --from, it connects several lenders, their venues and a bridge in one campaign.\n\n"
+            + "Example: scenariogrid init --from 'aave-*' 'pool-*' rseth-bridge ./morpho-blue\n\n"
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
             + "Example: scenariogrid init aave-v3 --positions positions.csv --assets assets.csv "
             + "--change wstETH.supplyCap=450000")
@@ -77,11 +115,12 @@ internal sealed class InitCommand
             _template, _folder, _markets, _factors.Depth, _factors.Oracle,
         };
         _book.AddAsOptionsTo(command);
-        command.SetAction(Run);
+        _system.AddTo(command);
+        command.SetAction(RunAsync);
         return command;
     }
 
-    private int Run(ParseResult parsed)
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         CommonOptions.Require(parsed.GetValue(_folder)!.Length > 0, "--dir needs the name of a folder");
         var name = parsed.GetValue(_template);
@@ -90,18 +129,24 @@ internal sealed class InitCommand
             throw new CommandException(ExitCode.NotFound, TemplateChoice.DescribeUnknown(name, parsed.GetCatalog()));
         }
 
+        if (_system.IsGiven(parsed))
+        {
+            CommonOptions.Require(name is null && !_book.IsGiven(parsed), "--from takes no template and no book");
+            return await WriteForSystemAsync(parsed, stop);
+        }
+
         if (_book.IsGiven(parsed))
         {
             var protocol = name is null ? LendingProtocol.Unknown : Template.Find(name)?.Lender;
             var lenders = Template.All.Where(template => template.Lender is not null).Select(template => template.Name);
-            return WriteForBook(parsed, protocol ?? throw new CommandException(
+            return await WriteForBookAsync(parsed, protocol ?? throw new CommandException(
                 ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}"));
         }
 
         foreach (var option in new Option[] { _markets, _factors.Depth, _factors.Oracle })
         {
             CommonOptions.Require(
-                parsed.GetResult(option) is null, $"{option.Name} needs --positions FILE and --assets FILE");
+                parsed.GetResult(option) is null, $"{option.Name} needs --positions FILE and --assets FILE, or --from");
         }
 
         // A script must not wait for an answer.
@@ -119,11 +164,10 @@ internal sealed class InitCommand
         return ExitCode.Ok;
     }
 
-    private int WriteForBook(ParseResult parsed, LendingProtocol protocol)
+    private async Task<int> WriteForBookAsync(ParseResult parsed, LendingProtocol protocol)
     {
         var folder = parsed.GetValue(_folder)!;
-        var markets = parsed.GetValue(_markets);
-        CommonOptions.Require(markets is null || File.Exists(markets), $"--markets: there is no file '{markets}'");
+        var markets = GetMarkets(parsed);
         var problems = new DiagnosticBag();
         var book = _book.Read(parsed, problems);
         var options = _book.GetOptions(parsed);
@@ -133,9 +177,8 @@ internal sealed class InitCommand
         var question = new StarterQuestion(protocol, proposal);
         var factors = question.FindFactors(book);
         var depths = _factors.ReadDepths(parsed, factors);
-        paths.AddRange(depths.Values.Select(depth => depth.File).OfType<string>().DistinctBy(Path.GetFullPath));
-        var names = paths.ConvertAll(path => GetLocalName(path, folder));
-        CommonOptions.Require(names.Distinct().Count() == names.Count, "two input files have one name; rename one");
+        paths.AddRange(ListFiles(depths));
+        var names = GetLocalNames(paths, folder);
         var files = new StarterFiles(names[0], names[1], markets is null ? null : names[2])
         {
             Options = options with { ModesName = options.ModesPath is { } modes ? GetLocalName(modes, folder) : null },
@@ -149,12 +192,66 @@ internal sealed class InitCommand
             ?? throw new CommandException(problems);
         if (protocol != LendingProtocol.Unknown || proposal is not null || depths.Count + question.Oracles.Count > 0)
         {
-            RequireValid(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
+            await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         }
 
-        var copies = paths.Zip(names, (Path, Name) => (Path, Name))
+        return WriteStarter(parsed, text, paths);
+    }
+
+    private async Task<int> WriteForSystemAsync(ParseResult parsed, CancellationToken stop)
+    {
+        var folder = parsed.GetValue(_folder)!;
+        var markets = GetMarkets(parsed);
+        var errors = new List<string>();
+        CommandException Fail() => new(ExitCode.Usage, string.Join('\n', errors));
+
+        await using var connection = await _system.ConnectAsync(parsed, stop);
+        var snapshots = await _system.ReadAsync(parsed, connection);
+        var system = snapshots.Couple(errors) ?? throw Fail();
+        var depths = _factors.ReadDepths(parsed, system.Markets);
+        var paths = ListFiles(depths).Prepend(markets).OfType<string>().ToList();
+        var names = GetLocalNames(paths, folder);
+        var question = new StarterQuestion
+        {
+            Depths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder)),
+            Oracles = _factors.ReadOracles(parsed, system.Markets),
+        };
+        var text = SystemCampaign.Create(system, question, markets is null ? null : (markets, names[0]), errors)
+            ?? throw Fail();
+
+        var trial = Directory.CreateTempSubdirectory("scenariogrid-init-");
+        try
+        {
+            WriteImported(snapshots, trial.FullName);
+            var registry = connection is null ? null : new RegistrySource(connection.Registry, connection.Caller);
+            string[] folders = [trial.FullName, folder, .. paths.Select(path => Path.Combine(path, ".."))];
+            await RequireValidAsync(text, folders, parsed, registry);
+        }
+        finally
+        {
+            trial.Delete(recursive: true);
+        }
+
+        string[] added = snapshots.FormatImported() is null ? [] : [SystemCampaign.InstancesFile];
+        var exitCode = WriteStarter(parsed, text, paths, added);
+        WriteImported(snapshots, folder);
+        return exitCode;
+    }
+
+    private string? GetMarkets(ParseResult parsed)
+    {
+        var markets = parsed.GetValue(_markets);
+        CommonOptions.Require(markets is null || File.Exists(markets), $"--markets: there is no file '{markets}'");
+        return markets;
+    }
+
+    /// <summary>Writes a generated campaign, and copies those of its input files that are outside its folder.</summary>
+    private int WriteStarter(ParseResult parsed, string text, List<string> paths, params string[] addedByCaller)
+    {
+        var folder = parsed.GetValue(_folder)!;
+        var copies = paths.Zip(GetLocalNames(paths, folder), (Path, Name) => (Path, Name))
             .Where(file => Path.GetFullPath(file.Path) != Path.GetFullPath(Path.Combine(folder, file.Name))).ToList();
-        var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(file => file.Name));
+        var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(f => f.Name).Concat(addedByCaller));
         copies.ForEach(file => File.Copy(file.Path, Path.Combine(folder, file.Name)));
         Terminal.WriteError($"next: replace the values marked ASSUMED, then: {ShellCommand.Format(["run", campaign])}");
         return ExitCode.Ok;

@@ -19,6 +19,7 @@ internal static class InstanceCommand
             InstanceRefreshCommand.Create(),
             CreateList(),
             CreateShow(),
+            CreateExposure(),
             CreateDiff(),
             new MonitoringArguments().CreateRemoveCommand(
                 "Delete an instance that no monitor uses, with its snapshots.", Subject, "its snapshots",
@@ -45,10 +46,13 @@ internal static class InstanceCommand
             Description = "Override a parameter, as in --set lending.positions.rows=256 (repeatable)",
             HelpName = "name=value",
         };
+        var chain = CreateLink("--chain", "name", "Chain of the instance, such as arbitrum");
+        var asset = CreateLink("--asset", "symbol", "Asset that a venue trades or a bridge backs");
+        var quote = CreateLink("--quote", "symbol", "Asset that sellers receive at a venue");
         var command = shared.CreateCommand("push", "Store a snapshot, and register the instance if it is new.\n\n"
             + "Example: scenariogrid instance push aave-ethereum aave-v3", Subject);
         command.Arguments.Add(path);
-        CommonOptions.AddTo(command, instance, time, set);
+        CommonOptions.AddTo(command, instance, time, set, chain, asset, quote);
         command.SetAction(async (parsed, stop) =>
         {
             var name = shared.GetName(parsed);
@@ -61,6 +65,13 @@ internal static class InstanceCommand
                 Overrides = parsed.GetValue(set) ?? [],
             };
             var snapshot = SnapshotFiles.Read(source, parsed.GetCatalog(), options);
+            var content = snapshot.Content with
+            {
+                Chain = parsed.GetValue(chain),
+                Asset = parsed.GetValue(asset) ?? snapshot.Content.Asset,
+                QuoteAsset = parsed.GetValue(quote) ?? snapshot.Content.QuoteAsset,
+            };
+            snapshot = snapshot with { Content = content };
             await using var connection = await shared.Registry.OpenAsync(parsed, stop);
             var pushed = await SnapshotTransfer.PushAsync(connection.Registry, name, snapshot, connection.Caller);
             var outcome = pushed.IsNewVersion ? "stored" : "unchanged";
@@ -71,6 +82,12 @@ internal static class InstanceCommand
         });
         return command;
     }
+
+    private static Option<string?> CreateLink(string name, string value, string description) => new(name)
+    {
+        Description = $"{description} (default: that of the import or of the previous snapshot)",
+        HelpName = value,
+    };
 
     /// <summary>Parses <c>--time</c>. It has no default, because a guess could make old data look fresh.</summary>
     private static DateTimeOffset? ParseDataTime(string? text) => text switch
@@ -123,6 +140,24 @@ internal static class InstanceCommand
             }
 
             shared.Print(parsed, details, terminal => InstancePrinter.Print(details, terminal));
+            return ExitCode.Ok;
+        });
+        return command;
+    }
+
+    private static Command CreateExposure()
+    {
+        var shared = new MonitoringArguments();
+        var command = shared.CreateCommand("exposure",
+            "Show which instances are exposed to an asset or a bridge.\n\n"
+            + "Example: scenariogrid instance exposure rsETH",
+            "Symbol of an asset, or name of a bridge; an operator may write OWNER:NAME");
+        command.SetAction(async (parsed, stop) =>
+        {
+            var subject = shared.GetName(parsed);
+            await using var connection = await shared.Registry.OpenExistingAsync(parsed, stop);
+            var exposure = await connection.Registry.GetExposureAsync(subject, connection.Caller);
+            shared.Print(parsed, exposure, terminal => InstancePrinter.PrintExposure(exposure, terminal));
             return ExitCode.Ok;
         });
         return command;

@@ -111,6 +111,29 @@ public sealed class MonitoringCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
+    public async Task Init_connects_an_import_to_a_registered_venue_and_writes_nothing_without_one()
+    {
+        var import = Directory.CreateDirectory(_folder["aave"]).FullName;
+        void Write(string name, string text) => File.WriteAllText(Path.Combine(import, name), text);
+        Write("p.csv", "account,asset,supplied,borrowed\na,WETH,1000,0\na,USDC,0,900000");
+        Write("a.csv", "asset,price,threshold,bonus,follows\nWETH,2000,0.8,0.05,ETH\nUSDC,1,0,0,USD");
+        Write("instances.yaml", "{kind: cdp-lending, positions: {file: p.csv, assets: a.csv}}");
+        Write("provenance.json", """{"chainId": 8453, "blockHash": "0x", "blockTime": "2026-01-01T00:00:00Z"}""");
+        string[] init = ["init", "--dir", _folder["system"], "--from", import];
+
+        (await ConsoleRun.RunAsync(init)).Expect(ExitCode.Usage);
+        Assert.False(Directory.Exists(_folder["system"]));
+
+        await PushAsync("40M", "--chain", "base", "--asset", "WETH", "--quote", "USDC");
+        var exposure = (await RunAsync("instance", "exposure", "WETH")).Expect(ExitCode.Ok);
+        Assert.Contains("20M USD", exposure.Out, StringComparison.Ordinal);
+        (await RunAsync([.. init, "weth-*"])).Expect(ExitCode.Ok);
+        Directory.Delete(import, recursive: true);
+        (await RunAsync("validate", _folder["system/campaign.yaml"])).Expect(ExitCode.Ok);
+    }
+
+    [Fact]
     public void Only_a_pass_has_exit_code_0()
     {
         var successful = Enum.GetValues<MonitorState>().Where(state => ExitCode.FromState(state) == ExitCode.Ok);
@@ -123,11 +146,11 @@ public sealed class MonitoringCommandTests : IDisposable
 
     private Task<CliResult> RunAsync(params string[] args) => ConsoleRun.RunAsync([.. args, "--state", State]);
 
-    private async Task PushAsync(string liquidity)
+    private async Task PushAsync(string liquidity, params string[] options)
     {
         var file = _folder["pool.yaml"];
         await File.WriteAllTextAsync(
             file, $"scenario: {{instances: {{pool: {{kind: constant-product-venue, liquidity: {liquidity} USD}}}}}}");
-        (await RunAsync("instance", "push", "weth-usdc", file, "--time", "now")).Expect(ExitCode.Ok);
+        (await RunAsync(["instance", "push", "weth-usdc", file, "--time", "now", .. options])).Expect(ExitCode.Ok);
     }
 }

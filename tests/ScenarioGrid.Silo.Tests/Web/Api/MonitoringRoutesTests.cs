@@ -48,6 +48,23 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
     }
 
     [Fact]
+    public async Task The_exposure_over_HTTP_covers_only_the_instances_of_the_token()
+    {
+        await using var server = await StartAsync();
+        using var http = Connect(server, Role.Submitter);
+        var registry = new HttpRegistryService(http);
+        var pool = CreateSnapshot("40M") with { Chain = "base", Asset = "rsETH" };
+        await registry.PushSnapshotAsync("exposed", pool, Ignored);
+        await services.Silo.Registry.PushSnapshotAsync("exposed", pool, Bob);
+
+        var (instance, stake) = Assert.Single((await registry.GetExposureAsync("rsETH", Ignored)).Exposed);
+
+        Assert.Equal(("alice:exposed", "base"), (instance.Id, instance.Chain));
+        Assert.Equal(20e6, stake.Loss!.Value, tolerance: 1000);
+        await AssertFailsAsync(GridErrorCode.UnknownInstance, () => registry.GetExposureAsync("bob:rsETH", Ignored));
+    }
+
+    [Fact]
     public async Task A_submitted_campaign_is_pinned_to_the_latest_snapshot()
     {
         await using var server = await StartAsync();

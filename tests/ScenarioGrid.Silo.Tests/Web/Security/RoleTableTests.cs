@@ -53,6 +53,7 @@ public sealed class RoleTableTests
         ("/api/v1/instances/mine/schedule", "PUT", Role.Submitter, 400),
         ("/api/v1/instances/mine/schedule", "DELETE", Role.Submitter, 200),
         ("/api/v1/instances/mine/refresh", "POST", Role.Submitter, 202),
+        ("/api/v1/exposure/mine", "GET", Role.Viewer, 200),
         ("/api/v1/monitors", "GET", Role.Viewer, 200),
         ("/api/v1/monitors/mine", "GET", Role.Viewer, 200),
         ("/api/v1/monitors/mine", "PUT", Role.Submitter, 200),

@@ -1,0 +1,90 @@
+using System.CommandLine;
+using System.IO.Enumeration;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Monitoring.Snapshots;
+
+namespace ScenarioGrid.Cli.Commands.Inputs;
+
+/// <summary>The options that name the registered instances and the imports of a system.</summary>
+internal sealed class SystemInput
+{
+    private readonly RegistryOptions _registry = new();
+
+    private readonly Option<string[]> _from = new("--from")
+    {
+        Description = "Registered instances, in which * matches any text, or folders of imports, written with a slash",
+        HelpName = "name|folder",
+        AllowMultipleArgumentsPerToken = true,
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    public void AddTo(Command command)
+    {
+        command.Options.Add(_from);
+        _registry.AddTo(command);
+    }
+
+    /// <summary>Returns whether a system is named, and rejects options that would have no effect.</summary>
+    public bool IsGiven(ParseResult parsed)
+    {
+        var option = _registry.FindGiven(parsed);
+        CommonOptions.Require(option is null || HasNames(parsed), $"{option} needs --from with a registered instance");
+        return GetSources(parsed).Length > 0;
+    }
+
+    /// <summary>Connects to the registry, or returns null if only folders are named.</summary>
+    public async Task<MonitoringConnection?> ConnectAsync(ParseResult parsed, CancellationToken stop) =>
+        HasNames(parsed) ? await _registry.OpenExistingAsync(parsed, stop) : null;
+
+    /// <summary>Reads the snapshots of the folders and of the registered instances.</summary>
+    public async Task<SystemSnapshots> ReadAsync(ParseResult parsed, MonitoringConnection? connection)
+    {
+        var sources = GetSources(parsed).ToLookup(IsFolder);
+        var names = connection is null ? [] : await ExpandAsync(sources[false], connection);
+        CommonOptions.Require(names.Count + sources[true].Count() <= InstanceReferences.MaxReferences,
+            $"--from takes at most {InstanceReferences.MaxReferences} instances and folders");
+
+        var snapshots = new SystemSnapshots(parsed.GetCatalog());
+        foreach (var folder in sources[true])
+        {
+            CommonOptions.Require(Directory.Exists(folder) && SnapshotFiles.IsImport(folder),
+                $"--from: {folder} is not the folder of an import; register other data with 'instance push'");
+            snapshots.AddImport(folder);
+        }
+
+        foreach (var name in names)
+        {
+            await snapshots.AddRegisteredAsync(connection!.Registry, name, connection.Caller);
+        }
+
+        return snapshots;
+    }
+
+    private static bool IsFolder(string source) => source.AsSpan().ContainsAny('/', '\\');
+
+    /// <summary>Replaces each pattern by the names that it matches.</summary>
+    private static async Task<List<string>> ExpandAsync(IEnumerable<string> patterns, MonitoringConnection connection)
+    {
+        var known = await connection.Registry.ListInstancesAsync(connection.Caller);
+        var names = new List<string>();
+        foreach (var pattern in patterns)
+        {
+            // Only a name with OWNER: can resolve to an instance of another user.
+            var hasOwner = pattern.Contains(':', StringComparison.Ordinal);
+            var matches = known.Select(status => hasOwner ? status.Id : status.Name)
+                .Where(name => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false)).ToList();
+            CommonOptions.Require(matches.Count > 0, $"--from: no registered instance matches '{pattern}'; "
+                + $"'instance list' shows the names, and a folder is written as ./{pattern}");
+            names.AddRange(matches);
+        }
+
+        return [.. names.Distinct()];
+    }
+
+    private string[] GetSources(ParseResult parsed) => parsed.GetValue(_from) ?? [];
+
+    private bool HasNames(ParseResult parsed) => !GetSources(parsed).All(IsFolder);
+}

@@ -1,0 +1,84 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reserves;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Reporting.Starters;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>The amounts that an instance has at stake in each of its assets.</summary>
+internal static class AssetStakes
+{
+    /// <exception cref="GridException">INVALID: a lender with a book states an asset.</exception>
+    public static AssetStake[] Compute(InstanceSpec instance, SnapshotContent content, InstanceAnswers answers)
+    {
+        if (SystemMember.FindBook(instance) is { } book)
+        {
+            SnapshotRules.Require(content.Asset is null, "the book lists the assets of a lender; leave out --asset");
+            return FromBook(book);
+        }
+
+        if (content.Asset is not { } asset)
+        {
+            return [];
+        }
+
+        if (answers.Security is { } security)
+        {
+            return [new AssetStake(asset, BridgeAnswers.FindHeld(instance), security.ValueAtRisk) { OpenCredit = 0 }];
+        }
+
+        if (SnapshotRules.GetCategory(instance.Kind) != InstanceCategory.Venue)
+        {
+            return [new AssetStake(asset, Held: null, Loss: null)];
+        }
+
+        var offered = answers.Depth is null ? null : VenueAnswers.Drain(instance, isSale: false);
+        var bid = answers.Depth is null ? null : VenueAnswers.Drain(instance, isSale: true);
+        var traded = new AssetStake(asset, offered, bid) { OpenCredit = 0 };
+        return content.QuoteAsset is { } quote ? [traded, new(quote, bid, offered) { OpenCredit = 0 }] : [traded];
+    }
+
+    private static AssetStake[] FromBook(PositionBook book)
+    {
+        var losses = ComputeLosses(book);
+        var reserves = BookReserves.Get(book);
+        AssetStake Create(Reserve reserve)
+        {
+            var credit = ReserveFigure.OpenCredit.Compute(reserves, reserve);
+            return new AssetStake(reserve.Asset.Name, reserve.Supplied * reserve.Asset.Price, losses[reserve.Index])
+            {
+                OpenCredit = credit < double.PositiveInfinity ? credit : null,
+                Factor = reserve.Asset.Factor,
+            };
+        }
+
+        return [.. reserves.All.Select(Create)];
+    }
+
+    /// <summary>Returns the further debt above collateral if one asset is worthless, for each asset.</summary>
+    private static double[] ComputeLosses(PositionBook book)
+    {
+        var prices = book.GetPrices();
+        double GetShortfall(BookAccount account)
+        {
+            var value = book.Evaluate(account, prices);
+            return Math.Max(value.Debt - value.Pledged, 0);
+        }
+
+        var losses = new double[prices.Length];
+        foreach (var account in book.Accounts)
+        {
+            var before = GetShortfall(account);
+            foreach (var asset in account.Holdings.Select(holding => holding.Asset).Distinct())
+            {
+                prices[asset] = 0;
+                losses[asset] += Math.Max(GetShortfall(account) - before, 0);
+                prices[asset] = book.Assets[asset].Price;
+            }
+        }
+
+        return losses;
+    }
+}

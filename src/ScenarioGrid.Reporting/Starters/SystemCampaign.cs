@@ -1,0 +1,301 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Diagnostics;
+using static ScenarioGrid.Reporting.Starters.StarterYaml;
+
+namespace ScenarioGrid.Reporting.Starters;
+
+/// <summary>The writer of a first campaign for a <see cref="CoupledSystem"/>.</summary>
+/// <remarks>Each asset has one market. On each chain it has one oracle and one router, which all lenders share.
+/// </remarks>
+public sealed class SystemCampaign
+{
+    /// <summary>The included file that defines the members which are not registered.</summary>
+    public const string InstancesFile = "system.yaml";
+
+    private readonly CoupledSystem _system;
+    private readonly StarterFactor[] _factors;
+    private readonly StarterQuestion _question;
+    private readonly SystemTheft[] _thefts;
+    private readonly string[] _chains;
+
+    private SystemCampaign(CoupledSystem system, StarterFactor[] factors, StarterQuestion question)
+    {
+        _system = system;
+        _factors = factors;
+        _chains = [.. system.Members.Select(member => member.Chain).Distinct().Order(StringComparer.Ordinal)];
+        _thefts = [.. system.Bridges.Select(CreateTheft)];
+
+        // An oracle that ignores the market lets stolen tokens borrow most.
+        var oracles = question.Oracles.ToDictionary();
+        Array.ForEach(_thefts, theft => oracles.TryAdd(theft.Token.Name, new StarterOracle(OracleType.ExchangeRate)));
+        _question = question with { Oracles = oracles };
+    }
+
+    /// <summary>Returns the text of the campaign, or null after adding a sentence for each error.</summary>
+    /// <param name="system">The instances.</param>
+    /// <param name="question">The depths and the oracles that the user gives.</param>
+    /// <param name="markets">The path of a file of markets and its name in the campaign, or null.</param>
+    /// <param name="errors">The collector of errors.</param>
+    /// <exception cref="IOException">The file of markets cannot be read.</exception>
+    public static string? Create(
+        CoupledSystem system, StarterQuestion question, (string Path, string Name)? markets, List<string> errors)
+    {
+        var problems = new DiagnosticBag();
+        var fitted = markets is { } file ? StarterCampaign.ReadMarkets(file.Path, file.Name, problems) : [];
+        var factors = system.Assets.FindFactors(system.Lenders, fitted, problems);
+        var campaign = new SystemCampaign(system, factors, question);
+        errors.AddRange(problems.Sorted().Select(problem => problem.Message));
+        errors.AddRange(factors.Select(factor => StarterCampaign.CheckOracle(factor, question)).OfType<string>());
+        errors.AddRange([.. system.CheckDepths(question.Depths), .. campaign.FindObstacles()]);
+        return errors.Count == 0 ? campaign.Format(markets?.Name) : null;
+    }
+
+    private static string FormatLimit(SystemLender lender)
+    {
+        var limit = new BookExposure(lender.Member.Book!, largestAccounts: 0).DefaultLimit;
+        var realised = lender.Member.GetValue("initialBadDebt");
+        var text = realised > 0 ? ExactDollars(Math.Ceiling(realised + limit)) : Dollars(limit);
+        return $"  - {lender.Member.Name}.badDebt.p99 < {text}";
+    }
+
+    private IEnumerable<string> FindObstacles()
+    {
+        foreach (var theft in _thefts.Where(theft => theft.Token.FittedMarket is not null))
+        {
+            yield return $"the price of {theft.Token.Name} must follow its backing by {theft.Bridge.Name}; remove it "
+                + "from the file of markets";
+        }
+
+        foreach (var lender in _system.Lenders.Where(lender => lender.Slots.Length > 1).Select(l => l.Member)
+            .Where(lender => !lender.Instance.Kind.AcceptsFactorPricing))
+        {
+            yield return $"{lender.Name} can have one moving price, but its assets need several; leave it out";
+        }
+
+        var taken = _factors.Select(factor => factor.Market).Concat(_chains);
+        foreach (var name in _system.Members.Select(member => member.Name).Intersect(taken))
+        {
+            yield return $"{name} is also the name of a market or a chain; give the instance another name";
+        }
+    }
+
+    private StarterFactor GetFactor(string market) => _factors.First(factor => factor.Name == market);
+
+    private SystemTheft CreateTheft(SystemMember bridge)
+    {
+        var market = _system.GetMarket(bridge);
+        return new SystemTheft(bridge, GetFactor(market), [.. _system.Lenders.Where(lender => lender.Uses(market))]);
+    }
+
+    private IEnumerable<SystemLender> GetLenders(string chain) => _system.Lenders.Where(l => l.Member.Chain == chain);
+
+    private bool IsSold(StarterFactor factor, string chain) => GetLenders(chain).Any(l => l.Uses(factor.Name));
+
+    private bool NeedsFeed(StarterFactor factor, string chain)
+    {
+        var ratePriced = _factors.Where(other => other.PegTarget?.Name == factor.Name)
+            .Where(other => _question.Oracles.GetValueOrDefault(other.Name).Type == OracleType.ExchangeRate);
+        return IsSold(factor, chain) || ratePriced.Any(other => NeedsFeed(other, chain));
+    }
+
+    /// <summary>Returns the names of a factor's venues on a chain. One is assumed if lenders have none.</summary>
+    private List<string> GetVenues(StarterFactor factor, string chain)
+    {
+        var venues = _system.FindVenues(factor.Name, chain).ConvertAll(venue => venue.Name);
+        return venues.Count == 0 && IsSold(factor, chain) ? [FactorInstances.GetName("venue", factor, chain)] : venues;
+    }
+
+    private IEnumerable<string> GetVenues(StarterFactor factor) => _chains.SelectMany(c => GetVenues(factor, c));
+
+    private string Format(string? markets)
+    {
+        var shocks = Array.ConvertAll(_factors, ChooseShock);
+        var bridges = _thefts.SelectMany(theft => theft.FormatInstances(GetVenues(theft.Token)));
+        var instances = FormatMarkets().Concat(_chains.SelectMany(FormatChain)).Concat(bridges);
+
+        List<string> lines = [FormatHeader(markets), .. instances.Select(line => $"    {line}".TrimEnd())];
+        lines.AddRange([.. StarterCampaign.FormatCorrelations(_factors), "  stress:  # ASSUMED"]);
+        lines.AddRange(_thefts.SelectMany(theft => theft.FormatStress()));
+        lines.AddRange(shocks.Select(shock => shock.Format()));
+        lines.AddRange(_factors.SelectMany(f => GetVenues(f)).Select(v => StarterShock.FormatFlight(v, v)));
+        lines.AddRange([StarterCampaign.UncertaintiesHeading, "  cases:"]);
+        lines.AddRange(ListCases(shocks).Select(settings => $"    - {{{settings}}}"));
+        lines.AddRange([.. FormatQuestion(), .. ListOmissions().Select(text => $"# NOT TESTED: {text}"), ""]);
+        return string.Join('\n', lines).ReplaceLineEndings("\n");
+    }
+
+    private string FormatHeader(string? markets)
+    {
+        var own = _system.Members.Any(member => member.RegisteredName is null) ? InstancesFile : null;
+        var files = string.Join(", ", new[] { own, markets }.OfType<string>().Select(Quote));
+        var theft = string.Concat(_thefts.Select(theft => $"a theft from {theft.Bridge.Name} and "));
+        return $"""
+            # yaml-language-server: $schema=./scenariogrid.schema.json
+            # Replace every value that is marked ASSUMED.
+            version: 1
+            campaign: my-system
+            draft: true  # Delete this line when the values are your own.
+            description: Do the lenders get through {theft}large price moves while they share their venues?
+            {(files.Length > 0 ? $"include: [{files}]\n" : "")}seed: 1
+            paths: 384
+            scenario:
+              horizon: 24h
+              tick: 6m
+              instances:
+            """;
+    }
+
+    private IEnumerable<string> FormatMarkets()
+    {
+        var markets = _factors.SelectMany(factor => new FactorInstances(factor, _question, imported: null)
+            .FormatMarket(Array.Find(_thefts, theft => theft.Token == factor)?.FormatBacking() ?? []));
+        return _system.Markets.Contains("ETH")
+            ? markets
+            : markets.Append("gas-token: {kind: gbm-market, spot: 3000 USD}  # ASSUMED");
+    }
+
+    private IEnumerable<string> FormatChain(string chain)
+    {
+        var gas = _system.Markets.Contains("ETH") ? Quote(GetFactor("ETH").Market) : "gas-token";
+        return
+        [
+            "", $"{chain}: {{kind: proof-of-stake-chain, market: {gas}}}  # ASSUMED: Ethereum's blocks and gas prices",
+            .. _factors.SelectMany(factor => FormatFactor(factor, chain)), .. GetLenders(chain).Select(FormatLender),
+        ];
+    }
+
+    private IEnumerable<string> FormatFactor(StarterFactor factor, string chain)
+    {
+        // A guessed depth depends on the holdings on this chain alone.
+        var held = GetLenders(chain).SelectMany(lender => lender.Priced).Where(t => t.Asset.Factor == factor.Name);
+        var local = factor with { Assets = [.. held.OrderByDescending(total => total.Supplied + total.Borrowed)] };
+        var instances = new FactorInstances(local, _question, imported: null) { Chain = chain };
+        if (NeedsFeed(factor, chain))
+        {
+            yield return $"{FactorInstances.GetName("feed", factor, chain)}: {instances.FormatOracle()}";
+        }
+
+        var venues = _system.FindVenues(factor.Name, chain);
+        foreach (var venue in venues)
+        {
+            yield return FormatVenue(venue, factor);
+        }
+
+        if (IsSold(factor, chain))
+        {
+            var names = string.Join(", ", GetVenues(factor, chain));
+            if (venues.Count == 0)
+            {
+                yield return $"{names}: {instances.FormatVenue()}";
+            }
+
+            yield return $"{FactorInstances.GetName("router", factor, chain)}: "
+                + $"{{kind: optimal-router, chain: {chain}, venues: [{names}]}}";
+        }
+    }
+
+    private string FormatVenue(SystemMember venue, StarterFactor factor)
+    {
+        var market = $"market: {Quote(factor.Market)}";
+        var quote = venue.QuoteAsset is { } symbol ? _system.Assets.GetMarket(symbol) : null;
+        if (Array.Find(_factors, other => other.Name == quote) is not { } paid)
+        {
+            return venue.Format(market);
+        }
+
+        return venue.HasSlot("quoteMarket")
+            ? venue.Format(market, $"quoteMarket: {Quote(paid.Market)}")
+            : $"{venue.Format(market)}  # ASSUMED: its {venue.QuoteAsset} keeps its dollar value";
+    }
+
+    private string FormatLender(SystemLender lender)
+    {
+        const string Break = "\n      ";
+        var member = lender.Member;
+        var hasFactors = member.Instance.Kind.AcceptsFactorPricing;
+        string Name(string role, string market) => FactorInstances.GetName(role, GetFactor(market), member.Chain);
+        string Connect(string key, string role) => hasFactors
+            ? $"{key}s: {FlowMap(lender.Slots.Select(slot => $"{Quote(slot.Key)}: {Name(role, slot.Market)}"))}"
+            : $"{key}: {Name(role, lender.Slots[0].Market)}";
+
+        var pledged = hasFactors && lender.Bridged is [var asset, ..] ? $"attackAsset: {Quote(asset.Name)}" : null;
+        var policy = member.Instance.WrittenParameters.Contains("policy") ? null : "policy: passive";
+        return member.Format(policy, pledged, Break + Connect("oracle", "feed"), Break + Connect("router", "router"))
+            .Replace(" " + Break, Break, StringComparison.Ordinal);
+    }
+
+    /// <summary>Returns the move that harms the largest holder. The opposite move may harm another lender.</summary>
+    private StarterShock ChooseShock(StarterFactor factor)
+    {
+        var moving = Array.FindAll(_factors, other => other == factor || other.Underlying?.Name == factor.Name);
+        var holders = _system.Lenders.Where(lender => moving.Any(other => lender.Uses(other.Name)))
+            .OrderByDescending(lender => moving.Sum(other => lender.GetValue(other.Name)));
+        var shocks = holders.Select(lender => StarterShock.Choose(lender.Book, factor, _factors)).ToList();
+        var isOppositeHarmful = shocks.Exists(shock => shock.IsOppositeHarmful || shock.Size != shocks[0].Size);
+        return shocks[0] with { IsOppositeHarmful = isOppositeHarmful };
+    }
+
+    private IEnumerable<string> ListCases(StarterShock[] shocks)
+    {
+        // Each can hide the other: a crash shrinks the thief's debt, and a theft shrinks debt in the stolen token.
+        if (_thefts.Length > 0)
+        {
+            yield return string.Join(", ", shocks.Select(shock => $"{shock.Name}.size: 0 %"));
+            yield return string.Join(", ", _thefts.Select(theft => $"{theft.Breach}.severity: 0"));
+        }
+
+        foreach (var shock in shocks.Where(shock => shock.IsOppositeHarmful))
+        {
+            yield return $"{shock.Name}.size: {shock.OppositeSize} %{StarterCampaign.FormatUnmoved(shocks, shock)}";
+        }
+
+        foreach (var shock in shocks.Where(shock => shock.Factor.IsPegged && IgnoresMarket(shock.Factor)))
+        {
+            yield return $"{shock.Name}.size: -{StarterCampaign.FailedPegDiscount} %";
+        }
+
+        var draws = _system.Lenders.Select(lender => $"{lender.Member.Name}.largestBorrowerDraw: 100 %, ");
+        yield return $"{string.Concat(draws)}judgedBy: median";
+    }
+
+    /// <summary>Returns true if the oracle of a token that is not stolen can stay above its market.</summary>
+    private bool IgnoresMarket(StarterFactor factor) => _system.FindBridge(factor.Name) is null
+        && _question.Oracles.GetValueOrDefault(factor.Name).Type != OracleType.Market;
+
+    private IEnumerable<string> FormatQuestion()
+    {
+        var losses = string.Join(" + ", _system.Lenders.Select(lender => $"{lender.Member.Name}.badDebt"));
+        var others = _thefts.Select(theft => theft.Thief).Select(thief =>
+            $"  {thief}-venues: {{report: {thief}.liquidityLoss.mean}}\n"
+            + $"  {thief}-holders: {{report: {thief}.holderLoss.mean}}");
+        return
+        [
+            "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es99", .. others,
+            "limits:  # ASSUMED: 1 % of each lender's debt, plus its present losses",
+            .. _system.Lenders.Select(FormatLimit),
+        ];
+    }
+
+    private IEnumerable<string> ListOmissions()
+    {
+        foreach (var factor in _factors.Where(IgnoresMarket))
+        {
+            yield return $"borrowing against {factor.Name} at a stale price; see the attack stale-price-borrow.";
+        }
+
+        foreach (var lender in _system.Lenders)
+        {
+            foreach (var asset in lender.Bridged.Skip(1))
+            {
+                yield return $"stolen tokens that are pledged as {Quote(asset.Name)} at {lender.Member.Name}.";
+            }
+
+            var similar = lender.Book.Assets.Except(lender.Bridged).Where(asset =>
+                _thefts.Any(theft => asset.Name.Contains(theft.Token.Name, StringComparison.OrdinalIgnoreCase)));
+            foreach (var asset in similar)
+            {
+                yield return $"that {Quote(asset.Name)} at {lender.Member.Name} is a claim on the stolen token.";
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Reporting.Starters;
+
+/// <summary>A lender, a venue or a bridge of a <see cref="CoupledSystem"/>.</summary>
+/// <param name="Name">Its name in the campaign.</param>
+/// <param name="Chain">The name of its chain.</param>
+/// <param name="Instance">Its kind, parameters and data.</param>
+public sealed record SystemMember(string Name, string Chain, InstanceSpec Instance)
+{
+    /// <summary>Its name in the registry, or null if <see cref="SystemCampaign.InstancesFile"/> defines it.</summary>
+    public string? RegisteredName { get; init; }
+
+    /// <summary>The symbol that a venue trades or a bridge backs, or null.</summary>
+    public string? Asset { get; init; }
+
+    /// <summary>The symbol that sellers receive at a venue, or null for dollars.</summary>
+    public string? QuoteAsset { get; init; }
+
+    /// <summary>The known addresses of its tokens, by symbol.</summary>
+    public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>();
+
+    internal PositionBook? Book { get; } = FindBook(Instance);
+
+    internal bool IsVenue => Instance.Kind.Family == Family.Venues;
+
+    /// <summary>True for a bridge that locks an asset and mints claims on it.</summary>
+    public bool IsBridge => Instance.Kind.Family == Family.Bridges && Instance.Kind.IndexOf("tvl") >= 0;
+
+    /// <summary>Returns the full book of a lender under the terms that it sets, or null if it has none.</summary>
+    public static PositionBook? FindBook(InstanceSpec instance) =>
+        instance.Kind.GetBook(instance.Values) ?? instance.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Unmerge();
+
+    internal bool HasSlot(string name) => Instance.Kind.Slots.Any(slot => slot.Name == name);
+
+    /// <summary>Returns the value of a parameter, or 0 if the kind has none of that name.</summary>
+    internal double GetValue(string name) =>
+        Instance.Kind.IndexOf(name) is >= 0 and var index ? Instance.Values[index] : 0;
+
+    /// <summary>Returns its line in a campaign, with entries of the form "key: value". Null entries are left out.
+    /// </summary>
+    internal string Format(params IEnumerable<string?> entries)
+    {
+        var source = RegisteredName is null ? null : $"from: {StarterYaml.Quote(RegisteredName)}";
+        string?[] all = [source, $"chain: {Chain}", .. entries];
+        return $"{Name}: {StarterYaml.FlowMap(all.OfType<string>())}";
+    }
+}

@@ -1,0 +1,67 @@
+using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Reporting.Starters.StarterYaml;
+
+namespace ScenarioGrid.Reporting.Starters;
+
+/// <summary>The theft of a bridge's token in a <see cref="SystemCampaign"/>.</summary>
+/// <remarks>The theft is assumed to happen, so the campaign tests its consequences and not its probability.</remarks>
+/// <param name="Bridge">The bridge.</param>
+/// <param name="Token">The factor of its token.</param>
+/// <param name="Lenders">The lenders that list the token.</param>
+internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, SystemLender[] Lenders)
+{
+    /// <summary>The name of the stress entry that gives the attacker control.</summary>
+    public string Breach => $"{Bridge.Name}-breach";
+
+    /// <summary>The name of the stress entry that sells and pledges the tokens.</summary>
+    public string Thief => $"{Bridge.Name}-thief";
+
+    private string Router => $"router-{Token.Prefix}";
+
+    private bool HasKeys => Bridge.Instance.Kind.FindPort("compromiseRate") is not null;
+
+    /// <summary>Returns the settings that tie the token's market to the bridge.</summary>
+    /// <remarks>The supply is the smallest that the data allows.</remarks>
+    public string[] FormatBacking()
+    {
+        var locked = Bridge.GetValue("tvl");
+        var deposits = Lenders.Sum(l => l.Bridged.Sum(a => BookReserves.Get(l.Book)[a.Name].Supplied * a.Price));
+        var supply = FormattableString.Invariant($"{Math.Ceiling(Math.Max(locked, deposits) / Token.Price)}");
+        return [$"bridge: {Bridge.Name}", $"supply: {supply} tokens", "bridgedShare: 100 %", "pegReversion: 20k /yr"];
+    }
+
+    public IEnumerable<string> FormatInstances(IEnumerable<string> venues)
+    {
+        var market = Token.PegTarget is { } locked ? $"market: {Quote(locked.Market)}" : null;
+        string? Unless(string key, string value) =>
+            Bridge.Instance.WrittenParameters.Contains(key) ? null : $"{key}: {value}";
+
+        yield return "";
+        yield return $"# ASSUMED: all {Token.Name} is a claim on this bridge, and soon trades at its known backing.";
+        if (HasKeys)
+        {
+            yield return Bridge.Format(market, Unless("launchRate", "1M /yr"), Unless("theftCost", "0 USD"));
+        }
+        else
+        {
+            yield return $"{Bridge.Name}-nodes: {{kind: shared-host}}";
+            yield return Bridge.Format(market, $"host: {Bridge.Name}-nodes");
+        }
+
+        yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the thief";
+    }
+
+    public IEnumerable<string> FormatStress()
+    {
+        var cause = HasKeys
+            ? $"attack: bridge-key-compromise, target: {Bridge.Name},\n"
+                + "       addedBreachRate: 100k /yr, rational: false"
+            : $"shock: host-takeover, host: {Bridge.Name}-nodes";
+        yield return "    # The breach is certain, so the limits test its consequences. No guardian freezes a lender.";
+        yield return $"    - {{at: 1h, name: {Breach}, {cause}, for: 1h}}";
+        yield return $"    - {{at: 1h, name: {Thief}, attack: stolen-funds-sale, target: {Bridge.Name}, "
+            + $"market: {Token.Market},";
+        var lenders = string.Join(", ", Lenders.Select(lender => lender.Member.Name));
+        yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{lenders}]}}";
+    }
+}

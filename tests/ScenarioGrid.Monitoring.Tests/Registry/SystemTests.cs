@@ -1,0 +1,236 @@
+using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Monitoring.Monitors;
+using static ScenarioGrid.Monitoring.Tests.Registry.TestSnapshots;
+
+namespace ScenarioGrid.Monitoring.Tests.Registry;
+
+/// <summary>Tests registered instances as one system, on three silos.</summary>
+[Trait("Length", "Long")]
+public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemTests.Silos>
+{
+    private const string TightLimit = "token-bucket, bucketCapacity: 10k USD, bucketRate: 0.1 USD/s";
+
+    private readonly TestSystem _system = new(silos.Cluster);
+
+    private IRegistryService Registry => silos.Cluster.Registry;
+
+    [Fact]
+    public async Task One_query_gives_the_exposure_of_every_instance_to_a_bridge()
+    {
+        await _system.AddAllAsync();
+        await _system.AddPoolAsync("silent", chain: null, asset: null);
+        await silos.Cluster.DeactivateAllAsync();
+
+        var exposure = await Registry.GetExposureAsync("kelp", _system.Owner);
+
+        var stakes = exposure.Exposed.ToDictionary(row => row.Instance.Name, row => row.Stake);
+        Assert.Equal(["kelp", "aero", "curve", "uni", "aave", "moon", "spark"], stakes.Keys);
+        Assert.Equal(new AssetStake("wrsETH", 20e6, 4e6) { OpenCredit = 7.5e6, Factor = "ETH" }, stakes["moon"]);
+        Assert.Equal(100e6, stakes["kelp"].Loss!.Value, tolerance: 1);
+        Assert.Equal(["silent"], exposure.Unknown);
+        var bySymbol = await Registry.GetExposureAsync("RSETH", _system.Owner);
+        Assert.Equal(stakes.Values, bySymbol.Exposed.Select(row => row.Stake));
+        await AssertFailsAsync(GridErrorCode.UnknownInstance, () => Registry.GetExposureAsync("rsEHT", _system.Owner));
+    }
+
+    [Theory]
+    [InlineData("constant-product-venue")]
+    [InlineData("stableswap-venue")]
+    [InlineData("concentrated-liquidity-venue")]
+    public async Task A_pool_can_lose_its_other_side_to_either_of_its_assets(string kind)
+    {
+        var pool = _system.Describe($"kind: {kind}, liquidity: 40M USD", "base", "rsETH");
+        await _system.PushAsync("pool", pool with { QuoteAsset = "WETH" });
+
+        foreach (var asset in new[] { "rsETH", "ETH" })
+        {
+            var row = Assert.Single((await Registry.GetExposureAsync(asset, _system.Owner)).Exposed);
+            Assert.InRange(row.Stake.Loss!.Value, 19e6, 21e6);
+        }
+    }
+
+    [Fact]
+    public async Task Only_an_operator_who_names_the_owner_sees_the_exposure_of_another_user()
+    {
+        await _system.AddBridgeAsync("kelp");
+        var id = $"{_system.Owner.Name}:rsETH";
+
+        await AssertFailsAsync(GridErrorCode.UnknownInstance, () => Registry.GetExposureAsync(id, CreateUser()));
+        await AssertFailsAsync(GridErrorCode.UnknownInstance, () => Registry.GetExposureAsync("rsETH", Caller.Local));
+        Assert.Single((await Registry.GetExposureAsync(id, Caller.Local)).Exposed);
+    }
+
+    [Fact]
+    public async Task An_instance_keeps_its_chain_and_its_asset()
+    {
+        await _system.AddPoolAsync("pool", chain: null, asset: null);
+        await _system.AddPoolAsync("pool", "base", "rsETH");
+        await _system.PushAsync("pool", _system.Describe("kind: constant-product-venue", chain: null, asset: null));
+
+        var row = Assert.Single((await Registry.GetExposureAsync("rsETH", _system.Owner)).Exposed);
+        Assert.Equal(("base", 3), (row.Instance.Chain, row.Instance.Latest!.Version));
+        await AssertFailsAsync(GridErrorCode.Conflict, () => _system.AddPoolAsync("pool", "linea", "rsETH"));
+        await AssertFailsAsync(GridErrorCode.Conflict, () => _system.AddPoolAsync("pool", "base", "ezETH"));
+        await AssertFailsAsync(GridErrorCode.Invalid, () => _system.AddPoolAsync("other", "a: b", "rsETH"));
+    }
+
+    [Fact]
+    public async Task Lenders_on_one_chain_share_a_router_and_the_thief_reaches_all_chains()
+    {
+        await _system.AddAllAsync();
+
+        var campaign = await _system.BindAsync(await _system.WriteAsync());
+
+        IReadOnlyList<string> Get(string name, string slot) =>
+            campaign.Instances.First(i => i.Name == name).Slots[slot];
+        Assert.Equal(Get("aave", "routers.rsETH"), Get("spark", "routers.rsETH"));
+        Assert.Equal(["curve", "uni"], Get(Get("aave", "routers.rsETH")[0], "venues"));
+        Assert.Equal(["aero"], Get(Get("moon", "routers.wrsETH")[0], "venues"));
+        Assert.Equal(["aero", "curve", "uni"], Get(Get("kelp-thief", "venue")[0], "venues"));
+        Assert.Equal(["aave", "moon", "spark"], Get("kelp-thief", "lenders"));
+        Assert.Equal(Get("aero", "market"), Get("curve", "market"));
+    }
+
+    [Theory]
+    [InlineData("price", "aave")]
+    [InlineData("address", "curve")]
+    [InlineData("symbol", "aave")]
+    [InlineData("venue's chain", "aave")]
+    [InlineData("lender's chain", "aero")]
+    [InlineData("same token", "kelp")]
+    [InlineData("second token", "kelp")]
+    [InlineData("default limit", "dailyLimit")]
+    [InlineData("no chain", "--chain")]
+    [InlineData("no asset", "--asset")]
+    public async Task An_unmatched_or_ambiguous_asset_is_an_error_that_names_both_sides(string fault, string other)
+    {
+        await _system.AddAllAsync();
+        var pool = _system.Describe("kind: constant-product-venue", "ethereum", "rsETH");
+        await _system.PushAsync("curve", pool with { Addresses = new() { ["rsETH"] = "0xaa" } });
+        var faults = new Dictionary<string, Func<Task>>();
+        faults["price"] = () => _system.AddLenderAsync("odd", "ethereum", price: 3000);
+        faults["address"] = () => _system.PushAsync("odd", pool with { Addresses = new() { ["rsETH"] = "0xbb" } });
+        faults["symbol"] = () => _system.AddPoolAsync("odd", "ethereum", "rsEHT");
+        faults["venue's chain"] = () => _system.AddPoolAsync("odd", "mainnet", "WETH");
+        faults["lender's chain"] = () => _system.AddLenderAsync("odd", "linea");
+        faults["same token"] = () => _system.AddBridgeAsync("odd");
+        faults["second token"] = () => _system.AddBridgeAsync("odd", "USDC");
+        faults["default limit"] = () => _system.AddBridgeAsync("odd", limit: "governor");
+        faults["no chain"] = () => _system.AddPoolAsync("odd", chain: null, "rsETH");
+        faults["no asset"] = () => _system.AddPoolAsync("odd", "base", asset: null);
+        await faults[fault]();
+
+        Assert.Null(await _system.WriteAsync());
+        Assert.Contains(_system.Errors, error => error.Contains("odd") && error.Contains(other));
+    }
+
+    [Theory]
+    [InlineData("multisig", "rsETH", 2400, "ETH")]
+    [InlineData("multisig", "MKR", 900, "MKR")]
+    [InlineData("optimistic", "rsETH", 2000, "ETH")]
+    public async Task A_thief_borrows_the_open_credit_that_the_query_shows(
+        string bridge, string token, int price, string follows)
+    {
+        await _system.AddLenderAsync("aave", "ethereum", token, price, follows);
+        await _system.AddPoolAsync("pool", "ethereum", token);
+        await _system.AddPoolAsync("ether", "ethereum", "WETH");
+        await _system.AddBridgeAsync("kelp", token, type: bridge);
+        var exposure = await Registry.GetExposureAsync("kelp", _system.Owner);
+        var credit = exposure.Exposed.Sum(row => row.Stake.OpenCredit!.Value);
+
+        var campaign = await _system.BindAsync(await _system.WriteAsync(), "paths=16", "uncertainties={}");
+
+        Assert.InRange(GetMean(campaign, "aave.attackBorrowed"), 0.9 * credit, 1.1 * credit);
+    }
+
+    [Fact]
+    public async Task A_lender_that_lists_the_bridged_token_later_makes_the_campaign_a_draft()
+    {
+        await _system.AddAllAsync();
+        await _system.AddLenderAsync("late", "ethereum", "cbETH");
+        var text = await _system.WriteAsync();
+        Assert.False((await _system.BindAsync(text)).IsDraft);
+
+        await _system.AddLenderAsync("late", "ethereum");
+
+        Assert.True((await _system.BindAsync(text)).IsDraft);
+    }
+
+    [Fact]
+    public async Task A_monitor_accepts_ten_lenders_and_twenty_five_venues_on_five_chains()
+    {
+        for (var index = 0; index < 25; index++)
+        {
+            var chain = $"chain{index % 5}";
+            await _system.AddPoolAsync($"pool{index}", chain, index < 20 ? "rsETH" : "WETH");
+            await _system.AddLenderAsync($"lender{index % 10}", chain);
+        }
+
+        await _system.AddBridgeAsync("kelp");
+        var campaigns = new MonitorCampaigns(Registry, MonitoringCluster.Catalog);
+
+        var (_, inputs) = await campaigns.BindAsync((await _system.WriteAsync())!, TableSet.Empty, [], _system.Owner);
+
+        Assert.Equal(36, inputs.Length);
+    }
+
+    [Fact]
+    public async Task A_registered_system_passes_until_its_bridge_drops_the_outflow_limit()
+    {
+        var owner = _system.Owner;
+        var campaigns = silos.Cluster.Campaigns;
+        var monitors = silos.Cluster.Services.GetRequiredService<IMonitorService>();
+        await _system.AddAllAsync(TightLimit);
+
+        // A lower quantile needs fewer paths.
+        var text = (await _system.WriteAsync())!.Replace(".p99", ".p50").Replace("paths: 384", "paths: 16");
+        var submission = await CampaignResolver.ResolveAsync(
+            new CampaignSubmission(text, 16), Registry, campaigns, MonitoringCluster.Catalog, owner);
+        var id = (await campaigns.SubmitAsync(submission, owner)).Campaign;
+        var run = await WaitAsync(() => campaigns.GetStatusAsync(id, owner), status => status.HasEnded);
+        Assert.Equal(RunStatus.Pass, run.Status);
+
+        await monitors.AddAsync(new MonitorDefinition("system", text), owner);
+        await _system.AddBridgeAsync("kelp", limit: "none");
+        var monitor = await WaitAsync(() => monitors.GetStatusAsync("system", owner),
+            status => status.State is not (MonitorState.Pending or MonitorState.Pass));
+
+        Assert.Equal(MonitorState.Fail, monitor.State);
+        Assert.All(await Registry.ListInstancesAsync(owner), instance => Assert.Equal(["system"], instance.Monitors));
+    }
+
+    private static double GetMean(Campaign campaign, string measure)
+    {
+        var result = CellRunner.Run(new ScenarioPlan(campaign), [0]).Single();
+        var statistics = campaign.Statistics.ToList();
+        return result.At(campaign.IndexOfMeasure(measure), statistics.IndexOf("mean"), statistics.Count).Value;
+    }
+
+    private static async Task<T> WaitAsync<T>(Func<Task<T>> read, Func<T, bool> isDone)
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(10));
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
+        var value = await read();
+        while (!isDone(value) && await poll.WaitForNextTickAsync(deadline.Token))
+        {
+            value = await read();
+        }
+
+        return value;
+    }
+
+    public sealed class Silos : IAsyncLifetime
+    {
+        public MonitoringCluster Cluster { get; private set; } = null!;
+
+        public async Task InitializeAsync() => Cluster = await MonitoringCluster.StartAsync(silos: 3);
+
+        public async Task DisposeAsync() => await Cluster.DisposeAsync();
+    }
+}
