@@ -174,8 +174,8 @@ internal static class InstancePrinter
     private static MemoValue[] CreateRow(InstanceStatus status) =>
     [
         status.Name, status.Owner, FormatCategory(status), status.Kind, status.Chain ?? "-",
-        FormatNumber(status.Latest?.Version), TimeText.FormatAge(status.Latest?.ConfirmedTime), FormatRefresh(status.Refresh),
-        FormatNumber(status.Monitors.Length),
+        FormatNumber(status.Latest?.Version), TimeText.FormatAge(status.Latest?.ConfirmedTime),
+        FormatRefresh(status.Refresh), FormatNumber(status.Monitors.Length),
     ];
 
     private static MemoValue[] CreateMoveRow(DebtAfterMove row) =>

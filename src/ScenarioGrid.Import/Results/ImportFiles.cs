@@ -191,8 +191,15 @@ public static class ImportFiles
 
     private static string FormatProvenance(ImportResult result)
     {
-        var instances = result.Instances.Select(item =>
-            new { item.Name, item.Kind, item.Asset, item.QuoteAsset, item.Addresses, Parameters = item.Parameters.Items });
+        var instances = result.Instances.Select(item => new
+        {
+            item.Name,
+            item.Kind,
+            item.Asset,
+            item.QuoteAsset,
+            item.Addresses,
+            Parameters = item.Parameters.Items,
+        });
         var tables = result.Tables.Select(table => new { File = table.FileName, Columns = table.Columns.Items });
         var hashes = result.Tables.ToDictionary(table => table.FileName, table => ComputeHash(table.Text));
         hashes.Add(Instances, ComputeHash(FormatInstances(result)));

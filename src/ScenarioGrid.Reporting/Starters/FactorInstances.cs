@@ -173,7 +173,8 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         }
 
         var guess = Math.Clamp(DepthShare * Value, MinDepth, MaxDepth);
-        return MajorDepth is { } depth && imported is null or { ChainId: EthereumChainId } && Chain is null or "ethereum"
+        var isOnEthereum = imported is null or { ChainId: EthereumChainId } && Chain is null or "ethereum";
+        return MajorDepth is { } depth && isOnEthereum
             ? $"{{{venue}, depthAt2Percent: {Dollars(depth)}}}  # ASSUMED: {DepthSource}"
             : $"{{{venue}, depthAt2Percent: {Dollars(guess)}}}  # ASSUMED: a guess from the size of the book";
     }
