@@ -168,7 +168,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         for (var index = 0; index < 25; index++)
         {
             var chain = $"chain{index % 5}";
-            await _system.AddPoolAsync($"pool{index}", chain, index < 20 ? "rsETH" : "WETH");
+            await _system.AddPoolAsync($"pool{index}", chain, index < 15 ? "rsETH" : "WETH");
             await _system.AddLenderAsync($"lender{index % 10}", chain);
         }
 
