@@ -10,7 +10,7 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 /// <summary>The amounts that an instance has at stake in each of its assets.</summary>
 internal static class AssetStakes
 {
-    /// <exception cref="GridException">INVALID: a lender with a book states an asset.</exception>
+    /// <exception cref="GridException">INVALID: a lender with a book states an asset, or a bridge no size.</exception>
     public static AssetStake[] Compute(InstanceSpec instance, SnapshotContent content, InstanceAnswers answers)
     {
         if (SystemMember.FindBook(instance) is { } book)
@@ -26,6 +26,7 @@ internal static class AssetStakes
 
         if (answers.Security is { } security)
         {
+            BridgeAnswers.RequireStatedSize(instance);
             return [new AssetStake(asset, BridgeAnswers.FindHeld(instance), security.ValueAtRisk) { OpenCredit = 0 }];
         }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
@@ -53,6 +54,16 @@ internal static class BridgeAnswers
     public static double? FindHeld(InstanceSpec instance) =>
         ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(value => value > 0);
 
+    /// <summary>Checks that no default can make a theft of a bridge's token look small.</summary>
+    /// <exception cref="GridException">INVALID.</exception>
+    public static void RequireStatedSize(InstanceSpec instance)
+    {
+        var unstated = ListUnstatedLimits(instance).Prepend("tvl").Except(instance.WrittenParameters).ToList();
+        SnapshotRules.Require(instance.Kind.IndexOf("tvl") < 0 || unstated.Count == 0,
+            $"the snapshot must set {string.Join(", ", unstated)}, on which the size of a theft depends; write "
+            + "'limit: none' for a bridge without an outflow limit");
+    }
+
     private static string Explain(double? theft, double? value) => (theft, value) switch
     {
         (not null, _) => "The value at risk is the most that a holder of enough keys can take under the outflow "
@@ -85,7 +96,7 @@ internal static class BridgeAnswers
     }
 
     /// <summary>Returns the sizes of the outflow limits that have only their default, and so are no evidence.</summary>
-    public static string[] ListUnstatedLimits(InstanceSpec instance)
+    private static string[] ListUnstatedLimits(InstanceSpec instance)
     {
         string[] sizes = FindLimiter(instance) switch
         {

@@ -95,14 +95,6 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
             _errors.Add($"{name} does not state its chain; push it again with --chain NAME");
         }
 
-        // A default limit that the real bridge lacks would make the theft look small.
-        var unstated = BridgeAnswers.ListUnstatedLimits(instance).Prepend("tvl").Except(instance.WrittenParameters);
-        if (member.IsBridge && string.Join(", ", unstated) is [_, ..] missing)
-        {
-            _errors.Add($"the size of a theft from {name} depends on {missing}; set each in its snapshot, and write "
-                + "'limit: none' for a bridge without an outflow limit");
-        }
-
         _members.Add(member);
         return name;
     }

@@ -67,7 +67,7 @@ public sealed class SystemCampaign
         }
 
         foreach (var lender in _system.Lenders.Where(lender => lender.Slots.Length > 1).Select(l => l.Member)
-            .Where(lender => !lender.Instance.Kind.AcceptsFactorPricing))
+            .Where(lender => !lender.HasFactors))
         {
             yield return $"{lender.Name} can have one moving price, but its assets need several; leave it out";
         }
@@ -136,6 +136,7 @@ public sealed class SystemCampaign
             campaign: my-system
             draft: true  # Delete this line when the values are your own.
             description: Do the lenders get through {theft}large price moves while they share their venues?
+              Borrowers are assumed not to defend their positions, unless a snapshot sets their policy.
             {(files.Length > 0 ? $"include: [{files}]\n" : "")}seed: 1
             paths: 384
             scenario:
@@ -212,7 +213,7 @@ public sealed class SystemCampaign
     {
         const string Break = "\n      ";
         var member = lender.Member;
-        var hasFactors = member.Instance.Kind.AcceptsFactorPricing;
+        var hasFactors = member.HasFactors;
         string Name(string role, string market) => FactorInstances.GetName(role, GetFactor(market), member.Chain);
         string Connect(string key, string role) => hasFactors
             ? $"{key}s: {FlowMap(lender.Slots.Select(slot => $"{Quote(slot.Key)}: {Name(role, slot.Market)}"))}"

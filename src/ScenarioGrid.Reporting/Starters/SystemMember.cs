@@ -24,10 +24,13 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
 
     internal PositionBook? Book { get; } = FindBook(Instance);
 
+    /// <summary>True for a lender that can have an oracle and a router for each price factor.</summary>
+    internal bool HasFactors => Instance.Kind.AcceptsFactorPricing || Book?.Pricing is not null;
+
     internal bool IsVenue => Instance.Kind.Family == Family.Venues;
 
     /// <summary>True for a bridge that locks an asset and mints claims on it.</summary>
-    public bool IsBridge => Instance.Kind.Family == Family.Bridges && Instance.Kind.IndexOf("tvl") >= 0;
+    internal bool IsBridge => Instance.Kind.Family == Family.Bridges && Instance.Kind.IndexOf("tvl") >= 0;
 
     /// <summary>Returns the full book of a lender under the terms that it sets, or null if it has none.</summary>
     public static PositionBook? FindBook(InstanceSpec instance) =>

@@ -81,6 +81,10 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
+    public Task A_bridge_that_backs_an_asset_cannot_rely_on_a_default_limit() =>
+        AssertFailsAsync(GridErrorCode.Invalid, () => _system.AddBridgeAsync("kelp", limit: "governor"));
+
+    [Fact]
     public async Task Lenders_on_one_chain_share_a_router_and_the_thief_reaches_all_chains()
     {
         await _system.AddAllAsync();
@@ -105,7 +109,6 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     [InlineData("lender's chain", "aero")]
     [InlineData("same token", "kelp")]
     [InlineData("second token", "kelp")]
-    [InlineData("default limit", "dailyLimit")]
     [InlineData("no chain", "--chain")]
     [InlineData("no asset", "--asset")]
     public async Task An_unmatched_or_ambiguous_asset_is_an_error_that_names_both_sides(string fault, string other)
@@ -121,7 +124,6 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         faults["lender's chain"] = () => _system.AddLenderAsync("odd", "linea");
         faults["same token"] = () => _system.AddBridgeAsync("odd");
         faults["second token"] = () => _system.AddBridgeAsync("odd", "USDC");
-        faults["default limit"] = () => _system.AddBridgeAsync("odd", limit: "governor");
         faults["no chain"] = () => _system.AddPoolAsync("odd", chain: null, "rsETH");
         faults["no asset"] = () => _system.AddPoolAsync("odd", "base", asset: null);
         await faults[fault]();
@@ -144,9 +146,12 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var exposure = await Registry.GetExposureAsync("kelp", _system.Owner);
         var credit = exposure.Exposed.Sum(row => row.Stake.OpenCredit!.Value);
 
-        var campaign = await _system.BindAsync(await _system.WriteAsync(), "paths=16", "uncertainties={}");
+        var text = await _system.WriteAsync();
+        var campaign = await _system.BindAsync(text, "paths=16", "uncertainties={}");
+        var calm = await _system.BindAsync(text, "paths=16", "uncertainties={}", "kelp-breach.severity=0");
 
         Assert.InRange(GetMean(campaign, "aave.attackBorrowed"), 0.9 * credit, 1.1 * credit);
+        Assert.Equal(0, GetMean(calm, "aave.attackBorrowed"));
     }
 
     [Fact]
@@ -181,12 +186,12 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
-    public async Task A_registered_system_passes_until_its_bridge_drops_the_outflow_limit()
+    public async Task A_registered_system_fails_until_its_bridge_limits_the_outflow()
     {
         var owner = _system.Owner;
         var campaigns = silos.Cluster.Campaigns;
         var monitors = silos.Cluster.Services.GetRequiredService<IMonitorService>();
-        await _system.AddAllAsync(TightLimit);
+        await _system.AddAllAsync();
 
         // A lower quantile needs fewer paths.
         var text = (await _system.WriteAsync())!.Replace(".p99", ".p50").Replace("paths: 384", "paths: 16");
@@ -194,14 +199,16 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
             new CampaignSubmission(text, 16), Registry, campaigns, MonitoringCluster.Catalog, owner);
         var id = (await campaigns.SubmitAsync(submission, owner)).Campaign;
         var run = await WaitAsync(() => campaigns.GetStatusAsync(id, owner), status => status.HasEnded);
-        Assert.Equal(RunStatus.Pass, run.Status);
+        Assert.Equal(RunStatus.Fail, run.Status);
 
         await monitors.AddAsync(new MonitorDefinition("system", text), owner);
-        await _system.AddBridgeAsync("kelp", limit: "none");
-        var monitor = await WaitAsync(() => monitors.GetStatusAsync("system", owner),
-            status => status.State is not (MonitorState.Pending or MonitorState.Pass));
+        Task<MonitorStatus> LeaveAsync(MonitorState state) => WaitAsync(
+            () => monitors.GetStatusAsync("system", owner),
+            status => status.State != state && status.State != MonitorState.Pending);
 
-        Assert.Equal(MonitorState.Fail, monitor.State);
+        Assert.Equal(MonitorState.Fail, (await LeaveAsync(MonitorState.Pending)).State);
+        await _system.AddBridgeAsync("kelp", limit: TightLimit);
+        Assert.Equal(MonitorState.Pass, (await LeaveAsync(MonitorState.Fail)).State);
         Assert.All(await Registry.ListInstancesAsync(owner), instance => Assert.Equal(["system"], instance.Monitors));
     }
 

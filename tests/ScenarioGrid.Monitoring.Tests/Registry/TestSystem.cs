@@ -20,7 +20,7 @@ internal sealed class TestSystem(MonitoringCluster cluster)
     private IRegistryService Registry => cluster.Registry;
 
     /// <summary>Registers three lenders of rsETH on two chains, their venues and a bridge.</summary>
-    public async Task AddAllAsync(string limit = "none")
+    public async Task AddAllAsync()
     {
         await AddLenderAsync("aave", "ethereum");
         await AddLenderAsync("spark", "ethereum");
@@ -30,7 +30,7 @@ internal sealed class TestSystem(MonitoringCluster cluster)
         await AddPoolAsync("aero", "base", "wrsETH");
         await AddPoolAsync("ether-main", "ethereum", "WETH");
         await AddPoolAsync("ether-base", "base", "WETH");
-        await AddBridgeAsync("kelp", limit: limit);
+        await AddBridgeAsync("kelp");
     }
 
     /// <summary>Registers a lender of 4M USD against 20M USD of a token, whose cap leaves 10M USD.</summary>
