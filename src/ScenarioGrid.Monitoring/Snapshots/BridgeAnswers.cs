@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
@@ -22,7 +23,7 @@ internal static class BridgeAnswers
     {
         var signers = Figures.FindValue(instance, "signers");
         var threshold = signers is null ? null : Figures.FindValue(instance, "threshold");
-        var value = ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(v => v > 0);
+        var value = FindHeld(instance);
         var unstated = ListUnstatedLimits(instance);
         var limit = unstated.Length == 0 ? FindDailyLimit(instance) : null;
         var theft = unstated.Length == 0 ? FindLargestTheft(instance) : null;
@@ -47,6 +48,20 @@ internal static class BridgeAnswers
         {
             Security = new((int?)signers, (int?)threshold, limit, limit is null ? null : DaySeconds, atRisk),
         };
+    }
+
+    /// <summary>Returns the value held in dollars, or null if it depends on other instances.</summary>
+    public static double? FindHeld(InstanceSpec instance) =>
+        ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(value => value > 0);
+
+    /// <summary>Checks that no default can make a theft of a bridge's token look small.</summary>
+    /// <exception cref="GridException">INVALID.</exception>
+    public static void RequireStatedSize(InstanceSpec instance)
+    {
+        var unstated = ListUnstatedLimits(instance).Prepend("tvl").Except(instance.WrittenParameters).ToList();
+        SnapshotRules.Require(instance.Kind.IndexOf("tvl") < 0 || unstated.Count == 0,
+            $"the snapshot must set {string.Join(", ", unstated)}, on which the size of a theft depends; write "
+            + "'limit: none' for a bridge without an outflow limit");
     }
 
     private static string Explain(double? theft, double? value) => (theft, value) switch
