@@ -86,8 +86,7 @@ public static class CampaignFile
         var clock = new GridBinder(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario, map);
         BaseValueDefaults.Apply(map, system, values);
-        var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
-        var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
+        var (sweep, current) = ReadSweep(map, system, keys, values);
         var measures = new MeasureBinder(system, keys, values, clock.ProvisionalGrid.Horizon);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
         var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "costs"));
@@ -145,8 +144,7 @@ public static class CampaignFile
             Text = text,
             Tables = tables,
         };
-        campaign = stored is null ? campaign : StoredMeasures.Select(campaign, stored);
-        return CheckAndSchedule(campaign, system, clock, keys.OptionalList(map, "limits"), problems);
+        return CheckAndSchedule(StoredMeasures.Select(campaign, stored), system, clock, map, keys);
     }
 
     /// <summary>Returns the entries of the section "current" that replace values of the scenario.</summary>
@@ -163,9 +161,10 @@ public static class CampaignFile
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
     private static Campaign? CheckAndSchedule(
-        Campaign campaign, BoundScenario system, GridBinder clock, SpecList? limits, DiagnosticBag problems)
+        Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys)
     {
-        PathCountChecks.Warn(campaign, limits, problems);
+        var problems = keys.Problems;
+        PathCountChecks.Warn(campaign, keys.OptionalList(map, "limits"), problems);
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };
@@ -174,8 +173,9 @@ public static class CampaignFile
     }
 
     private static (Sweep Sweep, long? Current) ReadSweep(
-        SpecMap map, BoundScenario system, KeyReader keys, ValueReader values, bool hasObjectives)
+        SpecMap map, BoundScenario system, KeyReader keys, ValueReader values)
     {
+        var hasObjectives = map.TryGet("objectives", out var goals) && goals is not SpecMap { Entries.Count: 0 };
         var sweeps = new SweepBinder(system, keys, values);
         var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(

@@ -56,8 +56,13 @@ internal static class StoredMeasures
     }
 
     /// <summary>Returns the campaign with only the listed and the needed measures, in their original order.</summary>
-    public static Campaign Select(Campaign campaign, HashSet<int> listed)
+    public static Campaign Select(Campaign campaign, HashSet<int>? listed)
     {
+        if (listed is null)
+        {
+            return campaign;
+        }
+
         HashSet<int> used = [.. listed, .. campaign.CriterionStatistics().Select(criterion => criterion.Measure)];
         used.UnionWith(campaign.Measures.SelectMany(measure => measure.Terms));
         var byIsStored = campaign.Measures.Index().ToLookup(
