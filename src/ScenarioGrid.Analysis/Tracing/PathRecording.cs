@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Tracing;
 /// <summary>The values that were recorded while one path of a cell was replayed.</summary>
 /// <remarks>
 /// The recording covers stress inputs, losses, event indicators, statuses such as "is up", market prices, the profits
-/// of attacks, and the measures of the objectives and limits.
+/// of attacks, peak bad debt, and the measures of the objectives and limits.
 /// </remarks>
 public sealed class PathRecording
 {
@@ -97,6 +97,11 @@ public sealed class PathRecording
         && spec.Port.Name == port.Name
         && Plan.WiringVariants.ResolveMeasure(spec, Plan.Cells.Settings(Cell)).Instance == instance;
 
+    /// <summary>Returns true if an objective or a limit depends on a port of an instance in this cell.</summary>
+    public bool IsAssessed(int instance, PortInfo port) => GetAssessedMeasures(_campaign)
+        .SelectMany(measure => _campaign.Measures[measure].GetMeasuredTerms(measure))
+        .Any(term => IsMeasured(term, instance, port));
+
     private IEnumerable<RecordedPort> SelectPorts(InstanceSpec spec, int instance)
     {
         var component = spec.Kind.Create(spec.Values);
@@ -119,9 +124,7 @@ public sealed class PathRecording
             return true;
         }
 
-        return GetAssessedMeasures(_campaign)
-            .SelectMany(measure => _campaign.Measures[measure].GetMeasuredTerms(measure))
-            .Any(term => IsMeasured(term, instance, port));
+        return port.Name == WellKnownNames.Ports.PeakBadDebt || IsAssessed(instance, port);
     }
 }
 

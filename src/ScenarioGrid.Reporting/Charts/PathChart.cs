@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>A chart of one path, with its main price above its cumulative losses and marks for its events.</summary>
 public static class PathChart
 {
-    /// <summary>Maximum number of losses that are drawn individually when the rest are summed.</summary>
+    /// <summary>Maximum number of losses that are drawn individually when the rest share a line.</summary>
     private const int MaxNamedLosses = 5;
 
     // The margins of both charts, in pixels.
@@ -89,8 +89,10 @@ public static class PathChart
             .Select(l => ($"{l.Port.DisplayName}, {path.System[l.Instance].Name}", l.Values)).ToList();
         if (namedCount < path.Losses.Count || namedCount == 0)
         {
-            lines.Add((namedCount == 0 ? "no counted losses" : $"{path.Losses.Count - namedCount} others",
-                [.. path.Seconds.Select((_, t) => path.Losses.Skip(namedCount).Sum(l => l.Values[t]))]));
+            // Losses can overlap, so the others are not added.
+            var others = path.Losses.Skip(namedCount).ToList();
+            lines.Add((namedCount == 0 ? "no counted losses" : $"largest of {others.Count} others",
+                [.. path.Seconds.Select((_, t) => others.Select(l => l.Values[t]).DefaultIfEmpty().Max())]));
         }
 
         return lines;

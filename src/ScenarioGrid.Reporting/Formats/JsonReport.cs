@@ -84,6 +84,9 @@ internal sealed class JsonReport : ReportFormat
             ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
         ["memo"] = ConvertMemo(DecisionMemo.Create(data)),
+        ["losses"] = ToArray(ProposalSummary.AppendToCells(new MemoContext(data, null)).SelectMany(
+            cell => data.RankLosses(cell).Where(loss => loss.IsMaterial || double.IsNaN(loss.Mean)),
+            (cell, loss) => ConvertInstanceLoss(cell.Index, loss))),
         ["uncoveredLosses"] = ToArray(data.UncoveredLosses.Select(ConvertLoss)),
         ["recommendation"] = RecommendationJson.Convert(data),
         ["breakEven"] = EvidenceJson.ConvertBreakEven(data.Outcome.Evidence.BreakEven),
@@ -100,6 +103,17 @@ internal sealed class JsonReport : ReportFormat
         ["explanation"] = string.Join(' ', memo.Verdict),
         ["caveats"] = ToArray(memo.Caveats),
         ["appendix"] = ToArray(memo.Appendix),
+    };
+
+    private static JsonObject ConvertInstanceLoss(long cell, InstanceLoss loss) => new()
+    {
+        ["cell"] = cell,
+        ["instance"] = loss.Instance.Name,
+        ["chain"] = InstanceLoss.GetChain(loss.Instance),
+        ["measure"] = loss.Measure,
+        ["type"] = loss.Type,
+        ["mean"] = ToNumber(loss.Mean),
+        ["es99"] = ToNumber(loss.ExpectedShortfall),
     };
 
     private static JsonObject ConvertLoss(UncoveredLoss loss) => new()

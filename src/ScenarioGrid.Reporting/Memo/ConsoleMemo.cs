@@ -78,8 +78,16 @@ public sealed class ConsoleMemo
     {
         List<(Section, int)> order = [.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)];
         order.AddRange(Rows(_memo.Caps, MaxLines));
+        if (!_memo.Losses.IsEmpty)
+        {
+            order.AddRange([.. Rows(_memo.Parameters, 5), .. Notes(_memo.Parameters, 1), .. Rows(_memo.Losses, 3)]);
+            order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Losses, 1)]);
+        }
+
         order.AddRange([.. Notes(_memo.Failures, 1), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
+        order.AddRange(Notes(_memo.Impact, _memo.Impact.Notes is [{ Label: ImpactBlock.AllLimits }, ..] ? 1 : 0));
         order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
+        order.AddRange([.. Notes(_memo.Losses, 2), .. Rows(_memo.Losses, 5)]);
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
         order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 4), .. Notes(_memo.Impact, 1)]);
@@ -97,7 +105,7 @@ public sealed class ConsoleMemo
 
         List<(Section, int)> order = [.. Rows(_memo.Caps, MaxLines), .. Rows(figures, 3)];
         order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Notes(impact, 2)]);
-        order.AddRange([.. Rows(figures, 6), .. Rows(impact, 4)]);
+        order.AddRange([.. Rows(_memo.Losses, 3), .. Rows(figures, 6), .. Rows(impact, 4)]);
         order.AddRange(Rows(_memo.Parameters, _memo.Parameters.Tables is [{ Rows.Count: 1 }] ? 0 : MaxLines));
         order.AddRange(body.SelectMany(block => Rows(block, 3)));
         order.AddRange(body.SelectMany(block => Rows(block, MaxLines).Concat(Notes(block, MaxLines))));

@@ -58,6 +58,9 @@ public sealed record DecisionMemo
     /// <remarks>The chart follows this block.</remarks>
     public MemoBlock Impact { get; init; } = MemoBlock.Empty;
 
+    /// <summary>The instances with the largest losses. It is empty unless several lose.</summary>
+    public MemoBlock Losses { get; init; } = MemoBlock.Empty;
+
     /// <summary>Other configurations, each with its verdict, gain and cost of change.</summary>
     public MemoBlock Options { get; init; } = MemoBlock.Empty;
 
@@ -96,7 +99,7 @@ public sealed record DecisionMemo
         Keep(IsPost ? [.. ExactFigures, ShownImpact, Caps] : [Parameters, Impact, Caps]);
 
     /// <summary>The blocks between the chart and the appendix, without empty ones.</summary>
-    public IEnumerable<MemoBlock> BlocksAfterChart => Keep(IsPost ? [Parameters] : Evidence);
+    public IEnumerable<MemoBlock> BlocksAfterChart => Keep(IsPost ? [Losses, Parameters] : [Losses, .. Evidence]);
 
     /// <summary>The blocks with which the appendix starts, without empty ones.</summary>
     public IEnumerable<MemoBlock> AppendixBlocks => Keep(IsPost ? [FoldedImpact, .. Evidence] : []);
@@ -158,6 +161,8 @@ public sealed record DecisionMemo
             Description = context.Campaign.Description.Trim(),
             Caps = CapSweep.Find(context)?.CreateBlock(context) ?? MemoBlock.Empty,
         };
+        memo = post is { FoldsSimulation: true } ? memo : memo with { Losses = new LossesBlock(context).Create() };
+
         var caveats = MemoCaveats.Rank(context, notes);
         var lowestRank = change is { ChangesOnlyRates: true } ? CaveatRank.Status : CaveatRank.Scope;
         var shown = Math.Min(MaxCaveats, caveats.Count(caveat => caveat.Rank <= lowestRank));

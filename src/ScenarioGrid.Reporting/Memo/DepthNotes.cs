@@ -18,7 +18,8 @@ internal sealed class DepthNotes(MemoContext context, long cell)
     public IEnumerable<MemoNote> Create()
     {
         var lenders = context.Campaign.Instances.Where(instance => instance.Kind.Family == Family.Lending).ToList();
-        var debts = lenders.SelectMany(GetLargestDebts).OrderByDescending(debt => debt.Multiple).ToList();
+        var debts = lenders.SelectMany(GetLargestDebts).OrderByDescending(debt => debt.Multiple)
+            .DistinctBy(debt => debt.Factor).ToList();
         if (debts.Count > 0)
         {
             var texts = debts.Select(debt => $"{debt.Factor}: {Figures.FormatDollars(debt.Debt)}, or "

@@ -9,10 +9,22 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The limits and objectives in the base case, with the worst stress case in a column of its own.</summary>
 internal sealed class ImpactBlock(MemoContext context)
 {
+    /// <summary>The largest number of limits in the table.</summary>
+    public const int MaxLimits = 12;
+
+    /// <summary>The label of the note that counts the verdicts of more than <see cref="MaxLimits"/> limits.</summary>
+    public const string AllLimits = "All limits";
+
     private const string Arrow = "\u2192";
     private const string EffectiveSample = " Crude Monte Carlo would need that many paths for the same precision.";
 
     private readonly IReadOnlyList<EvaluatedCell> _cells = ProposalSummary.GetComparedCells(context);
+
+    /// <summary>The limits in the table. Of many, these have the worst verdicts and the least headroom.</summary>
+    private IReadOnlyList<Criterion> ShownLimits => field ??= context.Limits.Count <= MaxLimits
+        ? context.Limits
+        : [.. context.Limits.OrderBy(limit => MemoContext.Rank(GetWorstVerdict(_cells[^1], limit)))
+            .ThenBy(GetUrgency).Take(MaxLimits)];
 
     public MemoBlock Create()
     {
@@ -24,7 +36,7 @@ internal sealed class ImpactBlock(MemoContext context)
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
         var tables = hasCriteria ? CreateTable() : CreateMeasureTable();
         var depths = new DepthNotes(context, _cells[0].Index).Create();
-        MemoNote[] precision = [.. GetIntervals(), .. GetPeaks(), .. GetNotes()];
+        MemoNote[] precision = [.. DescribeOmissions(), .. GetIntervals(), .. GetPeaks(), .. GetNotes()];
         if (ProposedChange.Find(context) is not { } change)
         {
             return new MemoBlock("impact", "Impact", tables, [.. precision, .. depths]);
@@ -40,9 +52,32 @@ internal sealed class ImpactBlock(MemoContext context)
 
     private static MemoNote ToBackground(MemoNote note) => note with { Rank = CaveatRank.Background };
 
+    private (int Rank, double Margin) GetUrgency(Criterion limit)
+    {
+        var cases = _cells.SelectMany(cell => cell.StressCases.Select(result => result.Limits).Append(cell.Limits));
+        return (GetRows(limit).Min(Rank), cases.Min(limits => limits[limit.Position].Margin));
+    }
+
+    private Verdict GetWorstVerdict(EvaluatedCell cell, Criterion limit) =>
+        GetRows(limit).Select(row => GetVerdict(cell, row).Verdict!.Value).MinBy(MemoContext.Rank);
+
+    /// <summary>Counts the verdicts of all limits, if the table omits some.</summary>
+    private IEnumerable<MemoNote> DescribeOmissions()
+    {
+        string Count(EvaluatedCell cell) => Prose.List(context.Limits.CountBy(limit => GetWorstVerdict(cell, limit))
+            .OrderBy(count => MemoContext.Rank(count.Key))
+            .Select(count => $"{count.Value} {MemoContext.FormatVerdict(count.Key).Text}"));
+
+        if (context.Limits.Count > MaxLimits)
+        {
+            var counts = string.Join(' ', _cells.Select(cell => $"{context.GetRole(cell)}: {Count(cell)}."));
+            yield return new MemoNote(AllLimits, $"{counts} The table has the tightest.");
+        }
+    }
+
     private IReadOnlyList<MemoTable> CreateTable()
     {
-        var limits = context.Limits.Select(GetRows).OrderBy(rows => rows.Min(Rank)).SelectMany(rows => rows);
+        var limits = ShownLimits.Select(GetRows).OrderBy(rows => rows.Min(Rank)).SelectMany(rows => rows);
         var objectives = context.Objectives.Where(objective => !objective.IsLimited)
             .Where(objective => !objective.IsExact || ProposedChange.Find(context) is null);
         var table = new TableBuilder<Row>([.. limits, .. objectives.Select(objective => new Row(objective, false))]);
@@ -82,7 +117,7 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <summary>Notes the intervals for which a comparison has no column, those of undecided limits first.</summary>
     private IEnumerable<MemoNote> GetIntervals()
     {
-        var limits = context.Limits.DistinctBy(limit => limit.Label).Where(limit => _cells.Count > 1 && !limit.IsExact)
+        var limits = ShownLimits.DistinctBy(limit => limit.Label).Where(limit => _cells.Count > 1 && !limit.IsExact)
             .OrderByDescending(limit => _cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided)
             .ThenBy(limit => Rank(new Row(limit, false)));
         foreach (var limit in limits)
@@ -99,7 +134,7 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <summary>Notes the peak of each limited bad debt, unless it equals the final value as shown.</summary>
     private IEnumerable<MemoNote> GetPeaks()
     {
-        foreach (var limit in context.Limits.DistinctBy(limit => limit.Label))
+        foreach (var limit in ShownLimits.DistinctBy(limit => limit.Label))
         {
             var peaks =
                 from cell in _cells
@@ -123,7 +158,7 @@ internal sealed class ImpactBlock(MemoContext context)
     private IEnumerable<MemoNote> GetNotes()
     {
         var cell = _cells[^1];
-        foreach (var criterion in context.Limits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label))
+        foreach (var criterion in ShownLimits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label))
         {
             var estimate = context.GetEstimate(cell, criterion);
             var basis = ReportData.DescribePathCount(estimate, context.Data.Results[cell.Index])

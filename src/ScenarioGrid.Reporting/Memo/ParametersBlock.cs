@@ -151,7 +151,8 @@ internal static class ParametersBlock
             return "Widen the sweep, or add other parameters to it.";
         }
 
-        var counts = breached.Select(limit => $"{limit.Label}: breached by {cells.Count(c => Breaches(c, limit))}.");
+        var counts = breached.Take(ImpactBlock.MaxLimits)
+            .Select(limit => $"{limit.Label}: breached by {cells.Count(c => Breaches(c, limit))}.");
         return $"The configurations breach different limits. {string.Join(' ', counts)} "
             + "Try values between them, or add other parameters to the sweep.";
     }

@@ -12,6 +12,9 @@ namespace ScenarioGrid.Reporting.Summary;
 /// </remarks>
 public static class FeedbackText
 {
+    /// <summary>The number of loops that are described in words. The table has all of them.</summary>
+    private const int MaxSentences = 3;
+
     /// <summary>The column headings of <see cref="GetRows"/>.</summary>
     public static IReadOnlyList<string> Headings { get; } =
     [
@@ -27,6 +30,7 @@ public static class FeedbackText
     {
         ArgumentNullException.ThrowIfNull(data);
         return data.Outcome.Feedback.Where(loop => loop.IsMaterial).DistinctBy(loop => loop.Instance)
+            .OrderByDescending(loop => loop.BadDebt.WithImpact - loop.BadDebt.WithoutImpact).Take(MaxSentences)
             .Select(loop => Describe(data, loop));
     }
 

@@ -58,6 +58,9 @@ public sealed class ReportData : ResultLookup
     /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
     public IReadOnlyList<UncoveredLoss> UncoveredLosses => Reported is null ? [] : UncoveredLoss.Find(this, Reported);
 
+    /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
+    public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);
+
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment => Outcome.Assessment;
 

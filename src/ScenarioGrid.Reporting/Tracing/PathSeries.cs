@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Tracing;
 
@@ -37,6 +38,10 @@ public sealed class PathSeries
             new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
         Prices = [.. timeline.Prices.Select(Sample)];
         Losses = [.. timeline.Losses.Select(Sample).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
+        var bearers = InstanceLoss.FindBearers(plan, Cell).ToHashSet();
+        var peaks = timeline.PeakBadDebts.ToDictionary(peak => peak.Instance, Sample);
+        IncurredLosses = [.. Losses.Where(loss => loss.Last >= InstanceLoss.MinLoss && bearers.Contains(loss.Instance))
+            .Select(loss => Backdate(loss, peaks.GetValueOrDefault(loss.Instance)))];
         var spacing = Horizon / MaxSamples;
         States = [.. timeline.States
             .Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(s.Spans, spacing)))];
@@ -69,14 +74,24 @@ public sealed class PathSeries
     /// <summary>The cumulative losses, largest first. Losses that stay at zero are omitted.</summary>
     public IReadOnlyList<SampledTrack> Losses { get; }
 
+    /// <summary>The losses that count in this cell, largest first, dated by when they were incurred.</summary>
+    /// <remarks>A lender reports the bad debt of open loans only in the last tick. Here it follows the peak bad debt,
+    /// up to its final value, so it appears when the collateral first falls short.</remarks>
+    public IReadOnlyList<SampledTrack> IncurredLosses { get; }
+
     public IReadOnlyList<SampledState> States { get; }
 
     /// <summary>The mean loss of each instance over all paths of the cell, or null if it is not available.</summary>
-    public IReadOnlyList<double>? MeanLosses { get; init; }
+    public IReadOnlyList<InstanceLoss>? MeanLosses { get; init; }
 
     /// <summary>The price of the market that the most instances refer to, or null if there is no market.</summary>
     public SampledTrack? MainPrice => Prices.MaxBy(
         p => System.Sum(i => i.Slots.Values.Count(names => names.Contains(System[p.Instance].Name))));
+
+    private static SampledTrack Backdate(SampledTrack loss, SampledTrack? peak) =>
+        peak is not null && loss.Port.Name == WellKnownNames.Ports.BadDebt
+            ? loss with { Values = [.. peak.Values.Select(value => Math.Min(value, loss.Last))] }
+            : loss;
 
     /// <summary>Returns the ticks to show, including those on both sides of each event.</summary>
     private static int[] SelectSampleTicks(TimeGrid grid, int ticks, IEnumerable<TimelineEntry> entries)

@@ -70,6 +70,9 @@ public sealed class PathTimeline
     /// <summary>The losses over time.</summary>
     public IEnumerable<PortTrack> Losses => GetTracks((_, p) => p.IsLoss);
 
+    /// <summary>The peak bad debt of each lender over time.</summary>
+    public IEnumerable<PortTrack> PeakBadDebts => GetTracks((_, p) => p.Name == WellKnownNames.Ports.PeakBadDebt);
+
     /// <summary>The intervals during which an instance was down, paused or under a shock.</summary>
     public IEnumerable<StateIntervals> States =>
         from source in _recording.Ports
@@ -144,6 +147,7 @@ public sealed class PathTimeline
     private IEnumerable<PathEvent> FindEvents(RecordedPort source) => source.Port switch
     {
         { Kind: LaneKind.StressInput } => [],
+        { Name: WellKnownNames.Ports.PeakBadDebt } when !_recording.IsAssessed(source.Instance, source.Port) => [],
         var port when _recording.IsPrice(source.Instance, port) => FindPriceMove(source),
         _ when _campaign.Instances[source.Instance].Kind.IsAttack => FindAttack(source),
         { IsEvent: true } => FindOccurrence(source),

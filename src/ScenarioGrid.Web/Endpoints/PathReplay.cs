@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
 
@@ -38,23 +39,11 @@ internal static class PathReplay
         };
     }
 
-    private static double[]? GetMeanLosses(RunFolder folder, long cell)
+    private static IReadOnlyList<InstanceLoss>? GetMeanLosses(RunFolder folder, long cell)
     {
-        var campaign = folder.Campaign;
-        var meanIndex = campaign.Statistics.ToList().IndexOf("mean");
         var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
-        if (meanIndex < 0 || results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
-        {
-            return null;
-        }
-
-        var losses = new double[campaign.Instances.Count];
-        foreach (var (m, measure) in campaign.Measures.Index().Where(m =>
-            m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } }))
-        {
-            losses[measure.Instance] += Math.Max(0, result.At(m, meanIndex, campaign.Statistics.Count).Value);
-        }
-
-        return losses;
+        return results.FirstOrDefault(r => r.Cell == cell) is { Error: null } result
+            ? InstanceLoss.Rank(new ScenarioPlan(folder.Campaign with { RareEvent = null }), result)
+            : null;
     }
 }

@@ -35,7 +35,7 @@ internal static class PathRoutes
             run, $"path {cell} {path}", caller, folder => PathReplay.Run(folder, cell, path), http.RequestAborted);
         return page == PageUrls.Path
             ? http.Page<PathPage, PathView>(new PathView(selection, series))
-            : http.Page<SystemMapPage, SystemMapView>(new SystemMapView(selection, configurations.Campaign, series));
+            : http.Page<SystemMapPage, SystemMapView>(new SystemMapView(selection, series));
     }
 
     /// <summary>Returns the cell number, null if the text is empty, or -1 if it is not a number.</summary>

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Tests.Reporting;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -58,8 +60,39 @@ public sealed partial class PathPagesTests
         await page.Locator("#play").ClickAsync();
 
         await FindInstance(page, "vaults").FocusAsync();
-        await Expect(tooltip).ToContainTextAsync("of all losses");
+        await Expect(tooltip).ToContainTextAsync("Mean over all paths: bad debt");
         await _site.AssertHealthyAsync(page, $"map-{width}-{scheme}");
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task The_system_map_groups_400_instances_by_chain_and_shows_a_theft_spreading()
+    {
+        var file = Path.Combine(_site.Root, "system.yaml");
+        await File.WriteAllTextAsync(file, SampleSystem.Write(chains: 12));
+        (await ConsoleRun.RunAsync("run", file, "--runs", _site.Root, "--id", "system")).Expect(ExitCode.Ok);
+
+        var page = await _site.OpenAsync("runs/system/map");
+        await Expect(page.Locator(".instance")).ToHaveCountAsync(400);
+        await Expect(page.Locator(".chains .chain")).ToHaveCountAsync(12);
+        await Expect(page.Locator(".chain[aria-label=chain-7] .instance")).ToHaveCountAsync(29);
+        await Expect(page.Locator(".chain-loss")).ToHaveCountAsync(13);
+        await Expect(page.Locator(".chain-loss").First).ToContainTextAsync("chain-0 value stolen");
+        await Expect(page.Locator("#edges g")).ToHaveCountAsync(13);
+        await _site.AssertHealthyAsync(page, "map-400");
+
+        // The oracles are fixed, so no loan is liquidated, and the lenders book their bad debt only at the end.
+        var losers = page.Locator(".instance.lost", new() { HasText = "lend-" });
+        await SeekAsync(page, 0);
+        await Expect(losers).ToHaveCountAsync(0);
+        await SeekAsync(page, 3 * 3600);
+        await Expect(losers).ToHaveCountAsync(48);
+
+        await FindInstance(page, "router-7-1").FocusAsync();
+        await Expect(page.Locator("#edges g.near")).ToHaveCountAsync(7);
+        await page.Keyboard.PressAsync("Escape");
+        await page.SetViewportSizeAsync(420, 900);
+        await _site.AssertHealthyAsync(page, "map-400-narrow");
     }
 
     private static ILocator FindInstance(IPage page, string name) =>

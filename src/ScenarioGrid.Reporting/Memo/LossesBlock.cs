@@ -1,0 +1,106 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The instances with the largest mean losses, if several lose. See <see cref="InstanceLoss"/>.</summary>
+internal sealed class LossesBlock
+{
+    private const int MaxRows = 10;
+    private const int MaxTotals = 3;
+
+    /// <summary>The measures in which an attack divides a theft between its victims, without overlap.</summary>
+    private static readonly (string Port, string Party)[] Victims =
+        [("lenderLoss", "Lenders"), ("liquidityLoss", "Liquidity providers"), ("holderLoss", "Holders")];
+
+    private readonly MemoContext _context;
+    private readonly IReadOnlyList<EvaluatedCell> _cells;
+    private readonly ILookup<long, InstanceLoss> _losses;
+
+    public LossesBlock(MemoContext context)
+    {
+        _context = context;
+        _cells = ProposalSummary.GetComparedCells(context);
+        _losses = _cells.SelectMany(context.Data.RankLosses, (cell, loss) => (cell.Index, Loss: loss))
+            .ToLookup(entry => entry.Index, entry => entry.Loss);
+    }
+
+    public MemoBlock Create()
+    {
+        // A loss ranks by the configuration in which it is larger, so that a change cannot hide one that it creates.
+        var all = _losses.SelectMany(losses => losses).OrderByDescending(loss => loss.Mean)
+            .DistinctBy(loss => loss.Measure).ToList();
+        var ranked = all.FindAll(loss => loss.IsMaterial);
+        if (ranked.DistinctBy(loss => loss.Instance.Name).Count() < 2)
+        {
+            return MemoBlock.Empty;
+        }
+
+        var unknown = all.Count(loss => double.IsNaN(loss.Mean));
+        var heading = $"Largest of {ranked.Count} {(unknown > 0 ? "stored " : "")}losses";
+        var thefts = _context.Campaign.Instances.Where(spec => spec.Kind.IsAttack).SelectMany(DescribeVictims);
+        MemoNote[] notes = [DescribeTotals(ranked, unknown), .. thefts.Take(MaxTotals)];
+        return new MemoBlock("losses", "Losses by instance", CreateTable(heading, ranked), notes);
+    }
+
+    private IReadOnlyList<MemoTable> CreateTable(string heading, List<InstanceLoss> ranked)
+    {
+        var table = new TableBuilder<InstanceLoss>(ranked.Take(MaxRows));
+        table.AddText(heading, loss => loss.Instance.Name);
+        table.AddText("Chain", loss => InstanceLoss.GetChain(loss.Instance) ?? "", isOptional: true);
+        table.AddText("Type", loss => loss.Type);
+        string Format(EvaluatedCell cell, InstanceLoss row, Func<InstanceLoss, double> getValue) => _losses[cell.Index]
+            .Where(loss => loss.Measure == row.Measure).Select(getValue).Select(FormatLoss).FirstOrDefault("not used");
+
+        foreach (var cell in _cells)
+        {
+            var title = _cells.Count > 1 ? $"{_context.GetRole(cell)}, mean" : "Mean";
+            table.AddFigures(title, row => Format(cell, row, loss => loss.Mean));
+        }
+
+        if (_cells is [var only])
+        {
+            table.AddFigures("ES 99", row => Format(only, row, loss => loss.ExpectedShortfall));
+        }
+
+        return table.Build();
+    }
+
+    private MemoNote DescribeTotals(List<InstanceLoss> ranked, int unknown)
+    {
+        string GetTotal(string type) =>
+            Compare(cell => _losses[cell].Where(loss => loss.IsMaterial && loss.Type == type).Sum(loss => loss.Mean));
+
+        var types = ranked.GroupBy(loss => loss.Type).OrderByDescending(type => type.Sum(loss => loss.Mean)).ToList();
+        var sentences = types.Take(MaxTotals).Select(type =>
+            $"{Prose.Capitalise(type.Key)} ({Prose.Count(type.Count(), "instance")}): {GetTotal(type.Key)}.").ToList();
+        sentences.Add(types.Count > 1 ? "These base-case means can overlap, so do not add them." : "Base case.");
+        if (unknown > 0)
+        {
+            sentences.Add($"This omits {Prose.Count(unknown, "measure")} of loss that the run does not store.");
+        }
+
+        return new MemoNote("Mean losses", string.Join(' ', sentences));
+    }
+
+    private IEnumerable<MemoNote> DescribeVictims(InstanceSpec attack)
+    {
+        double? GetMean(long cell, string port) => _context.Data.GetValue(cell, $"{attack.Name}.{port}", "mean");
+
+        var means = _cells.SelectMany(cell => Victims.Select(victim => GetMean(cell.Index, victim.Port))).ToList();
+        if (!means.Contains(null) && means.Exists(mean => mean >= InstanceLoss.MinLoss))
+        {
+            var parts = Victims.Select(v => $"{v.Party}: {Compare(cell => GetMean(cell, v.Port)!.Value)}.");
+            var opening = $"Mean losses from {Prose.Quote(attack.Name)}, without overlap.";
+            yield return new MemoNote("Victims", string.Join(' ', parts.Prepend(opening)));
+        }
+    }
+
+    private string Compare(Func<long, double> getValue) => _cells.Select(cell => FormatLoss(getValue(cell.Index)))
+        .Distinct().Aggregate((from, to) => Figures.Join(from, "\u2192", to));
+
+    private static string FormatLoss(double dollars) =>
+        Figures.FormatDollars(Math.Abs(dollars) < InstanceLoss.MinLoss ? 0 : dollars);
+}

@@ -1,0 +1,78 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>One loss of one instance in the base case of a configuration.</summary>
+/// <remarks>
+/// Losses of different types can overlap: value stolen from a bridge reappears as the bad debt of lenders. Only losses
+/// of the same <see cref="Type"/> may therefore be added, and only their means.
+/// </remarks>
+/// <param name="Instance">The instance, wired as in the configuration.</param>
+/// <param name="Port">The loss.</param>
+/// <param name="Mean">The mean in dollars, or NaN if the run does not store it.</param>
+/// <param name="ExpectedShortfall">The mean of the instance's worst 1 % of paths in dollars, or NaN.</param>
+public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double Mean, double ExpectedShortfall)
+{
+    /// <summary>A loss below one dollar is treated as rounding error.</summary>
+    public const double MinLoss = 1;
+
+    /// <summary>The name of the measure, such as "vaults.badDebt".</summary>
+    public string Measure => $"{Instance.Name}.{Port.Name}";
+
+    /// <summary>The type of the loss, such as "bad debt".</summary>
+    public string Type => Port.DisplayName;
+
+    /// <summary>True if the mean is known and is more than rounding error.</summary>
+    public bool IsMaterial => Mean >= MinLoss;
+
+    /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
+    public static IReadOnlyList<InstanceLoss> Rank(ScenarioPlan plan, CellResult result)
+    {
+        var campaign = plan.Campaign;
+        var statistics = campaign.Statistics.ToList();
+        var measures = campaign.Measures.Index().Where(m => m.Item is { IsSum: false, Slot: null, Port.IsLoss: true })
+            .ToLookup(m => (m.Item.Instance, m.Item.Port.Name), m => m.Index);
+        double Get(int instance, PortInfo port, string statistic) => measures[(instance, port.Name)]
+            .Where(_ => statistics.Contains(statistic))
+            .Select(measure => result.At(measure, statistics.IndexOf(statistic), statistics.Count).Value)
+            .FirstOrDefault(double.NaN);
+
+        var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(result.Cell));
+        var losses =
+            from index in FindBearers(plan, result.Cell)
+            from port in instances[index].Kind.Ports
+            where port is { IsLoss: true, IsList: false }
+            select new InstanceLoss(instances[index], port, Get(index, port, "mean"), Get(index, port, "es99"));
+        return [.. losses.OrderByDescending(loss => loss.Mean)];
+    }
+
+    /// <summary>Returns the indices of the instances whose losses count in a configuration.</summary>
+    /// <remarks>An attack reports the losses of others. An alternative counts only if it is used or judged.</remarks>
+    public static IEnumerable<int> FindBearers(ScenarioPlan plan, long cell)
+    {
+        var campaign = plan.Campaign;
+        var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(cell));
+
+        // The other possible targets of an attack or a defence remain part of the system.
+        bool HasAlternatives(Axis axis) => axis.Target is AxisTarget.Slot or AxisTarget.Substitute
+            && !instances.Any(spec => spec.Name == axis.Owner && spec.Kind.Family is Family.Attacks or Family.Defences);
+        var unused = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Where(HasAlternatives)
+            .SelectMany(axis => axis.ExtraLabels.Values.Concat(axis.LevelLabels ?? []).Except([axis.Owner]))
+            .ToHashSet();
+        var judged = campaign.CriterionStatistics()
+            .SelectMany(criterion => campaign.Measures[criterion.Measure].GetMeasuredTerms(criterion.Measure))
+            .Select(term => campaign.Measures[term]).Where(measure => measure.Slot is null);
+        unused.ExceptWith(judged.Select(measure => instances[measure.Instance].Name));
+        unused.ExceptWith(instances.SelectMany(spec => spec.Slots.Values).SelectMany(names => names));
+        return Enumerable.Range(0, instances.Count)
+            .Where(index => !instances[index].Kind.IsAttack && !unused.Contains(instances[index].Name));
+    }
+
+    /// <summary>Returns the chain that an instance names, or null. A chain or a rollup is its own chain.</summary>
+    public static string? GetChain(InstanceSpec instance) => instance.Kind.Family is Family.Chains or Family.Rollups
+        ? instance.Name
+        : instance.Slots.GetValueOrDefault(WellKnownNames.Slots.Chain, []).ElementAtOrDefault(0);
+}

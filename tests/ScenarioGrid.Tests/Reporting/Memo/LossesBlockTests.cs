@@ -1,0 +1,134 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Tests.Reporting.Memo;
+
+public class LossesBlockTests
+{
+    private const string Limit = "limits: [lend-0-0.badDebt.p50 < 1B USD]\n";
+
+    private static readonly Dictionary<string, double> Theft = new()
+    {
+        ["bridge.stolen"] = 100e6,
+        ["lend-0-0.badDebt"] = 20e6,
+        ["lend-0-0.liquidated"] = 500e6,
+        ["lend-1-0.badDebt"] = 45e6,
+        ["lend-1-0.peakBadDebt"] = 50e6,
+        ["sale.lenderLoss"] = 60e6,
+        ["sale.liquidityLoss"] = 10e6,
+        ["sale.holderLoss"] = 30e6,
+    };
+
+    [Fact]
+    public void Instances_are_ranked_and_only_losses_of_one_type_are_added()
+    {
+        var losses = GetMemo(Create(Limit, Theft)).Losses;
+
+        string[] expected =
+        [
+            "bridge|chain-0|value stolen|100M USD|100M USD",
+            "lend-1-0|chain-1|bad debt|45M USD|45M USD",
+            "lend-0-0|chain-0|bad debt|20M USD|20M USD",
+        ];
+        Assert.Equal(expected, GetRows(losses));
+        Assert.Matches(" 100M USD.* 65M USD", losses.Notes[0].Text);
+        Assert.Matches("Lenders: 60M USD.*providers: 10M USD.*Holders: 30M USD", losses.Notes[1].Text);
+    }
+
+    [Theory]
+    [InlineData("md")]
+    [InlineData("html")]
+    public void A_report_has_the_ranking_but_no_grand_total(string format)
+    {
+        var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Create(Limit, Theft)));
+
+        Assert.Matches(@"(?s)Largest of 3 losses.*lend-1-0.*\s65M\sUSD", text);
+        Assert.DoesNotMatch(@"165M\sUSD", text);
+    }
+
+    [Fact]
+    public void The_json_report_ranks_the_losses_with_their_chains()
+    {
+        var report = JsonNode.Parse(Samples.Bytes(ReportFormats.Find("json"), Create(Limit, Theft)))!;
+
+        Assert.Equal(
+            ["bridge chain-0 100000000", "lend-1-0 chain-1 45000000", "lend-0-0 chain-0 20000000"],
+            report["losses"]!.AsArray().Select(loss => $"{loss!["instance"]} {loss["chain"]} {loss["mean"]}"));
+    }
+
+    [Fact]
+    public void A_single_losing_instance_is_not_ranked()
+    {
+        Dictionary<string, double> amounts = new() { ["lend-0-0.badDebt"] = 1e6, ["lend-1-0.badDebt"] = 1e-6 };
+
+        Assert.True(GetMemo(Create(Limit, amounts)).Losses.IsEmpty);
+    }
+
+    [Fact]
+    public void A_loss_that_a_proposal_creates_leads_its_post()
+    {
+        const string Proposal = "current: {bridge.threshold: 1}\npresets: {proposal: {bridge.threshold: 2}}\n";
+        var outcome = Create(Limit + Proposal, Theft, new() { ["lend-1-3.badDebt"] = 200e6 });
+        var memo = GetMemo(outcome);
+
+        Assert.Equal("lend-1-3|chain-1|bad debt|0 USD|200M USD", GetRows(memo.Losses).First());
+        Assert.Contains(MemoLimits.GetSummary(memo), line => line.StartsWith("lend-1-3", StringComparison.Ordinal));
+        MemoLimits.AssertMet(outcome);
+    }
+
+    [Fact]
+    public void A_substitute_is_no_part_of_the_base_case()
+    {
+        var file = SampleSystem.Write(chains: 1)
+            .Replace("uncertainties: {}", "uncertainties: {lend-0-1: [lend-0-2]}", StringComparison.Ordinal);
+        var campaign = TestCampaigns.Parse(file + Limit);
+
+        var names = InstanceLoss.FindBearers(new(campaign), cell: 0).Select(index => campaign.Instances[index].Name);
+
+        Assert.Equal(["lend-0-2", "sale"], campaign.Instances.Select(spec => spec.Name).Except(names).Order());
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public void The_memo_on_400_instances_with_a_limit_on_each_lender_fits_one_screen()
+    {
+        var amounts = Enumerable.Range(0, 48).ToDictionary(i => $"lend-{i / 4}-{i % 4}.badDebt", i => (i + 1) * 1e6);
+        var limits = string.Join(", ", amounts.Keys.Select(measure => $"{measure}.p50 < 30.5M USD"));
+        var outcome = CreateFromFile($"{SampleSystem.Write(chains: 12)}limits: [{limits}]", amounts);
+        var memo = GetMemo(outcome);
+
+        MemoLimits.AssertMet(outcome);
+        Assert.Equal(400, outcome.Campaign.Instances.Count);
+        Assert.Equal((10, 12), (GetRows(memo.Losses).Count(), GetRows(memo.Impact).Count()));
+        Assert.Contains("lend-11-3", GetRows(memo.Impact).First(), StringComparison.Ordinal);
+        var summary = string.Join('\n', MemoLimits.GetSummary(memo));
+        Assert.Matches("18 fail and 30 pass", summary);
+        Assert.Matches("48 losses.*\nlend-11-3.*\nlend-11-2.*\nlend-11-1", summary);
+    }
+
+    private static DecisionMemo GetMemo(RunOutcome outcome) => DecisionMemo.Create(new ReportData(outcome));
+
+    private static IEnumerable<string> GetRows(MemoBlock block) =>
+        block.Tables[0].Rows.Select(row => string.Join('|', row.Values.Select(value => value.Text)));
+
+    private static RunOutcome Create(string sections, params Dictionary<string, double>[] cells) =>
+        CreateFromFile(SampleSystem.Write(chains: 2) + sections, cells);
+
+    /// <summary>Returns a run in which every statistic of a measure has the given amount.</summary>
+    private static RunOutcome CreateFromFile(string file, params Dictionary<string, double>[] cells)
+    {
+        var campaign = TestCampaigns.Parse(file);
+        CellResult CreateResult(Dictionary<string, double> amounts, int cell)
+        {
+            var values = campaign.Measures.Select(m => Estimate.Exact(amounts.GetValueOrDefault(m.Name), 16));
+            return new CellResult(cell, [.. values.SelectMany(value => campaign.Statistics.Select(_ => value))], null);
+        }
+
+        return SampleAssessment.CreateOutcome(campaign, [.. cells.Select(CreateResult)]);
+    }
+}
