@@ -85,7 +85,7 @@ internal sealed class JsonReport : ReportFormat
         })),
         ["memo"] = ConvertMemo(DecisionMemo.Create(data)),
         ["losses"] = ToArray(ProposalSummary.AppendToCells(new MemoContext(data, null)).SelectMany(
-            cell => data.RankLosses(cell).Where(loss => loss.IsMaterial || double.IsNaN(loss.Mean)),
+            cell => data.RankLosses(cell).Where(loss => loss.IsMaterial),
             (cell, loss) => ConvertInstanceLoss(cell.Index, loss))),
         ["uncoveredLosses"] = ToArray(data.UncoveredLosses.Select(ConvertLoss)),
         ["recommendation"] = RecommendationJson.Convert(data),

@@ -30,25 +30,22 @@ internal sealed class LossesBlock
     public MemoBlock Create()
     {
         // A loss ranks by the configuration in which it is larger, so that a change cannot hide one that it creates.
-        var all = _losses.SelectMany(losses => losses).OrderByDescending(loss => loss.Mean)
-            .DistinctBy(loss => loss.Measure).ToList();
-        var ranked = all.FindAll(loss => loss.IsMaterial);
+        var ranked = _losses.SelectMany(losses => losses).Where(loss => loss.IsMaterial)
+            .OrderByDescending(loss => loss.Mean).DistinctBy(loss => loss.Measure).ToList();
         if (ranked.DistinctBy(loss => loss.Instance.Name).Count() < 2)
         {
             return MemoBlock.Empty;
         }
 
-        var unknown = all.Count(loss => double.IsNaN(loss.Mean));
-        var heading = $"Largest of {ranked.Count} {(unknown > 0 ? "stored " : "")}losses";
         var thefts = _context.Campaign.Instances.Where(spec => spec.Kind.IsAttack).SelectMany(DescribeVictims);
-        MemoNote[] notes = [DescribeTotals(ranked, unknown), .. thefts.Take(MaxTotals)];
-        return new MemoBlock("losses", "Losses by instance", CreateTable(heading, ranked), notes);
+        MemoNote[] notes = [DescribeTotals(ranked), .. thefts.Take(MaxTotals)];
+        return new MemoBlock("losses", "Losses by instance", CreateTable(ranked), notes);
     }
 
-    private IReadOnlyList<MemoTable> CreateTable(string heading, List<InstanceLoss> ranked)
+    private IReadOnlyList<MemoTable> CreateTable(List<InstanceLoss> ranked)
     {
         var table = new TableBuilder<InstanceLoss>(ranked.Take(MaxRows));
-        table.AddText(heading, loss => loss.Instance.Name);
+        table.AddText($"Largest of {ranked.Count} losses", loss => loss.Instance.Name);
         table.AddText("Chain", loss => InstanceLoss.GetChain(loss.Instance) ?? "", isOptional: true);
         table.AddText("Type", loss => loss.Type);
         string Format(EvaluatedCell cell, InstanceLoss row, Func<InstanceLoss, double> getValue) => _losses[cell.Index]
@@ -68,7 +65,7 @@ internal sealed class LossesBlock
         return table.Build();
     }
 
-    private MemoNote DescribeTotals(List<InstanceLoss> ranked, int unknown)
+    private MemoNote DescribeTotals(List<InstanceLoss> ranked)
     {
         string GetTotal(string type) =>
             Compare(cell => _losses[cell].Where(loss => loss.IsMaterial && loss.Type == type).Sum(loss => loss.Mean));
@@ -77,11 +74,6 @@ internal sealed class LossesBlock
         var sentences = types.Take(MaxTotals).Select(type =>
             $"{Prose.Capitalise(type.Key)} ({Prose.Count(type.Count(), "instance")}): {GetTotal(type.Key)}.").ToList();
         sentences.Add(types.Count > 1 ? "These base-case means can overlap, so do not add them." : "Base case.");
-        if (unknown > 0)
-        {
-            sentences.Add($"This omits {Prose.Count(unknown, "measure")} of loss that the run does not store.");
-        }
-
         return new MemoNote("Mean losses", string.Join(' ', sentences));
     }
 

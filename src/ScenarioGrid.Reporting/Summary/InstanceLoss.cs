@@ -12,8 +12,8 @@ namespace ScenarioGrid.Reporting.Summary;
 /// </remarks>
 /// <param name="Instance">The instance, wired as in the configuration.</param>
 /// <param name="Port">The loss.</param>
-/// <param name="Mean">The mean in dollars, or NaN if the run does not store it.</param>
-/// <param name="ExpectedShortfall">The mean of the instance's worst 1 % of paths in dollars, or NaN.</param>
+/// <param name="Mean">The mean in dollars.</param>
+/// <param name="ExpectedShortfall">The mean of the instance's worst 1 % of paths in dollars.</param>
 public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double Mean, double ExpectedShortfall)
 {
     /// <summary>A loss below one dollar is treated as rounding error.</summary>
@@ -25,7 +25,7 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
     /// <summary>The type of the loss, such as "bad debt".</summary>
     public string Type => Port.DisplayName;
 
-    /// <summary>True if the mean is known and is more than rounding error.</summary>
+    /// <summary>True if the mean is more than rounding error.</summary>
     public bool IsMaterial => Mean >= MinLoss;
 
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
@@ -33,19 +33,14 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
     {
         var campaign = plan.Campaign;
         var statistics = campaign.Statistics.ToList();
-        var measures = campaign.Measures.Index().Where(m => m.Item is { IsSum: false, Slot: null, Port.IsLoss: true })
-            .ToLookup(m => (m.Item.Instance, m.Item.Port.Name), m => m.Index);
-        double Get(int instance, PortInfo port, string statistic) => measures[(instance, port.Name)]
-            .Where(_ => statistics.Contains(statistic))
-            .Select(measure => result.At(measure, statistics.IndexOf(statistic), statistics.Count).Value)
-            .FirstOrDefault(double.NaN);
+        double Get(int measure, string name) => result.At(measure, statistics.IndexOf(name), statistics.Count).Value;
 
         var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(result.Cell));
-        var losses =
-            from index in FindBearers(plan, result.Cell)
-            from port in instances[index].Kind.Ports
-            where port is { IsLoss: true, IsList: false }
-            select new InstanceLoss(instances[index], port, Get(index, port, "mean"), Get(index, port, "es99"));
+        var bearers = FindBearers(plan, result.Cell).ToHashSet();
+        var measures = campaign.Measures.Index().Where(m => bearers.Contains(m.Item.Instance)
+            && m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } });
+        var losses = measures.Select(
+            m => new InstanceLoss(instances[m.Item.Instance], m.Item.Port, Get(m.Index, "mean"), Get(m.Index, "es99")));
         return [.. losses.OrderByDescending(loss => loss.Mean)];
     }
 

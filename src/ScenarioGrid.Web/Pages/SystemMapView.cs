@@ -147,12 +147,12 @@ public sealed class SystemMapView : IPageView
     private string ListMeanLosses(InstanceSpec spec)
     {
         var losses = _series.MeanLosses?.Where(loss => loss.Instance.Name == spec.Name)
-            .Where(loss => loss.IsMaterial || double.IsNaN(loss.Mean)).Select(loss => Format(loss.Port, loss.Mean));
+            .Where(loss => loss.IsMaterial).Select(loss => Format(loss.Port, loss.Mean));
         return losses is null ? "not available" : Prose.List(losses.DefaultIfEmpty("none"));
     }
 
     private static string Format(PortInfo loss, double dollars) =>
-        $"{loss.DisplayName} {(double.IsNaN(dollars) ? "not stored" : Figures.FormatDollars(dollars))}";
+        $"{loss.DisplayName} {Figures.FormatDollars(dollars)}";
 
     private string ListStates(int index) => string.Join(", ",
         from state in _series.States
