@@ -21,7 +21,7 @@ internal static class SampleSystem
                lenders: [{{string.Join(", ", Enumerable.Range(0, chains).Select(chain => $"lend-{chain}-0"))}}]}
           instances:
             eth: {kind: gbm-market, spot: 3000 USD}
-            token: {kind: peg-market, underlying: eth, bridge: bridge}
+            token: {kind: peg-market, underlying: eth, bridge: bridge, pegReversion: 20000 /yr}
             bridge: {kind: multisig-bridge, chain: chain-0, market: eth, signers: 64, threshold: 1, limit: none,
                      keyCompromise: 1000 /yr, launchRate: 100000 /yr, detectionTime: 20m}
             {{string.Join("\n    ", Enumerable.Range(0, chains).SelectMany(WriteChain))}}
