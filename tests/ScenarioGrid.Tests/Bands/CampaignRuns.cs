@@ -52,7 +52,7 @@ internal static class CampaignRuns
         var plan = new ScenarioPlan(campaign, (campaign.Paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth);
         var instances = ScenarioFactory.CreateInstances(plan);
         var block = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(FindCell(plan, settings)), instances, 0, null);
-        var lanes = ports.Select(port => port.Split('.')).Select(names =>
+        var lanes = ports.Select(port => port.Split('.', 2)).Select(names =>
             Array.Find(instances, i => i.Name == names[0])!.Port(names[1])[0]).ToArray();
         var values = ports.Select(_ => new double[campaign.Ticks][]).ToArray();
         block.AfterTick = tick =>

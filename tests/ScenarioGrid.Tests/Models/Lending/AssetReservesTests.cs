@@ -1,0 +1,187 @@
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Lending;
+
+namespace ScenarioGrid.Tests.Models.Lending;
+
+public class AssetReservesTests
+{
+    private const string RunSpeed = "depositRunSpeed";
+
+    private static readonly BookAsset Ether = new("WETH", 2000, 0.8, 0.05, "ETH") { LoanToValue = 0.75, Cash = 500 };
+    private static readonly BookAsset Staked = new("rsETH", 2500, 0.75, 0.07, "RS") { LoanToValue = 0 };
+    private static readonly BookAsset Dollar = new("USDC", 1, 0, 0, "USD") { Cash = 960_000 };
+
+    /// <summary>A loop that owes 9M of the 10M USD of WETH, and a loan of 40 % of the USDC against WETH.</summary>
+    private static readonly PositionBook Book = new(
+        [Ether, Staked, Dollar],
+        [
+            new("loop", [new(0, 0, 4500, null, null), new(1, 4000, 0, 0.95, 0.01)]) { Mode = "eth" },
+            new("long", [new(0, 500, 0, null, null), new(2, 0, 640_000, null, null)]),
+        ])
+    {
+        Modes = [new BookMode("eth", Collateral: [1], Borrowable: [0], 0.93, 0.95, 0.01)],
+    };
+
+    [Fact]
+    public void Each_debt_grows_at_the_rate_of_its_own_reserve()
+    {
+        var book = Book with { Assets = [Ether with { Rates = new RateCurve(0, 0.8, 0.04, 0.6) }, Staked, Dollar] };
+        var rig = new MultiAssetRig(book, ticks: 9, ("rateSlope", 0.04)).Step();
+
+        Assert.Equal(0.34, rig["reserveRate.WETH"], 1e-12);
+        Assert.Equal(0.02, rig["reserveRate.USDC"], 1e-12);
+        Assert.Equal(9e6 * Math.Exp(0.34 / 8760) + 640_000 * Math.Exp(0.02 / 8760), rig["debt"], 1e-3);
+    }
+
+    [Fact]
+    public void Debt_that_the_book_omits_counts_in_the_utilisation_but_not_in_the_debt()
+    {
+        var book = Book with { Assets = [Ether, Staked, Dollar with { Borrowed = 3.84e6 }] };
+        var rig = new MultiAssetRig(book, ticks: 9).Step();
+
+        Assert.Equal(0.8, rig["reserveUtilisation.USDC"], 1e-12);
+        Assert.Equal(9.64e6, rig["debt"], 1e-6);
+    }
+
+    [Fact]
+    public void A_small_reserve_has_no_measures_but_accrues_its_own_interest()
+    {
+        BookAsset small = new("DAI", 1, 0, 0, "USD") { Rates = RateCurve.Flat(1) };
+        BookAccount account = new("small", [new(0, 5, 0, null, null), new(3, 0, 1000, null, null)]);
+        var book = Book with { Assets = [.. Book.Assets, small], Accounts = [.. Book.Accounts, account] };
+        var rig = new RulesRig(LenderForm.SeveralAssets, book, [], seconds: 600).Step(12);
+
+        Assert.Null(MultiAssetRig.Specialise("cdp-lending", book).FindPort("reserveUtilisation.DAI"));
+        Assert.Equal(9.64e6 + 1000 * Math.Exp(2.0 / 8760), rig["debt"], 1e-6);
+    }
+
+    [Fact]
+    public void Symbols_become_distinct_column_names()
+    {
+        var book = Book with { Assets = [Ether with { Name = "usd.0" }, Staked, Dollar with { Name = "USD₮0" }] };
+        var rig = new MultiAssetRig(book, ticks: 1);
+
+        Assert.Equal((1e6, 960_000), (rig["cash.usd_0"], rig["cash.USD_0_"]));
+    }
+
+    [Theory]
+    [InlineData(LendingRules.Aave36, 0, 0.1)]
+    [InlineData(LendingRules.Aave36, 400_000, 0.06)]
+    [InlineData(LendingRules.MorphoBlue, 0, 0.1)]
+    public void A_loss_falls_on_the_depositors_of_the_borrowed_asset(LendingRules rules, double fund, double haircut)
+    {
+        var rig = new MultiAssetRig(Book, ticks: 1, ("rules", (int)rules), ("initialInsuranceFund", fund));
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Step();
+
+        Assert.Equal(1e6, rig["reserveLoss.WETH"], 1e-6);
+        Assert.Equal(haircut, rig["haircut.WETH"], 1e-12);
+        Assert.Equal((0, 0), (rig["reserveLoss.USDC"], rig["haircut.USDC"]));
+    }
+
+    [Theory]
+    [InlineData(0, 0, 0.4)]
+    [InlineData(0.5, 0, 1)]
+    [InlineData(0.5, 1, 0.4)]
+    public void A_run_reaches_a_reserve_without_a_loss_only_through_exit_loans(double share, int frozen, double lent)
+    {
+        var rig = StartRun(share).Set("frozen", frozen).Step(48);
+
+        Assert.Equal(1, rig["reserveUtilisation.WETH"], 1e-9);
+        Assert.Equal(0.1, rig["depositFlight.WETH"], 1e-9);
+        Assert.Equal(lent, rig["reserveUtilisation.USDC"], 1e-9);
+        Assert.Equal(9.64e6 + rig["exitLoans"], rig["debt"], 1e-3);
+    }
+
+    [Theory]
+    [InlineData(0, 320_000)]
+    [InlineData(24, 0)]
+    public void A_reserve_that_a_run_has_emptied_blocks_liquidations(int hours, double liquidated)
+    {
+        var rig = StartRun(exitLoanShare: 0).Step(hours).SetPrice("ETH", 0.79).Step();
+
+        Assert.Equal(liquidated, rig["liquidated"], 1e-6);
+        Assert.Equal(320_000 - liquidated, rig["lateLiquidations"], 1e-6);
+    }
+
+    [Fact]
+    public void Exit_loans_become_bad_debt_when_their_collateral_falls()
+    {
+        var rig = StartRun(exitLoanShare: 0.5).Step(48).SetPrice("ETH", 0.69).Step();
+
+        Assert.True(rig["exitLoans"] > 900_000);
+        Assert.Equal(rig["exitLoans"] * (1 - 0.69 / 0.75), rig["reserveLoss.USDC"], 0.01);
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(0.5, 0.5 * (2e6 - 1e6 / 0.93))]
+    public void Attackers_empty_their_best_mode_and_borrow_the_rest_on_other_terms(double ownLimit, double dollars)
+    {
+        var rig = Attack(Book with { Assets = [Ether, Staked with { LoanToValue = ownLimit }, Dollar] }, 2e6);
+
+        Assert.Equal(1e6, rig["attackBorrowed.WETH"], 1e-6);
+        Assert.Equal(dollars, rig["attackBorrowed.USDC"], 1e-6);
+        Assert.Equal(ownLimit > 0 ? 960_000 - dollars : 0, rig["lendable"], 1e-6);
+    }
+
+    /// <summary>Aave on Arbitrum, 18 April 2026. The attacker took 29,796 WETH and 821.25 wstETH.</summary>
+    [Fact]
+    public void Cash_limits_one_loan_of_an_attacker_and_a_borrow_cap_the_other()
+    {
+        var ether = Ether with { Price = 2309, Borrowed = 121_732.4, Cash = 28_822.51, BorrowCap = 215_000 };
+        BookAsset other = new("wstETH", 2838, 0.79, 0.07, "ETH")
+        {
+            Borrowed = 478.67277, Cash = 31_004.69, BorrowCap = 1300, IsBorrowable = false,
+        };
+        var book = Book with
+        {
+            Assets = [ether, Staked with { Price = 3000 }, Dollar, other],
+            Modes = [Book.Modes[0] with { Borrowable = [0, 3] }],
+        };
+
+        var rig = Attack(book, 100e6);
+
+        Assert.Equal(28_822.51, rig["attackBorrowed.WETH"] / 2309, 1e-6);
+        Assert.Equal(821.32723, rig["attackBorrowed.wstETH"] / 2838, 1e-6);
+        Assert.Equal(68_882_102, rig["attackBorrowed"], 1.0);
+    }
+
+    [Theory]
+    [InlineData(LendingRules.Aave30)]
+    [InlineData(LendingRules.Aave36)]
+    public void Every_reserve_balances_through_an_attack_a_run_and_a_crash(LendingRules rules)
+    {
+        const int Ticks = 60;
+        var rig = new MultiAssetRig(
+            MultiAssetRig.Specialise("cdp-lending", Book, "rsETH"), Ticks, ("rules", (int)rules), (RunSpeed, 4380),
+            ("depositTurnover", 5), ("rateSlope", 0.04), ("rateSlopeHigh", 0.8), ("rateElasticity", 20),
+            ("reserveFactor", 0), ("initialInsuranceFund", 50_000), ("initialBadDebt", 20_000));
+        var reserves = rig.Loans.AssetReserves;
+        rig.Set("attackCollateral", 2000).Set("attackDebt", 1e5);
+        for (var tick = 1; tick < Ticks; tick++)
+        {
+            rig.SetPrice("RS", tick < 40 ? 0.8 : 0.4, tick < 30 ? 1 : null).SetPrice("ETH", tick < 30 ? 1 : 0.6);
+            rig.Set("coverPaid", tick == 50 ? 1e5 : 0).Step();
+            foreach (var (asset, _, _) in reserves.Lent)
+            {
+                var held = reserves.AssetCash[asset, 0] + reserves.AssetDebt[asset, 0];
+                Assert.Equal(reserves.AssetDeposits[asset, 0][0], (held + reserves.AssetDeficit[asset, 0])[0], 1e-4);
+            }
+
+            Assert.Equal(rig["cash"], rig["cash.WETH"] + rig["cash.USDC"], 1e-4);
+        }
+
+        rig.Step();
+        Assert.All(["exitLoans", "attackBorrowed", "badDebtRealised"], name => Assert.True(rig[name] > 1e5, name));
+        Assert.Equal(rig["badDebt"], rig["reserveLoss.WETH"] + rig["reserveLoss.USDC"], 1e-4);
+    }
+
+    /// <summary>Creates a lender whose loop has a shortfall of 1M USD, which the oracle does not show.</summary>
+    private static MultiAssetRig StartRun(double exitLoanShare) =>
+        new MultiAssetRig(Book, ticks: 49, (RunSpeed, 4380), ("exitLoanShare", exitLoanShare))
+            .SetPrice("RS", 0.8, oracleRatio: 1);
+
+    private static MultiAssetRig Attack(PositionBook book, double collateral) =>
+        new MultiAssetRig(MultiAssetRig.Specialise("cdp-lending", book, "rsETH"), ticks: 9)
+            .Set("attackCollateral", collateral / MultiAssetRig.Spot).Set("attackDebt", 1e9).Step();
+}
