@@ -81,13 +81,13 @@ public sealed class ConsoleMemo
         if (!_memo.Losses.IsEmpty)
         {
             order.AddRange([.. Rows(_memo.Parameters, 5), .. Notes(_memo.Parameters, 1), .. Rows(_memo.Losses, 3)]);
-            order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Losses, 1)]);
+            order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Losses, 2)]);
         }
 
         order.AddRange([.. Notes(_memo.Failures, 1), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
         order.AddRange(Notes(_memo.Impact, _memo.Impact.Notes is [{ Label: ImpactBlock.AllLimits }, ..] ? 1 : 0));
         order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
-        order.AddRange([.. Notes(_memo.Losses, 2), .. Rows(_memo.Losses, 5)]);
+        order.AddRange(Rows(_memo.Losses, 5));
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
         order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 4), .. Notes(_memo.Impact, 1)]);

@@ -58,7 +58,7 @@ public sealed record DecisionMemo
     /// <remarks>The chart follows this block.</remarks>
     public MemoBlock Impact { get; init; } = MemoBlock.Empty;
 
-    /// <summary>The instances with the largest losses. It is empty unless several lose.</summary>
+    /// <summary>The instances with the largest losses if several lose, and the victims of thefts.</summary>
     public MemoBlock Losses { get; init; } = MemoBlock.Empty;
 
     /// <summary>Other configurations, each with its verdict, gain and cost of change.</summary>

@@ -53,7 +53,8 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
 
         // The other possible targets of an attack or a defence remain part of the system.
         bool HasAlternatives(Axis axis) => axis.Target is AxisTarget.Slot or AxisTarget.Substitute
-            && !instances.Any(spec => spec.Name == axis.Owner && spec.Kind.Family is Family.Attacks or Family.Defences);
+            && !instances.Any(spec => axis.HasOwner(spec.Name)
+                && spec.Kind.Family is Family.Attacks or Family.Defences);
         var unused = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Where(HasAlternatives)
             .SelectMany(axis => axis.ExtraLabels.Values.Concat(axis.LevelLabels ?? []).Except([axis.Owner]))
             .ToHashSet();

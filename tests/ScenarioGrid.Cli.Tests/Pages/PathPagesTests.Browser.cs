@@ -75,7 +75,7 @@ public sealed partial class PathPagesTests
         var page = await _site.OpenAsync("runs/system/map");
         await Expect(page.Locator(".instance")).ToHaveCountAsync(400);
         await Expect(page.Locator(".chains .chain")).ToHaveCountAsync(12);
-        await Expect(page.Locator(".chain[aria-label=chain-7] .instance")).ToHaveCountAsync(29);
+        await Expect(page.Locator(".chain[aria-label=chain-7] .instance")).ToHaveCountAsync(33);
         await Expect(page.Locator(".chain-loss")).ToHaveCountAsync(13);
         await Expect(page.Locator(".chain-loss").First).ToContainTextAsync("chain-0 value stolen");
         await Expect(page.Locator("#edges g")).ToHaveCountAsync(13);

@@ -70,6 +70,14 @@ public class LossesBlockTests
     }
 
     [Fact]
+    public void The_victims_of_a_theft_are_named_even_if_no_lender_has_bad_debt_yet()
+    {
+        var memo = GetMemo(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
+
+        Assert.Contains("Lenders: 7M USD", Assert.Single(memo.Losses.Notes).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_loss_that_a_proposal_creates_leads_its_post()
     {
         const string Proposal = "current: {bridge.threshold: 1}\npresets: {proposal: {bridge.threshold: 2}}\n";
@@ -98,8 +106,8 @@ public class LossesBlockTests
     public void The_memo_on_400_instances_with_a_limit_on_each_lender_fits_one_screen()
     {
         var amounts = Enumerable.Range(0, 48).ToDictionary(i => $"lend-{i / 4}-{i % 4}.badDebt", i => (i + 1) * 1e6);
-        var limits = string.Join(", ", amounts.Keys.Select(measure => $"{measure}.p50 < 30.5M USD"));
-        var outcome = CreateFromFile($"{SampleSystem.Write(chains: 12)}limits: [{limits}]", amounts);
+        const string Limits = "limits: [lend-*.badDebt.p50 < 30.5M USD]\nstore: []";
+        var outcome = CreateFromFile(SampleSystem.Write(chains: 12) + Limits, amounts);
         var memo = GetMemo(outcome);
 
         MemoLimits.AssertMet(outcome);
