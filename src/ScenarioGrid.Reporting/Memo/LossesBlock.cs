@@ -32,14 +32,11 @@ internal sealed class LossesBlock
         // A loss ranks by the configuration in which it is larger, so that a change cannot hide one that it creates.
         var ranked = _losses.SelectMany(losses => losses).Where(loss => loss.IsMaterial)
             .OrderByDescending(loss => loss.Mean).DistinctBy(loss => loss.Measure).ToList();
-        if (ranked.DistinctBy(loss => loss.Instance.Name).Count() < 2)
-        {
-            return MemoBlock.Empty;
-        }
-
         var thefts = _context.Campaign.Instances.Where(spec => spec.Kind.IsAttack).SelectMany(DescribeVictims);
-        MemoNote[] notes = [DescribeTotals(ranked), .. thefts.Take(MaxTotals)];
-        return new MemoBlock("losses", "Losses by instance", CreateTable(ranked), notes);
+        var block = new MemoBlock("losses", "Who loses", [], [.. thefts.Take(MaxTotals)]);
+        return ranked.DistinctBy(loss => loss.Instance.Name).Count() < 2
+            ? block
+            : block with { Tables = CreateTable(ranked), Notes = [DescribeTotals(ranked), .. block.Notes] };
     }
 
     private IReadOnlyList<MemoTable> CreateTable(List<InstanceLoss> ranked)
