@@ -63,7 +63,7 @@ internal static class SnapshotOverrides
     /// <remarks>Without a current configuration, the only configuration of the sweep is evaluated.</remarks>
     private static string GetEvaluatedSection(string text) => HasCurrent(text) ? "current" : "sweep";
 
-    private static SpecNode? Parse(string text) =>
+    private static SpecMap? Parse(string text) =>
         SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), new DiagnosticBag()) is SpecMap root
             ? SharedSettings.Expand(root, new DiagnosticBag()) : null;
 
