@@ -85,8 +85,8 @@
       const [start, end] = [a.left + a.width / 2 - frame.left, b.left + 0.75 * b.width - frame.left];
       return `M${start} ${y1}V${chainsTop - 50}C${start} ${chainsTop - 5} ${end} ${chainsTop - 40} ${end} ${chainsTop}V${y2}`;
     }
-    if (!isDense && y2 - y1 > a.height && Math.abs(x1 - x2) < a.width / 2) {
-      const detour = (number % 2 ? 1 : -1) * a.width * 0.85;
+    if (!isDense && y2 - y1 > a.height && Math.abs(x1 - x2) < b.width / 2) {
+      const detour = (number % 2 ? 1 : -1) * b.width * 0.85;
       return `M${x1} ${y1}C${x1 + detour} ${y1 + 40} ${x2 + detour} ${y2 - 40} ${x2} ${y2}`;
     }
     const bend = Math.min(90, (y2 - y1) / 2 + 8);
