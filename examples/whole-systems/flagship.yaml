@@ -76,8 +76,8 @@ scenario:
     lend-west-rate: {chain: west, router: router-west, debt: 7M USD}
     lend-west-feed: {chain: west, router: router-west, debt: 6M USD}
 
-    # The attacker has no access to the chain west, which the loss reaches only through the price.
-    exit: {kind: optimal-router, market: token, venues: [pool-main-*, pool-north-*, pool-south-*, pool-east-*]}
+    # The attacker sells on all five chains.
+    exit: {kind: optimal-router, market: token, venues: [pool-*]}
   stress:
     # A wave of phishing takes each key with a probability of one in five. Its length is assumed, and so pinned.
     # No threshold withstands an attacker who can keep up this rate.
@@ -86,7 +86,7 @@ scenario:
     # False data from the signers' nodes forges one transfer, whatever the threshold. It is a stress case.
     - {name: forgery, at: 1h, shock: host-takeover, host: nodes, severity: 0}
     - {name: theft, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,
-       lenders: [lend-main-*, lend-north-*, lend-south-*, lend-east-*], fixed: at}
+       lenders: [lend-*], fixed: at}
 uncertainties:
   forgery.severity: [1]
 sweep:

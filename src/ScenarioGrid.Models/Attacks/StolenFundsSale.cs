@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// profit        = (proceeds + loans) * (1 - laundering)
 /// lenderLoss    = sum over the lenders of max(loans - posted * F, 0)
 /// liquidityLoss = max(proceeds - sold * F, 0)
-/// holderLoss    = total taken * F
+/// holderLoss    = value stolen * (1 - share of unbacked tokens in the supply)
 /// victimLoss    = lenderLoss + liquidityLoss + holderLoss
 /// </code>
 /// <para>
@@ -116,6 +116,9 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value of the token's true backing, or 0 if it is not pegged.</summary>
     public Lane<UsdPerToken> FairPrice { get; } = Lane.Input<UsdPerToken>("market.fairPrice?", fallback: 0);
 
+    /// <summary>Share of all tokens that were released without backing.</summary>
+    public Lane<Fraction> Dilution { get; } = Lane.Input<Fraction>("market.dilution?", fallback: 0);
+
     /// <summary>Share of the bridge's thefts that this attacker received as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Push<Fraction>("market.dilutingShare?");
 
@@ -136,9 +139,6 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     /// <summary>Value that this attacker has stolen, at the prices of the thefts.</summary>
     public Lane<Usd> TotalStolen { get; } = Lane.State<Usd>();
-
-    /// <summary>Tokens stolen so far.</summary>
-    public Lane<Token> TotalTaken { get; } = Lane.State<Token>();
 
     /// <summary>Tokens sold so far.</summary>
     public Lane<Token> TotalSold { get; } = Lane.State<Token>();
@@ -194,7 +194,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [HasExposure] [Bounds(0)] public Lane<Usd> LiquidityLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
-    /// Backing that the earlier holders lost, before insurance. It equals the fair value of the stolen tokens. Holders
+    /// Backing that the earlier holders lost, before insurance and at the prices of the thefts. Holders
     /// who have borrowed against their tokens can pass a part of it on to lenders as bad debt.
     /// </summary>
     [DisplayName("loss of holders")]
@@ -339,7 +339,9 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         var fairPrice = Vec.Select(IsWrapped(i), FairPrice[i], MarketPrice[i]);
         LenderLoss[i] = LenderOffers.GetShortfall(fairPrice, i);
         LiquidityLoss[i] = Vec.Max(TotalProceeds[i] - TotalSold[i] * fairPrice, 0);
-        HolderLoss[i] = TotalTaken[i] * fairPrice;
+
+        // At the present price, a crash would make the theft look smaller.
+        HolderLoss[i] = TotalStolen[i] * (1 - Dilution[i]);
         VictimLoss[i] = LenderLoss[i] + LiquidityLoss[i] + HolderLoss[i];
     }
 
@@ -361,7 +363,6 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         var stolen = Vec.Where(isWilling, Vec.Max(TargetStolen[i] - StolenBefore[i], 0));
         Taken[i] = tick.Start >= Onset ? stolen / price : 0;
         Held[i] += Taken[i];
-        TotalTaken[i] += Taken[i];
         TotalStolen[i] += Vec.Where(Taken[i] > 0, stolen);
         DilutingShare[i] = Vec.Where(IsWrapped(i), Vec.Min(TotalStolen[i] / BackingStolen[i], 1));
         StolenBefore[i] = TargetStolen[i];

@@ -213,6 +213,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Share of the bridge's shortfall that circulates as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Inbox<Fraction>();
 
+    /// <summary>Share of all tokens that were released without backing, including undetected ones.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> Dilution { get; } = Lane.Output<Fraction>(0);
+
     /// <summary>Par value of a token.</summary>
     [Bounds(0)] public Lane<UsdPerToken> ParPrice { get; } = Lane.Output<UsdPerToken>(p.Par);
 
@@ -328,7 +331,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
         var shift = LaneMath.Exp(Vec.Min(MarketPrice.LogShift[i], MaxLogShift));
         ParPrice[i] = par;
-        FairPrice[i] = par * shift * ComputeBacking(i, par, Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]));
+        var trueBacking = Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]);
+        FairPrice[i] = par * shift * ComputeBacking(i, par, trueBacking);
+        Dilution[i] = 1 - 1 / (1 + GetShortfall(i, trueBacking).Unbacked);
     }
 
     /// <summary>
@@ -391,13 +396,18 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         return Vec.Max(Reserve[i] - blocked, 0);
     }
 
+    private (Vec Total, Vec Unbacked) GetShortfall(int i, Vec bridgeBacking)
+    {
+        var total = p.BridgedShare * (1 - Vec.Clamp(bridgeBacking, 0, 1));
+        return (total, Vec.Clamp(DilutingShare[i], 0, 1) * total);
+    }
+
     private Vec ComputeBacking(int i, Vec par, Vec bridgeBacking)
     {
         var support = p.BackingType == PegBackingType.Reserve
             ? AvailableReserve(i)
             : SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
-        var shortfall = p.BridgedShare * (1 - Vec.Clamp(bridgeBacking, 0, 1));
-        var unbacked = Vec.Clamp(DilutingShare[i], 0, 1) * shortfall;
+        var (shortfall, unbacked) = GetShortfall(i, bridgeBacking);
         return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1) * (1 - (shortfall - unbacked)) / (1 + unbacked);
     }
 }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Balancers.Parts;
 public sealed class VenueQuotes(RoutingParameters p) : Part
 {
     /// <summary>Maximum number of venues.</summary>
-    public const int MaxVenues = 16;
+    public const int MaxVenues = 32;
 
     private const int Bins = LiquidityLadder.Bins;
 

@@ -109,6 +109,28 @@ public sealed class StolenTokenScenarioTests : IDisposable
     }
 
     [Fact]
+    public void A_later_crash_does_not_reduce_the_loss_of_holders()
+    {
+        const string Crash = "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %}";
+        var mean = CampaignRun.Means(Load(Text + Crash, "thief.pace=0 USD/s"));
+
+        AssertNear(100_000 * (Par - FairPrice), mean("thief.holderLoss"));
+    }
+
+    [Fact]
+    public void A_sale_reaches_each_of_32_venues()
+    {
+        var pools = Enumerable.Range(1, 32)
+            .Select(k => $"    pool-{k}: {{kind: constant-product-venue, market: wrapped, liquidity: 10M USD}}\n");
+        var text = Text.Replace("    other:", string.Concat(pools) + "    other:", StringComparison.Ordinal);
+        var mean = CampaignRun.Means(Load(text, "router.venues=[pool-*]"));
+
+        AssertNear(45e6 / Par, mean("thief.sold"));
+        Assert.True(mean("router.cost.pool-32") > 0);
+        AssertNear(mean("router.cost.pool-1"), mean("router.cost.pool-32"), tolerance: 0.2);
+    }
+
+    [Fact]
     public void Only_holders_lose_if_the_locked_asset_is_stolen()
     {
         var mean = CampaignRun.Means(Load(Text.Replace("bridge: bridge, ", "", StringComparison.Ordinal)));
