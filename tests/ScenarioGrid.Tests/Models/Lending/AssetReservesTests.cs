@@ -115,6 +115,15 @@ public class AssetReservesTests
     }
 
     [Fact]
+    public void Deposits_that_the_oracle_values_at_zero_get_no_exit_loan()
+    {
+        var rig = StartRun(exitLoanShare: 0.5).SetPrice("ETH", 1, oracleRatio: 0).Step(48);
+
+        Assert.Equal(0, rig["exitLoans"], 1e-3);
+        Assert.InRange(rig["withdrawalQueue"], 1, 10e6);
+    }
+
+    [Fact]
     public void Exit_loans_become_bad_debt_when_their_collateral_falls()
     {
         var rig = StartRun(exitLoanShare: 0.5).Step(48).SetPrice("ETH", 0.69).Step();
