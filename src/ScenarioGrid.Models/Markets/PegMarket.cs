@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -45,6 +46,8 @@ public enum PegBackingType
 /// <para>
 /// A theft from the bridge removes locked assets, and d is 0. If a <c>stolen-funds-sale</c> trades this token, the
 /// attacker has received unbacked tokens instead, and d is its share of the thefts. The assets then back more tokens.
+/// An attacker that nothing has stopped also redeems those assets, so d falls to 0 over the last tenth of the backing.
+/// A fall to a bridge's known backing needs no arbitrage, and has a half-life of at most one hour (assumed).
 /// </para>
 /// <para>
 /// Redemptions are paid at par, regardless of the backing, until the backing is exhausted. This gives holders the
@@ -188,11 +191,21 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Upper bound on the effect of shocks on the log of the fair price, which keeps it finite.</summary>
     private const double MaxLogShift = 100;
 
+    /// <summary>Backing of a bridge below which its attacker has met no effective limit (assumed).</summary>
+    private const double MinContainedBacking = 0.1;
+
+    /// <summary>Known backing of a bridge above which a shortfall is no news.</summary>
+    private const double SoundBacking = 0.999;
+
+    /// <summary>Longest half-life with which the price falls to a bridge's known backing (assumed).</summary>
+    private const double RepricingHalfLife = 3600;
+
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
 
     private double _years;
     private double _sqrtYears;
+    private double _repricedShare;
 
     /// <summary>Price of the asset to which the token is pegged, or one dollar without an underlying market.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
@@ -306,6 +319,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     {
         MarketPrice.Begin(tick, Risk);
         _years = tick.Years;
+        _repricedShare = 1 - Decay.Remaining(tick.Seconds, RepricingHalfLife);
         _sqrtYears = Math.Sqrt(tick.Years);
     }
 
@@ -321,6 +335,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
         logPrice += pressure;
         var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (logPrice + _logStart - LogPar[i]);
+        reverted = Vec.Max(reverted, Vec.Where((BridgeBacking[i] < SoundBacking) & (gap < 0), _repricedShare));
         logPrice += gap * reverted + multiple * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * normal;
         var jump = p.JumpIntensity > 0
             ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * multiple * multiple)
@@ -399,7 +414,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     private (Vec Total, Vec Unbacked) GetShortfall(int i, Vec bridgeBacking)
     {
         var total = p.BridgedShare * (1 - Vec.Clamp(bridgeBacking, 0, 1));
-        return (total, Vec.Clamp(DilutingShare[i], 0, 1) * total);
+        var containment = Vec.Clamp(bridgeBacking * (1 / MinContainedBacking), 0, 1);
+        return (total, Vec.Clamp(DilutingShare[i], 0, 1) * containment * total);
     }
 
     private Vec ComputeBacking(int i, Vec par, Vec bridgeBacking)

@@ -13,7 +13,8 @@ internal sealed class LossesBlock
 
     /// <summary>The measures in which an attack divides a theft between its victims, without overlap.</summary>
     private static readonly (string Port, string Party)[] Victims =
-        [("lenderLoss", "Lenders"), ("liquidityLoss", "Liquidity providers"), ("holderLoss", "Holders")];
+        [("lenderLoss", "Lenders to the attacker"), ("liquidityLoss", "Liquidity providers"),
+            ("holderLoss", "Holders")];
 
     private readonly MemoContext _context;
     private readonly IReadOnlyList<EvaluatedCell> _cells;

@@ -167,6 +167,20 @@ public partial class PegMarketTests
         Assert.Equal(ratio, market.PegRatio.Span[0], 1e-6);
     }
 
+    [Theory]
+    [InlineData(0.5, 0, 0.5)]
+    [InlineData(0.5, 1, 2.0 / 3)]
+    [InlineData(0, 1, 0)]
+    public void A_known_theft_is_priced_within_hours_and_an_unlimited_one_leaves_nothing(
+        double backing, double dilutingShare, double ratio)
+    {
+        var (market, _) = Run(
+            NoRun, ticks: 72, paths: 8, seconds: 600,
+            (m, h) => h.Set(m.BridgeBacking, backing).Set(m.DilutingShare, dilutingShare));
+
+        Assert.Equal(ratio, market.PegRatio.Span[0], 0.01);
+    }
+
     [Fact]
     public void Par_follows_the_underlying_and_the_peg_ratio_is_unaffected()
     {

@@ -37,7 +37,7 @@ public class LossesBlockTests
         ];
         Assert.Equal(expected, GetRows(losses));
         Assert.Matches(" 100M USD.* 65M USD", losses.Notes[0].Text);
-        Assert.Matches("Lenders: 60M USD.*providers: 10M USD.*Holders: 30M USD", losses.Notes[1].Text);
+        Assert.Matches("attacker: 60M USD.*providers: 10M USD.*Holders: 30M USD", losses.Notes[1].Text);
     }
 
     [Theory]
@@ -74,7 +74,7 @@ public class LossesBlockTests
     {
         var memo = GetMemo(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
 
-        Assert.Contains("Lenders: 7M USD", Assert.Single(memo.Losses.Notes).Text, StringComparison.Ordinal);
+        Assert.Contains("attacker: 7M USD", Assert.Single(memo.Losses.Notes).Text, StringComparison.Ordinal);
     }
 
     [Fact]
