@@ -126,20 +126,34 @@ internal sealed class SnapshotFit
         _notes.AddRange(absent.Removed.Distinct().Select(item => (name, $"{item} applies to nothing and is left out")));
     }
 
-    /// <summary>Returns a bridged token that attackers pledge elsewhere and that this lender lists too, or null.
-    /// </summary>
+    /// <summary>Returns a listed claim on a stolen token that is neither pledged nor limited, or null.</summary>
     private string? FindUnreachedToken(string lender, PositionBook book)
     {
-        string? GetPledged(string name) => _tree.GetText($"{name}.{FactorPricing.AttackAssetKey}");
-        var hasBridgedToken = _tree.Instances.Any(name => _tree.Find($"{name}.bridge") is not null);
-        if (!hasBridgedToken || GetPledged(lender) is not null || GetOracles(lender).Count == 0)
-        {
-            return null;
-        }
+        var pledged = _tree.GetText($"{lender}.{FactorPricing.AttackAssetKey}");
+        _tree.Root.TryGet("limits", out var limits);
+        var limited = ScenarioTree.Descend(limits).OfType<SpecScalar>().Select(l => l.Text.Split('<')[0].Trim());
+        bool IsCovered(string symbol) =>
+            symbol == pledged || (pledged is not null && limited.Contains($"{lender}.openCredit.{symbol}"));
 
-        var pledged = _tree.Instances.Select(GetPledged).OfType<string>().ToList();
-        return book.Assets.Select(asset => asset.Name)
-            .FirstOrDefault(symbol => pledged.Exists(other => AssetSymbols.IsSameOrWrapped(symbol, other)));
+        var stolen = GetOracles(lender).Count == 0 ? [] : ListStolenSymbols();
+        return book.Assets.Where(a => stolen.Exists(symbol => AssetSymbols.DependsOn(a.Name, a.Factor, symbol)))
+            .Select(asset => asset.Name).FirstOrDefault(symbol => !IsCovered(symbol));
+    }
+
+    /// <summary>Returns the markets of bridged tokens that a thief pledges, and the keys of their oracles.</summary>
+    private List<string> ListStolenSymbols()
+    {
+        _tree.Root.TryGetNested("scenario.stress", out var stress);
+        var thieves = ScenarioTree.GetChildren(stress).OfType<SpecMap>().Where(entry => entry.TryGet("lenders", out _));
+        var markets = thieves.Select(thief => thief.TryGet("market", out var market) ? market : null)
+            .OfType<SpecScalar>().Select(market => market.Text)
+            .Where(market => _tree.Find($"{market}.bridge") is not null).ToList();
+        var keys = from market in markets
+                   from lender in _tree.Instances
+                   from key in GetOracles(lender)
+                   where _prices.FindMarket($"{lender}.{FactorPricing.OraclesKey}.{key}") == market
+                   select key;
+        return [.. markets.Union(keys)];
     }
 
     private void FitPair(string name, BookFit fit)

@@ -7,6 +7,14 @@ public static class AssetSymbols
     public static bool IsSameOrWrapped(string symbol, string asset) =>
         Normalise(symbol) == Normalise(asset) || Normalise(symbol) == 'W' + Normalise(asset);
 
+    /// <summary>Returns true if a token fails with an asset, according to its symbol or its price factor.</summary>
+    public static bool DependsOn(string symbol, string? factor, string asset) =>
+        IsSameOrWrapped(symbol, asset) || (factor is not null && IsSameOrWrapped(factor, asset));
+
+    /// <summary>Returns true if a symbol contains that of an asset, or names its unwrapped form.</summary>
+    public static bool Resembles(string symbol, string asset) =>
+        Normalise(symbol).Contains(Normalise(asset), StringComparison.Ordinal) || IsSameOrWrapped(asset, symbol);
+
     /// <summary>Returns a symbol in upper case and without punctuation. WETH counts as ETH.</summary>
     public static string Normalise(string symbol)
     {

@@ -29,7 +29,8 @@ internal static class ExposureQuery
         var asset = bridge?.Assets[0].Asset ?? subject;
 
         var all = instances.SelectMany(i => i.Assets, (i, stake) => new ExposedInstance(i.Status, stake)).ToList();
-        var matching = all.Select(row => row.Stake).Where(stake => DependsOn(stake, asset))
+        var matching = all.Select(row => row.Stake)
+            .Where(stake => AssetSymbols.DependsOn(stake.Asset, stake.Factor, asset))
             .Select(stake => stake.Asset).ToHashSet(StringComparer.OrdinalIgnoreCase);
         if (matching.Count == 0)
         {
@@ -42,14 +43,11 @@ internal static class ExposureQuery
         var isExposed = all.ToLookup(row => matching.Contains(row.Stake.Asset));
         var exposed = isExposed[true]
             .OrderByDescending(row => row.Stake.Loss + row.Stake.OpenCredit ?? double.PositiveInfinity);
-        var similar = isExposed[false].Where(row => row.Stake.Asset.Contains(asset, StringComparison.OrdinalIgnoreCase))
+        var similar = isExposed[false].Where(row => AssetSymbols.Resembles(row.Stake.Asset, asset))
             .Select(row => $"{row.Instance.Name} has {row.Stake.Asset}, which is not counted as {asset}.");
         var warnings = instances.Where(instance => instance.Assets.Any(stake => matching.Contains(stake.Asset)))
             .SelectMany(instance => instance.Warnings, (instance, text) => $"{instance.Status.Name}: {text}");
         var unknown = instances.Where(instance => instance.Assets.Length == 0).Select(instance => instance.Status.Name);
         return new SystemExposure(asset, [.. exposed], [.. unknown], [.. similar, .. warnings]);
     }
-
-    private static bool DependsOn(AssetStake stake, string asset) => AssetSymbols.IsSameOrWrapped(stake.Asset, asset)
-        || (stake.Factor is { } factor && AssetSymbols.IsSameOrWrapped(factor, asset));
 }

@@ -1,6 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Starters;
@@ -59,6 +60,7 @@ internal static class AssetStakes
     }
 
     /// <summary>Returns the further debt above collateral if one asset is worthless, for each asset.</summary>
+    /// <remarks>Tokens that depend on the asset fail with it, so they cannot cover the debt.</remarks>
     private static double[] ComputeLosses(PositionBook book)
     {
         var prices = book.GetPrices();
@@ -68,15 +70,19 @@ internal static class AssetStakes
             return Math.Max(value.Debt - value.Pledged, 0);
         }
 
+        var indices = Enumerable.Range(0, prices.Length).ToList();
+        var dependents = indices.ConvertAll(asset => indices.FindAll(other =>
+            AssetSymbols.DependsOn(book.Assets[other].Name, book.Assets[other].Factor, book.Assets[asset].Name)));
+        var causes = indices.ConvertAll(held => indices.FindAll(asset => dependents[asset].Contains(held)));
         var losses = new double[prices.Length];
         foreach (var account in book.Accounts)
         {
             var before = GetShortfall(account);
-            foreach (var asset in account.Holdings.Select(holding => holding.Asset).Distinct())
+            foreach (var asset in account.Holdings.SelectMany(holding => causes[holding.Asset]).Distinct())
             {
-                prices[asset] = 0;
+                dependents[asset].ForEach(index => prices[index] = 0);
                 losses[asset] += Math.Max(GetShortfall(account) - before, 0);
-                prices[asset] = book.Assets[asset].Price;
+                dependents[asset].ForEach(index => prices[index] = book.Assets[index].Price);
             }
         }
 

@@ -54,12 +54,26 @@ internal static class BridgeAnswers
     public static double? FindHeld(InstanceSpec instance) =>
         ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(value => value > 0);
 
-    /// <summary>Checks that no default can make a theft of a bridge's token look small.</summary>
+    /// <summary>Checks that no default and no reluctant attacker can make a theft of a bridge's token look small.
+    /// </summary>
     /// <exception cref="GridException">INVALID.</exception>
     public static void RequireStatedSize(InstanceSpec instance)
     {
-        var unstated = ListUnstatedLimits(instance).Prepend("tvl").Except(instance.WrittenParameters).ToList();
-        SnapshotRules.Require(instance.Kind.IndexOf("tvl") < 0 || unstated.Count == 0,
+        if (instance.Kind.IndexOf("tvl") < 0)
+        {
+            return;
+        }
+
+        var motives = instance.WrittenParameters.Intersect(["launchRate", TheftCost]).ToList();
+        SnapshotRules.Require(motives.Count == 0, $"the snapshot sets {string.Join(", ", motives)}, which could "
+            + "prevent the theft that a system is tested with; describe the attacker in a campaign instead");
+
+        // Under a limit, a theft grows until it is stopped.
+        var isGradual = FindDailyLimit(instance) is not null && instance.Kind.IndexOf(TheftCost) >= 0;
+        string[] times = isGradual ? ["detectionTime", "responseTime"] : [];
+        string[] needed = ["tvl", .. ListUnstatedLimits(instance), .. times];
+        var unstated = needed.Except(instance.WrittenParameters).ToList();
+        SnapshotRules.Require(unstated.Count == 0,
             $"the snapshot must set {string.Join(", ", unstated)}, on which the size of a theft depends; write "
             + "'limit: none' for a bridge without an outflow limit");
     }

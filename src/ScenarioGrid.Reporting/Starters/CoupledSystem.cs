@@ -94,6 +94,8 @@ public sealed class CoupledSystem
         { Book: not null } => null,
         { IsVenue: false, IsBridge: false } => $"{member.Name} is not a lender with a book, a venue or a bridge that "
             + "mints tokens; leave it out, and add it to the campaign by hand",
+        { IsBridge: true } when member.HasSlot("stake") => $"a theft from {member.Name} needs an attack on the "
+            + "validators of its source chain; leave it out, and add it to the campaign by hand",
         { Asset: null } => $"{member.Name} does not state its asset; import it again, or push it with --asset SYMBOL",
         _ => null,
     };
@@ -146,6 +148,16 @@ public sealed class CoupledSystem
 
         foreach (var lender in Lenders)
         {
+            var unwrapped = from asset in lender.Book.Assets.Except(lender.Bridged)
+                            from bridge in Bridges
+                            where AssetSymbols.IsSameOrWrapped(bridge.Asset!, asset.Name)
+                            select (asset.Name, bridge);
+            foreach (var (symbol, bridge) in unwrapped)
+            {
+                yield return $"{bridge.Name} backs {bridge.Asset}, but {lender.Member.Name} lists {symbol}; register "
+                    + $"the bridge with --asset {symbol}, which covers both, or leave the lender out";
+            }
+
             var bridges = lender.Bridged.Select(asset => FindBridge(asset.Factor)!.Name).Distinct().ToList();
             if (bridges.Count > 1)
             {

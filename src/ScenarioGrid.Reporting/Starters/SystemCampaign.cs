@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Positions;
 using static ScenarioGrid.Reporting.Starters.StarterYaml;
 
 namespace ScenarioGrid.Reporting.Starters;
@@ -57,6 +58,11 @@ public sealed class SystemCampaign
         var text = realised > 0 ? ExactDollars(Math.Ceiling(realised + limit)) : Dollars(limit);
         return $"  - {lender.Member.Name}.badDebt.p99 < {text}";
     }
+
+    /// <summary>Returns a limit for each further form of a bridged token, because the thief pledges only one.</summary>
+    private static IEnumerable<string> FormatCreditLimits(SystemLender lender) => lender.Bridged.Skip(1).Select(asset =>
+        $"  - {Quote($"{lender.Member.Name}.openCredit.{asset.Name} < 1 USD").Replace(@"\u003C", "<")}"
+        + "  # what a thief may borrow in addition");
 
     private IEnumerable<string> FindObstacles()
     {
@@ -120,7 +126,7 @@ public sealed class SystemCampaign
         lines.AddRange(_factors.SelectMany(f => GetVenues(f)).Select(v => StarterShock.FormatFlight(v, v)));
         lines.AddRange([StarterCampaign.UncertaintiesHeading, "  cases:"]);
         lines.AddRange(ListCases(shocks).Select(settings => $"    - {{{settings}}}"));
-        lines.AddRange([.. FormatQuestion(), .. ListOmissions().Select(text => $"# NOT TESTED: {text}"), ""]);
+        lines.AddRange([.. FormatQuestion(), ""]);
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
 
@@ -129,14 +135,16 @@ public sealed class SystemCampaign
         var own = _system.Members.Any(member => member.RegisteredName is null) ? InstancesFile : null;
         var files = string.Join(", ", new[] { own, markets }.OfType<string>().Select(Quote));
         var theft = string.Concat(_thefts.Select(theft => $"a theft from {theft.Bridge.Name} and "));
+        var description = $"Do the lenders get through {theft}large price moves while they share their venues? "
+            + "Borrowers are assumed not to defend their positions, unless a snapshot sets their policy."
+            + string.Concat(ListOmissions().Select(text => $" NOT TESTED: {text}"));
         return $"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
             # Replace every value that is marked ASSUMED.
             version: 1
             campaign: my-system
             draft: true  # Delete this line when the values are your own.
-            description: Do the lenders get through {theft}large price moves while they share their venues?
-              Borrowers are assumed not to defend their positions, unless a snapshot sets their policy.
+            description: {Quote(description)}
             {(files.Length > 0 ? $"include: [{files}]\n" : "")}seed: 1
             paths: 384
             scenario:
@@ -273,7 +281,7 @@ public sealed class SystemCampaign
         [
             "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es99", .. others,
             "limits:  # ASSUMED: 1 % of each lender's debt, plus its present losses",
-            .. _system.Lenders.Select(FormatLimit),
+            .. _system.Lenders.Select(FormatLimit), .. _system.Lenders.SelectMany(FormatCreditLimits),
         ];
     }
 
@@ -286,16 +294,11 @@ public sealed class SystemCampaign
 
         foreach (var lender in _system.Lenders)
         {
-            foreach (var asset in lender.Bridged.Skip(1))
-            {
-                yield return $"stolen tokens that are pledged as {Quote(asset.Name)} at {lender.Member.Name}.";
-            }
-
             var similar = lender.Book.Assets.Except(lender.Bridged).Where(asset =>
-                _thefts.Any(theft => asset.Name.Contains(theft.Token.Name, StringComparison.OrdinalIgnoreCase)));
+                _thefts.Any(theft => AssetSymbols.Resembles(asset.Name, theft.Token.Name)));
             foreach (var asset in similar)
             {
-                yield return $"that {Quote(asset.Name)} at {lender.Member.Name} is a claim on the stolen token.";
+                yield return $"that {asset.Name} at {lender.Member.Name} is a claim on the stolen token.";
             }
         }
     }

@@ -33,14 +33,11 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
     public IEnumerable<string> FormatInstances(IEnumerable<string> venues)
     {
         var market = Token.PegTarget is { } locked ? $"market: {Quote(locked.Market)}" : null;
-        string? Unless(string key, string value) =>
-            Bridge.Instance.WrittenParameters.Contains(key) ? null : $"{key}: {value}";
-
         yield return "";
         yield return $"# ASSUMED: all {Token.Name} is a claim on this bridge, and soon trades at its known backing.";
         if (HasKeys)
         {
-            yield return Bridge.Format(market, Unless("launchRate", "1M /yr"), Unless("theftCost", "0 USD"));
+            yield return Bridge.Format(market, "launchRate: 1M /yr", "theftCost: 0 USD");
         }
         else
         {

@@ -14,7 +14,8 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 [Trait("Length", "Long")]
 public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemTests.Silos>
 {
-    private const string TightLimit = "token-bucket, bucketCapacity: 10k USD, bucketRate: 0.1 USD/s";
+    private const string Bucket = "token-bucket, bucketCapacity: 10k USD, bucketRate: 0.1 USD/s";
+    private const string TightLimit = Bucket + ", detectionTime: 30m, responseTime: 10m";
 
     private readonly TestSystem _system = new(silos.Cluster);
 
@@ -80,9 +81,62 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await AssertFailsAsync(GridErrorCode.Invalid, () => _system.AddPoolAsync("other", "a: b", "rsETH"));
     }
 
+    [Theory]
+    [InlineData("governor")]
+    [InlineData(Bucket)]
+    [InlineData("none, launchRate: 1 /yr")]
+    [InlineData("none, theftCost: 1B USD")]
+    public Task A_bridge_that_backs_an_asset_cannot_rely_on_a_default_or_a_reluctant_attacker(string limit) =>
+        AssertFailsAsync(GridErrorCode.Invalid, () => _system.AddBridgeAsync("kelp", limit: limit));
+
     [Fact]
-    public Task A_bridge_that_backs_an_asset_cannot_rely_on_a_default_limit() =>
-        AssertFailsAsync(GridErrorCode.Invalid, () => _system.AddBridgeAsync("kelp", limit: "governor"));
+    public async Task A_wrapped_form_does_not_cover_the_loss_of_its_asset()
+    {
+        await _system.AddLenderAsync("aave", "ethereum", second: "wrsETH");
+
+        var plain = await Registry.GetExposureAsync("rsETH", _system.Owner);
+        var wrapped = await Registry.GetExposureAsync("wrsETH", _system.Owner);
+
+        Assert.Equal(4e6, plain.Exposed.Sum(row => row.Stake.Loss));
+        Assert.Contains("aave has rsETH, which is not counted as wrsETH.", wrapped.Notes);
+    }
+
+    [Fact]
+    public async Task A_second_form_of_the_token_makes_a_draft_until_its_credit_has_a_limit()
+    {
+        await _system.AddAllAsync();
+        var before = await _system.WriteAsync();
+        await _system.AddLenderAsync("aave", "ethereum", second: "wrsETH");
+        var after = await _system.WriteAsync();
+
+        Assert.True((await _system.BindAsync(before)).IsDraft);
+        Assert.False((await _system.BindAsync(after)).IsDraft);
+        Assert.Contains("aave.openCredit.wrsETH < 1 USD", after);
+    }
+
+    [Fact]
+    public async Task The_description_names_a_similar_token_that_is_left_out()
+    {
+        await _system.AddAllAsync();
+        await _system.AddLenderAsync("odd", "ethereum", "PT-rsETH");
+
+        var campaign = await _system.BindAsync(await _system.WriteAsync());
+
+        Assert.Contains("NOT TESTED: that PT-rsETH at odd", campaign.Description);
+    }
+
+    [Theory]
+    [InlineData("wrsETH", "multisig", "kelp backs wrsETH, but aave lists rsETH")]
+    [InlineData("rsETH", "light-client", "a theft from kelp needs")]
+    public async Task A_theft_that_would_miss_a_lender_is_an_error(string asset, string type, string error)
+    {
+        await _system.AddLenderAsync("aave", "ethereum");
+        await _system.AddLenderAsync("moon", "base", "wrsETH");
+        await _system.AddBridgeAsync("kelp", asset, type: type);
+
+        Assert.Null(await _system.WriteAsync());
+        Assert.Contains(error, string.Concat(_system.Errors));
+    }
 
     [Fact]
     public async Task Lenders_on_one_chain_share_a_router_and_the_thief_reaches_all_chains()
@@ -154,10 +208,14 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         Assert.Equal(0, GetMean(calm, "aave.attackBorrowed"));
     }
 
-    [Fact]
-    public async Task A_lender_that_lists_the_bridged_token_later_makes_the_campaign_a_draft()
+    [Theory]
+    [InlineData("rsETH")]
+    [InlineData("wrsETH")]
+    public async Task A_lender_that_lists_the_bridged_token_later_makes_the_campaign_a_draft(string elsewhere)
     {
         await _system.AddAllAsync();
+        await _system.AddLenderAsync("aave", "ethereum", elsewhere);
+        await _system.AddLenderAsync("spark", "ethereum", elsewhere);
         await _system.AddLenderAsync("late", "ethereum", "cbETH");
         var text = await _system.WriteAsync();
         Assert.False((await _system.BindAsync(text)).IsDraft);

@@ -35,14 +35,17 @@ internal sealed class TestSystem(MonitoringCluster cluster)
 
     /// <summary>Registers a lender of 4M USD against 20M USD of a token, whose cap leaves 10M USD.</summary>
     public Task AddLenderAsync(
-        string name, string chain, string token = "rsETH", int price = 2000, string follows = "ETH")
+        string name, string chain, string token = "rsETH", int price = 2000, string follows = "ETH",
+        string? second = null)
     {
+        var listing = second is null ? "" : $"{second},{price},0.8,0.05,{follows},0.75,6000,5000";
         using var folder = new TempFolder();
         File.WriteAllText(Path.Combine(folder.Path, "assets.csv"), $"""
             asset,price,threshold,bonus,follows,ltv,supplyCap,cash
             {token},{price},0.8,0.05,{follows},0.75,15000,10000
             WETH,2000,0.8,0.05,ETH,0.75,,100000
             USDC,1,0.8,0.05,USD,0.75,,50000000
+            {listing}
             """);
         File.WriteAllText(Path.Combine(folder.Path, "positions.csv"), $"""
             account,asset,supplied,borrowed
@@ -50,6 +53,7 @@ internal sealed class TestSystem(MonitoringCluster cluster)
             looper,WETH,0,2000
             holder,WETH,1000,0
             holder,USDC,0,400000
+            {(second is null ? "" : $"looper,{second},5000,0")}
             """);
         var file = Path.Combine(folder.Path, "lender.yaml");
         File.WriteAllText(file, "{kind: cdp-lending, positions: {file: positions.csv, assets: assets.csv}}");

@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Positions;
 
 namespace ScenarioGrid.Cli.Commands.Monitoring;
 
@@ -71,6 +72,10 @@ internal static class InstanceCommand
                 Asset = parsed.GetValue(asset) ?? snapshot.Content.Asset,
                 QuoteAsset = parsed.GetValue(quote) ?? snapshot.Content.QuoteAsset,
             };
+            var imported = snapshot.Content.QuoteAsset;
+            CommonOptions.Require(imported is null || !AssetSymbols.IsSameOrWrapped(imported, content.Asset ?? "")
+                || content.Asset == snapshot.Content.Asset,
+                $"--asset cannot reverse an imported pool; import it again with --quote {snapshot.Content.Asset}");
             snapshot = snapshot with { Content = content };
             await using var connection = await shared.Registry.OpenAsync(parsed, stop);
             var pushed = await SnapshotTransfer.PushAsync(connection.Registry, name, snapshot, connection.Caller);
