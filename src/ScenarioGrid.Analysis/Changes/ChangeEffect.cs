@@ -71,7 +71,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         return liquidatable > RiskReductionStep.MaxLiquidatableShare * today.All.Sum(r => r.Borrowed * r.Asset.Price);
     }
 
-    private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse, []);
+    private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse);
 
     private static bool MovesExactFigure((PositionBook Before, PositionBook After) books)
     {
@@ -130,7 +130,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     }
 
     private bool SimulatesNewLoans() =>
-        (!change.IsCap || campaign.IsFilledCap(change.Axis)) && MovesSimulation(ShowsLoans, change.OtherMembers);
+        (!change.IsCap || campaign.IsFilledCap(change.Axis)) && MovesSimulation(ShowsLoans);
 
     /// <summary>Returns true if a measure differs that is a loss, the size of the book or part of an attack.</summary>
     private bool ShowsLoans(CellResult before, CellResult after, int index)
@@ -146,24 +146,23 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     private bool IsResponse(CellResult before, CellResult after, int index)
     {
         var measure = campaign.Measures[index];
-        var isOwn = measure.Instance == change.Instance
-            || change.OtherMembers.Any(other => other.Owner == campaign.Instances[measure.Instance].Name);
-        return !isOwn || _limited.Contains(index)
+        return measure.Instance != change.Instance || _limited.Contains(index)
             ? cases.Differs(before, after, index)
             : ShowsLoans(before, after, index) || cases.DiffersInSpread(before, after, index);
     }
 
     /// <summary>Tries one case after another, so that only a change without an effect needs all of them.</summary>
-    private bool MovesSimulation(Func<CellResult, CellResult, int, bool> differs, IReadOnlyList<InputOverride> held)
+    private bool MovesSimulation(Func<CellResult, CellResult, int, bool> differs)
     {
         var measures = Enumerable.Range(0, campaign.Measures.Count).Where(index => !campaign.Measures[index].IsSum);
         static bool IsValid(CellResult[] pair) => Array.TrueForAll(pair, result => result.Error is null);
-        CaseRequest Hold(CaseRequest request) =>
-            held.Count == 0 ? request : request with { Overrides = [.. request.Overrides, .. held] };
-        foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics).Select(Hold))
+        foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics))
         {
+            CaseRequest[] held =
+                [change.HoldOthers(inCase, change.Proposed), change.HoldOthers(inCase, change.Current)];
+
             // If a constraint forbids reverting the change alone, it acts together with the others.
-            var pairs = change.Pairs.Select(pair => cases.Run(inCase, pair.Before, pair.After));
+            var pairs = change.Pairs.Zip(held, (pair, request) => cases.Run(request, pair.Before, pair.After));
             pairs = IsValid(pairs.First()) ? pairs : [cases.Run(inCase, change.Current, change.Proposed)];
             if (pairs.Where(IsValid).Any(pair => measures.Any(index => differs(pair[0], pair[1], index))))
             {

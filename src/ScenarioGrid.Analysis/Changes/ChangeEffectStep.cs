@@ -42,7 +42,7 @@ internal sealed class ChangeEffectStep : IDecisionStep
         var cases = new PairedCases(state, cell, runner);
         var axes = changes.GroupBy(change => change.Index).ToList();
         var untested = axes.Select(members => FindGap(members, changes, cases)).OfType<UntestedChange>().ToList();
-        var withoutEffect = untested.Count(change => change.Reason == UntestedReason.NoEffect);
+        var withoutEffect = untested.Count(change => change is { Reason: UntestedReason.NoEffect, Member: null });
         return new ChangeCheck(cell.Index, untested) { HasNoEffect = withoutEffect >= Math.Max(axes.Count, 1) };
     }
 
@@ -59,7 +59,7 @@ internal sealed class ChangeEffectStep : IDecisionStep
                     withoutEffect.Add(change);
                     break;
                 case { } gap:
-                    return gap;
+                    return members.Count() == 1 ? gap : gap with { Member = change.Axis.Owner };
             }
         }
 
@@ -68,6 +68,6 @@ internal sealed class ChangeEffectStep : IDecisionStep
             return new UntestedChange(members.Key, UntestedReason.NoEffect);
         }
 
-        return withoutEffect.Exists(change => change.Loosens) ? new(members.Key, UntestedReason.NewLoans) : null;
+        return withoutEffect is [var first, ..] ? new(members.Key, UntestedReason.NoEffect, first.Axis.Owner) : null;
     }
 }

@@ -41,13 +41,6 @@ internal sealed class SettingChange
     /// <summary>The setting. A group has one change for each member, all with the same <see cref="Index"/>.</summary>
     public Axis Axis { get; }
 
-    /// <summary>The overrides that hold the other members of the group at their proposed values.</summary>
-    public IReadOnlyList<InputOverride> OtherMembers => field ??=
-    [
-        .. _plan.Axes[Index].Members.Where(other => other.Target == AxisTarget.Instance && other.Name != Axis.Name)
-            .Select(other => new InputOverride(other.Owner, other.Field, other.Factor * Proposed[Index])),
-    ];
-
     public double[] Current { get; }
 
     public double[] Proposed { get; }
@@ -100,6 +93,15 @@ internal sealed class SettingChange
         return [.. axes.SelectMany(
             axis => plan.Axes[axis].Members,
             (axis, member) => new SettingChange(plan, current, proposed, axis, member))];
+    }
+
+    /// <summary>Returns a case in which the other members of the group keep their values under some settings.</summary>
+    public CaseRequest HoldOthers(CaseRequest request, double[] settings)
+    {
+        var held = _plan.Axes[Index].Members
+            .Where(other => other.Target == AxisTarget.Instance && other.Name != Axis.Name)
+            .Select(other => new InputOverride(other.Owner, other.Field, other.Factor * settings[Index])).ToList();
+        return held.Count == 0 ? request : request with { Overrides = [.. request.Overrides, .. held] };
     }
 
     /// <summary>Returns the instance's book under some settings, or null if it has none.</summary>

@@ -38,24 +38,18 @@ public sealed class BookComparison
     /// <summary>The accounts that the proposal makes liquidatable at once.</summary>
     public ForcedLiquidations ForcedLiquidations { get; }
 
+    /// <summary>The largest increase of an asset's open credit, in USD. It may be negative.</summary>
+    public double AddedCredit => Figures.Where(row => row.Figure == ReserveFigure.OpenCredit && row.Differs)
+        .Max(row => row.Proposed - row.Current) ?? 0;
+
     /// <summary>Compares the books of a campaign's lenders in two configurations.</summary>
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="current">The settings of the current configuration.</param>
     /// <param name="proposed">The settings of the other one.</param>
-    /// <returns>A comparison for each lender whose terms differ, with its name, in tick order.</returns>
+    /// <returns>A comparison for each lender whose terms differ, with its name, the most affected first.</returns>
     public static IEnumerable<(string Lender, BookComparison Comparison)> Find(
-        ScenarioPlan plan, double[] current, double[] proposed)
-    {
-        foreach (var (index, lender) in plan.Campaign.Instances.Index())
-        {
-            PositionBook? GetBook(double[] settings) => lender.Kind.GetBook(plan.GetParameterValues(index, settings));
-            if (GetBook(current) is { } book
-                && new BookComparison(book, GetBook(proposed)!) is { Changes.Count: > 0 } comparison)
-            {
-                yield return (lender.Name, comparison);
-            }
-        }
-    }
+        ScenarioPlan plan, double[] current, double[] proposed) => CompareAll(plan, current, proposed)
+        .OrderByDescending(book => (book.Comparison.ForcedLiquidations.Debt, book.Comparison.AddedCredit));
 
     /// <summary>Compares one figure of any asset of the book.</summary>
     public ComparedFigure Compare(ReserveFigure figure, int asset) => new(
@@ -75,5 +69,19 @@ public sealed class BookComparison
         return setting.Mode is null || setting.Term == BookTerm.Collateral
             ? named
             : Proposed.Modes.First(mode => mode.Name == setting.Mode).Collateral.Concat(named);
+    }
+
+    private static IEnumerable<(string Lender, BookComparison Comparison)> CompareAll(
+        ScenarioPlan plan, double[] current, double[] proposed)
+    {
+        foreach (var (index, lender) in plan.Campaign.Instances.Index())
+        {
+            PositionBook? GetBook(double[] settings) => lender.Kind.GetBook(plan.GetParameterValues(index, settings));
+            if (GetBook(current) is { } book
+                && new BookComparison(book, GetBook(proposed)!) is { Changes.Count: > 0 } comparison)
+            {
+                yield return (lender.Name, comparison);
+            }
+        }
     }
 }

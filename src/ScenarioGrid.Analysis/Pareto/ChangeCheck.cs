@@ -22,7 +22,8 @@ public enum UntestedReason
 /// <summary>A change of one setting that a run does not test.</summary>
 /// <param name="Axis">The index of the setting, or null if no current configuration differs in any setting.</param>
 /// <param name="Reason">The reason.</param>
-public sealed record UntestedChange(int? Axis, UntestedReason Reason);
+/// <param name="Member">The first untested member of a group, or null if the reason concerns the whole setting.</param>
+public sealed record UntestedChange(int? Axis, UntestedReason Reason, string? Member = null);
 
 /// <summary>The comparison of a configuration with the current one.</summary>
 /// <param name="Cell">The number of the cell.</param>

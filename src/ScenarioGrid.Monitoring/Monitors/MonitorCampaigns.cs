@@ -51,7 +51,9 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         var followed = references.Zip(source.Registry.Snapshots).Where(pair => !IsFixed(pair.First))
             .ToDictionary(pair => pair.First.Name, pair => pair.Second.Content.Definition);
         var overrides = SnapshotOverrides.Find(text, campaign, followed);
-        if (overrides.Count > 0 && inputs.Length > 0)
+
+        // Removing the setting of a group would also change the members whose snapshots do not supply it.
+        if (overrides.Count > 0 && inputs.Length > 0 && !overrides.Exists(NamePattern.IsGroup))
         {
             // The snapshots did not supply these values when the campaign was accepted.
             return await BindAsync(SnapshotOverrides.Remove(text, overrides), tables, inputs, owner, needsSweep);

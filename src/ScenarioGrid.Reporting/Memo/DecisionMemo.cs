@@ -88,6 +88,9 @@ public sealed record DecisionMemo
     /// <summary>The exact figures, holders and liquidity of the assets that a proposal changes.</summary>
     public IReadOnlyList<MemoBlock> ExactFigures { get; init; } = [];
 
+    /// <summary>The exact figures of all but the most affected lender, for the appendix.</summary>
+    public IReadOnlyList<MemoBlock> OtherLenders { get; init; } = [];
+
     /// <summary>The loss and the verdict at each value of a swept cap.</summary>
     public MemoBlock Caps { get; init; } = MemoBlock.Empty;
 
@@ -99,7 +102,7 @@ public sealed record DecisionMemo
     public IEnumerable<MemoBlock> BlocksAfterChart => Keep(IsPost ? [Parameters] : Evidence);
 
     /// <summary>The blocks with which the appendix starts, without empty ones.</summary>
-    public IEnumerable<MemoBlock> AppendixBlocks => Keep(IsPost ? [FoldedImpact, .. Evidence] : []);
+    public IEnumerable<MemoBlock> AppendixBlocks => Keep(IsPost ? [FoldedImpact, .. Evidence, .. OtherLenders] : []);
 
     /// <summary>True if <see cref="Impact"/> is in the appendix, because the proposal does not affect it.</summary>
     internal bool FoldsSimulation { get; init; }

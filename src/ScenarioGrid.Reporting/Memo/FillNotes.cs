@@ -20,8 +20,11 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     {
         var lenders = context.Campaign.Instances.Index().Where(entry => entry.Item.FilledCaps.Any()
             || change.Axes.Any(axis => axis.HasOwner(entry.Item.Name) && CapSweep.IsCap(axis))).ToList();
-        return lenders.Select(entry =>
-            new MemoNote("Caps", (lenders.Count > 1 ? $"{entry.Item.Name}: " : "") + Describe(entry.Index)));
+
+        // One note for each lender would crowd out the description of the simulation.
+        var notes = lenders.OrderByDescending(entry => change.Books is [var main, ..] && main.Lender == entry.Item)
+            .Select(e => new MemoNote("Caps", (lenders.Count > 1 ? $"{e.Item.Name}: " : "") + Describe(e.Index)));
+        return notes.Select((note, index) => index == 0 ? note : note with { Rank = CaveatRank.Background });
     }
 
     /// <summary>Returns the exposure to new deposits that borrow more dollars than today's do.</summary>

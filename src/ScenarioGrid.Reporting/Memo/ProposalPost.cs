@@ -33,7 +33,7 @@ internal sealed class ProposalPost
     /// <summary>Returns the caveats that follow from the type of change.</summary>
     public IEnumerable<MemoNote> GetCaveats()
     {
-        var notes = _summaries.SelectMany(entry => entry.Summary.Blocks).SelectMany(block => block.Notes);
+        var notes = GetNotesOfLenders();
         var withoutRuns = _context.Campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending)
             .Where(spec => spec.Kind.IndexOf("depositRunSpeed") is >= 0 and var index && spec.Values[index] == 0);
         var changesRates = _change.Axes.Any(axis =>
@@ -49,7 +49,6 @@ internal sealed class ProposalPost
         var sentences = _summaries.SelectMany(GetSentences).Concat(DescribeSimulation()).ToList();
         var effects = sentences.FindAll(text => !headline.Contains(text.TrimEnd('.'), StringComparison.Ordinal));
 
-        
         // Each lender of a group has similar sentences, which would crowd out the caveats.
         var ofOtherLenders = _summaries.Skip(1).SelectMany(GetSentences).ToList();
         effects.RemoveAll(ofOtherLenders.Contains);
@@ -61,7 +60,8 @@ internal sealed class ProposalPost
             FoldsSimulation = FoldsSimulation,
             Description = isLong ? "" : memo.Description,
             Effects = [.. memo.Effects.Union(effects)],
-            ExactFigures = [.. _summaries.SelectMany(GetBlocks)],
+            ExactFigures = [.. CreateOverview(), .. _summaries.Take(1).SelectMany(GetBlocks)],
+            OtherLenders = [.. _summaries.Select(GetBlocks).Skip(1).SelectMany(blocks => blocks)],
             UncoveredLoss = _change.ChangesOnlyRates ? null : memo.UncoveredLoss,
             Appendix = [.. appendix],
         };
@@ -101,6 +101,24 @@ internal sealed class ProposalPost
     {
         var first = table.Columns[0] with { Heading = $"{table.Columns[0].Heading} ({lender})" };
         return table with { Columns = [first, .. table.Columns.Skip(1)] };
+    }
+
+    /// <summary>Returns the notes on the books. One that does not apply to all names its first lender.</summary>
+    private IEnumerable<MemoNote> GetNotesOfLenders() =>
+        from entry in _summaries
+        from note in entry.Summary.Blocks.SelectMany(block => block.Notes)
+        group entry.Lender by note into lenders
+        let subject = lenders.First() + (lenders.Count() > 1 ? $" and {lenders.Count() - 1} more" : "")
+        select lenders.Count() >= _summaries.Count
+            ? lenders.Key
+            : lenders.Key with { Text = $"{subject}: {lenders.Key.Text}" };
+
+    private IEnumerable<MemoBlock> CreateOverview()
+    {
+        var table = new TableBuilder<(string Lender, ChangeSummary Summary)>(_summaries);
+        table.AddText("Lender", entry => entry.Lender);
+        table.AddText("Main effect", entry => entry.Summary.Sentences[0]);
+        return _summaries.Count > 1 ? [new MemoBlock("lenders", "Effect by lender", table.Build(), [])] : [];
     }
 
     private IEnumerable<string> GetSentences((string Lender, ChangeSummary Summary) entry) =>

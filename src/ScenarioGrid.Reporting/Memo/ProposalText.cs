@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -53,7 +54,8 @@ internal sealed class ProposalText
         LeavesLimitsUnchanged = changesRates && others.Count == 0 && current.Limits.SequenceEqual(proposal.Limits);
         var effects = books.Zip(summaries).SelectMany(
             pair => pair.Second.Sentences, (pair, text) => books.Count == 1 ? text : $"{pair.First.Lender}: {text}");
-        MainEffect = books.Count > 1 && cost is not null ? cost : effects.FirstOrDefault() ?? cost;
+        var total = books.Count > 1 ? cost ?? DescribeTotalCredit(comparisons) : null;
+        MainEffect = total ?? effects.FirstOrDefault() ?? cost;
     }
 
     /// <summary>The proposal.</summary>
@@ -76,8 +78,8 @@ internal sealed class ProposalText
 
     /// <summary>Returns two sentences for each reason why changes are not tested: the reason and the remedy.</summary>
     public static IEnumerable<string> DescribeUntested(MemoContext context, EvaluatedCell cell) =>
-        (cell.Change?.Untested ?? []).GroupBy(change => change.Reason, change => change.Axis)
-        .SelectMany(axes => DescribeUntested(context, axes.Key, [.. axes.OfType<int>()]));
+        (cell.Change?.Untested ?? []).GroupBy(change => change.Reason)
+        .SelectMany(same => DescribeUntested(context, same.Key, [.. same.Where(change => change.Axis is not null)]));
 
     /// <summary>States that the proposal lowers the risk, and why it is still not shown to meet the limits.</summary>
     public string DescribeReduction()
@@ -100,15 +102,27 @@ internal sealed class ProposalText
         return $"The proposal lowers the risk, but {rest}.";
     }
 
-    private static string[] DescribeUntested(MemoContext context, UntestedReason reason, int[] axes)
+    /// <remarks>Several assets of one lender draw on the same cash, so their credit cannot be added.</remarks>
+    private static string? DescribeTotalCredit(List<BookComparison> books)
     {
-        if (axes.Length == 0)
+        var added = books.Sum(book => book.AddedCredit);
+        return books.TrueForAll(book => book is { Assets.Count: 1, AddedCredit: >= 0 })
+            && added is > 0 and < Quantity.None
+            ? $"New deposits could borrow {Figures.FormatDollars(added)} more from {books.Count} lenders."
+            : null;
+    }
+
+    private static string[] DescribeUntested(MemoContext context, UntestedReason reason, UntestedChange[] changes)
+    {
+        if (changes.Length == 0)
         {
             return ["The run has no current configuration that differs from the proposal."];
         }
 
-        var subject = $"The change of {Prose.List(axes.Select(context.NameParameter))}";
-        var first = context.Data.Axes[axes[0]];
+        string Name(UntestedChange change) =>
+            context.NameParameter(change.Axis!.Value) + (change.Member is null ? "" : $" in {change.Member}");
+        var subject = $"The change of {Prose.List(changes.Select(Name))}";
+        var first = context.Data.Axes[changes[0].Axis!.Value];
         var adaptation = first.Field == "initialMargin"
             ? WellKnownNames.Parameters.TradersAdapt
             : WellKnownNames.Parameters.BorrowersAdapt;

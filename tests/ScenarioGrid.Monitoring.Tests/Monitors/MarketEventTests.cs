@@ -72,7 +72,6 @@ public sealed class MarketEventTests : IAsyncLifetime
         await ExpectAsync(RunStatus.Conditional, "uncertainties: {cases: [{lending.assets.WBTC.cash: 0 USD}]}");
     }
 
-    /// <remarks>To save time, the runs use neither the grid nor the checks that follow a sweep.</remarks>
     [Fact]
     public async Task A_group_cannot_hide_a_value_that_a_snapshot_supplies()
     {
@@ -90,6 +89,7 @@ public sealed class MarketEventTests : IAsyncLifetime
         await AssertVerdictAsync(text + Current + "1x}", RunStatus.Pass, "", _ => { });
     }
 
+    /// <remarks>To save time, the runs use neither the grid nor the checks that follow a sweep.</remarks>
     [Theory]
     [InlineData("cdp-lending", TwoFactors, 1)]
     [InlineData("compound-lending", TwoFactors, 2)]

@@ -7,6 +7,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
@@ -69,6 +70,26 @@ public class GroupDecisionTests
         Assert.All(ReportFormats.All.Values, format => format.Write(new ReportData(few), new MemoryStream()));
     }
 
+    [Theory]
+    [InlineData("liquidationBonus: 1.5x", "lend-b")]
+    [InlineData("liquidationBonus: 8 %, lend-b.liquidationBonus: 8 %", null)]
+    public void The_effect_on_one_member_does_not_test_another(string change, string? member)
+    {
+        var owner = member is null ? "lend-a" : "lend-*";
+        string[] calm =
+        [
+            "scenario.instances.btc={kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}", "slow.market=btc",
+            "pool-b.market=btc", "router.venues=[pool-a]", "lend-b.oracle=slow", "lend-b.router=pool-b",
+        ];
+
+        var outcome = Run([.. calm, $"presets={{proposal: {{{owner}.{change}}}}}", Limit]);
+
+        var check = Assert.Single(outcome.Evidence.ChangeChecks);
+        Assert.Equal(RunStatus.NotTested, outcome.Assessment.Status);
+        Assert.Equal(member, Assert.Single(check.Untested).Member);
+        Assert.False(check.HasNoEffect);
+    }
+
     [Fact]
     public void A_cap_of_lenders_with_books_is_filled_in_each_and_named_once()
     {
@@ -76,13 +97,19 @@ public class GroupDecisionTests
         var file = Path.Combine(ChangeSummaryTests.Folder, "campaign.yaml");
         var text = File.ReadAllText(file).Replace("    lending:", "    lending: {}\n    lend-b: {}\n    lend*:");
         var source = CampaignSource.Open(file, Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new())!;
+        string[] proposal = [$"presets={{proposal: {{{Cap}: 1.2x}}}}", $"labels={{{Cap}: Caps}}"];
 
-        var campaign = source.Bind([$"presets={{proposal: {{{Cap}: 1.2x}}}}", $"labels={{{Cap}: Caps}}"], new())!;
+        var campaign = source.Bind([.. proposal, "lending.assets.rsETH.supplyCap=500000 rsETH"], new())!;
         var outcome = Run(campaign);
 
         Assert.Equal(2, campaign.Instances.Count(lender => lender.FilledCaps.Contains("assets.rsETH.fillSupplyCap")));
         Assert.Empty(Assert.Single(outcome.Evidence.ChangeChecks).Untested);
         Assert.Matches("^## .*: [Cc]aps from 1x to 1.2x", WriteMemo(outcome));
+        var body = WriteMemo(outcome).Split("<details>")[0];
+        Assert.Contains("USD more from 2 lenders.", body);
+        Assert.Matches(@"\| lending \| New rsETH.*\s+\| lend-b \| New rsETH", body);
+        Assert.DoesNotContain("Exact figures (lend-b)", body);
+        Assert.Contains("Exact figures (lend-b)", WriteMemo(outcome));
         MemoLimits.AssertMet(outcome);
     }
 
