@@ -49,7 +49,8 @@ public sealed record LargeRunSummary(
 
         // A cell that an attacker's best response breaks must not be listed as passing.
         var rejected = decision.GetState(evidence).Frontier.Cells.Where(cell => !cell.Passes).Select(c => c.Index);
-        best = [.. best.Select(cell => cell is not null && rejected.Contains(cell.Index) ? null : cell)];
+        var awaitsChecks = evidence.IsPending && folder.Campaign.Limits.Count > 0;
+        best = [.. best.Select(cell => cell is null || awaitsChecks || rejected.Contains(cell.Index) ? null : cell)];
         return new LargeRunSummary(assessment, best, failed, resultHash);
     }
 

@@ -169,7 +169,7 @@ internal static class OutcomePrinter
 
             json.WriteBoolean("passes", cell.Passes);
             json.WriteNumber("stressCases", cell.StressCases.Count);
-            var failedCases = cell.StressCases.Where(stressCase => !stressCase.IsAccepted);
+            var failedCases = cell.StressCases.Where(result => cell.AwaitsChecks ? result.Fails : !result.IsAccepted);
             json.WriteStrings("failsIn", failedCases.Select(stressCase => stressCase.Name));
             json.WriteBoolean("stoppedEarly", cell.IsStopped);
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));

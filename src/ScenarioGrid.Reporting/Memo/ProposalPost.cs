@@ -104,14 +104,19 @@ internal sealed class ProposalPost
     }
 
     /// <summary>Returns the notes on the books. One that does not apply to all names its first lender.</summary>
-    private IEnumerable<MemoNote> GetNotesOfLenders() =>
-        from entry in _summaries
-        from note in entry.Summary.Blocks.SelectMany(block => block.Notes)
-        group entry.Lender by note into lenders
-        let subject = lenders.First() + (lenders.Count() > 1 ? $" and {lenders.Count() - 1} more" : "")
-        select lenders.Count() >= _summaries.Count
-            ? lenders.Key
-            : lenders.Key with { Text = $"{subject}: {lenders.Key.Text}" };
+    private IEnumerable<MemoNote> GetNotesOfLenders()
+    {
+        var lendersByNote =
+            from entry in _summaries
+            from note in entry.Summary.Blocks.SelectMany(block => block.Notes)
+            group entry.Lender by note;
+        foreach (var lenders in lendersByNote)
+        {
+            var note = lenders.Key;
+            var subject = lenders.First() + (lenders.Count() > 1 ? $" and {lenders.Count() - 1} more" : "");
+            yield return lenders.Count() >= _summaries.Count ? note : note with { Text = $"{subject}: {note.Text}" };
+        }
+    }
 
     private IEnumerable<MemoBlock> CreateOverview()
     {
