@@ -16,6 +16,11 @@ internal sealed class Reply(Lane input, Lane order, Func<Vec, double, Vec> getRe
     /// <summary>Share of its value that such an order loses.</summary>
     private const double Cost = 0.003;
 
+    private readonly Vec[] _earlierOrders = new Vec[input.Vectors];
+
+    /// <summary>True if the result arrives two ticks after the order, as a lender's does.</summary>
+    private bool IsLate { get; init; }
+
     /// <summary>Returns the reply for an input, or null if the input is not the result of an order.</summary>
     /// <param name="port">The port of the input.</param>
     /// <param name="lane">The lane of the input.</param>
@@ -29,7 +34,7 @@ internal sealed class Reply(Lane input, Lane order, Func<Vec, double, Vec> getRe
             "buyFill" => To("buy", (order, _) => (order > 0).ToIndicator()),
             "averageSellPrice" => To("sell", (_, ratio) => calm * ratio),
             "averageBuyPrice" => To("buy", (_, ratio) => calm * ratio),
-            "attackBorrowed" or "attackRequested" => To("attackDebt", (order, _) => order),
+            "attackBorrowed" or "attackRequested" => To("attackDebt", (order, _) => order, isLate: true),
             "liquidityMoved" => To("liquidityFlow", (order, _) => order),
             "userSoldBase" => To("userSell", (order, _) => order),
             "userSpentQuote" => To("userBuy", (order, _) => order),
@@ -38,8 +43,8 @@ internal sealed class Reply(Lane input, Lane order, Func<Vec, double, Vec> getRe
             _ => null,
         };
 
-        Reply? To(string inbox, Func<Vec, double, Vec> getResult) =>
-            findPush(inbox) is { } push ? new Reply(lane, push, getResult) : null;
+        Reply? To(string inbox, Func<Vec, double, Vec> getResult, bool isLate = false) =>
+            findPush(inbox) is { } push ? new Reply(lane, push, getResult) { IsLate = isLate } : null;
     }
 
     /// <summary>Sets the input before a tick.</summary>
@@ -47,7 +52,8 @@ internal sealed class Reply(Lane input, Lane order, Func<Vec, double, Vec> getRe
     {
         for (var i = 0; i < input.Vectors; i++)
         {
-            input[i] = getResult(order[i], previousPriceRatio);
+            input[i] = getResult(IsLate ? _earlierOrders[i] : order[i], previousPriceRatio);
+            _earlierOrders[i] = order[i];
         }
     }
 }

@@ -17,6 +17,9 @@ internal static class ConvergenceSetups
         Setup("cdp-lending"),
         Setup("cdp-lending", ("rules", 3)),
 
+        // The scripted market is a pegged token, whose default price of 1 USD would contradict the venue's.
+        Setup("stolen-funds-sale", ("market.price", 2000), ("market.parPrice", 2000), ("market.fairPrice", 2000)),
+
         // The fall of the price must reduce the depth by more than one step.
         Setup("risk-steward", ("maxStep", 0.1)),
 
