@@ -308,7 +308,7 @@ public sealed record InstanceSpec(
 /// <param name="Name">The name used in sweeps. It defaults to the kind, numbered if necessary.</param>
 /// <param name="Kind">The kind of shock.</param>
 /// <param name="Values">Parameter values in the order of the kind.</param>
-/// <param name="Target">The target as written: an instance, a group, or a slot such as "vaults.oracle".</param>
+/// <param name="Target">The declared target: an instance, a group, or a slot such as "vaults.oracle".</param>
 /// <param name="Time">The onset and severity.</param>
 public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values, string Target, StressTime Time)
 {
