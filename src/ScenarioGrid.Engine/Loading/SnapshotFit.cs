@@ -140,12 +140,12 @@ internal sealed class SnapshotFit
             .Select(asset => asset.Name).FirstOrDefault(symbol => !IsCovered(symbol));
     }
 
-    /// <summary>Returns the markets of bridged tokens that a thief pledges, and the keys of their oracles.</summary>
+    /// <summary>Returns the markets of bridged tokens that attackers pledge, and the keys of their oracles.</summary>
     private List<string> ListStolenSymbols()
     {
         _tree.Root.TryGetNested("scenario.stress", out var stress);
-        var thieves = ScenarioTree.GetChildren(stress).OfType<SpecMap>().Where(entry => entry.TryGet("lenders", out _));
-        var markets = thieves.Select(thief => thief.TryGet("market", out var market) ? market : null)
+        var sales = ScenarioTree.GetChildren(stress).OfType<SpecMap>().Where(entry => entry.TryGet("lenders", out _));
+        var markets = sales.Select(sale => sale.TryGet("market", out var market) ? market : null)
             .OfType<SpecScalar>().Select(market => market.Text)
             .Where(market => _tree.Find($"{market}.bridge") is not null).ToList();
         var keys = from market in markets

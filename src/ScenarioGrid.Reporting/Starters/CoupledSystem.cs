@@ -172,7 +172,7 @@ public sealed class CoupledSystem
     {
         foreach (var member in Members.Where(member => member.Book is null))
         {
-            // A thief also sells on chains that have no lender.
+            // An attacker also sells on chains that have no lender.
             var market = GetMarket(member);
             var isBridged = FindBridge(market) is not null;
             if (!Lenders.Any(lender => lender.Uses(market) && (isBridged || lender.Member.Chain == member.Chain)))
@@ -197,7 +197,7 @@ public sealed class CoupledSystem
             var market = Assets.GetMarket(venue.QuoteAsset!);
             if (FindBridge(market) is { } bridge)
             {
-                yield return $"{venue.Name} pays in {venue.QuoteAsset}, which {bridge.Name} backs, so a thief could "
+                yield return $"{venue.Name} pays in {venue.QuoteAsset}, which {bridge.Name} backs, so attackers could "
                     + $"not sell there; register or import it with --quote {venue.Asset}, or leave it out";
             }
             else if (market != BookAsset.DollarFactor && !Markets.Contains(market) && !FactorNames.IsDollar(market))

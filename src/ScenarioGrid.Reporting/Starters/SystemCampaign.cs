@@ -59,10 +59,10 @@ public sealed class SystemCampaign
         return $"  - {lender.Member.Name}.badDebt.p99 < {text}";
     }
 
-    /// <summary>Returns a limit for each further form of a bridged token, because the thief pledges only one.</summary>
+    /// <summary>Returns a limit for each further form of a bridged token. The attacker pledges only one.</summary>
     private static IEnumerable<string> FormatCreditLimits(SystemLender lender) => lender.Bridged.Skip(1).Select(asset =>
         $"  - {Quote($"{lender.Member.Name}.openCredit.{asset.Name} < 1 USD").Replace(@"\u003C", "<")}"
-        + "  # what a thief may borrow in addition");
+        + "  # what an attacker may borrow in addition");
 
     private IEnumerable<string> FindObstacles()
     {
@@ -246,7 +246,7 @@ public sealed class SystemCampaign
 
     private IEnumerable<string> ListCases(StarterShock[] shocks)
     {
-        // Each can hide the other: a crash shrinks the thief's debt, and a theft shrinks debt in the stolen token.
+        // Each can hide the other: a crash shrinks the attacker's debt, and a theft shrinks debt in the stolen token.
         if (_thefts.Length > 0)
         {
             yield return string.Join(", ", shocks.Select(shock => $"{shock.Name}.size: 0 %"));
@@ -274,9 +274,9 @@ public sealed class SystemCampaign
     private IEnumerable<string> FormatQuestion()
     {
         var losses = string.Join(" + ", _system.Lenders.Select(lender => $"{lender.Member.Name}.badDebt"));
-        var others = _thefts.Select(theft => theft.Thief).Select(thief =>
-            $"  {thief}-venues: {{report: {thief}.liquidityLoss.mean}}\n"
-            + $"  {thief}-holders: {{report: {thief}.holderLoss.mean}}");
+        var others = _thefts.Select(theft => theft.Sale).Select(sale =>
+            $"  {sale}-venues: {{report: {sale}.liquidityLoss.mean}}\n"
+            + $"  {sale}-holders: {{report: {sale}.holderLoss.mean}}");
         return
         [
             "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es99", .. others,

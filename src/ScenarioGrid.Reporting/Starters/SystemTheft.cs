@@ -14,7 +14,7 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
     public string Breach => $"{Bridge.Name}-breach";
 
     /// <summary>The name of the stress entry that sells and pledges the tokens.</summary>
-    public string Thief => $"{Bridge.Name}-thief";
+    public string Sale => $"{Bridge.Name}-theft";
 
     private string Router => $"router-{Token.Prefix}";
 
@@ -45,7 +45,7 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
             yield return Bridge.Format(market, $"host: {Bridge.Name}-nodes");
         }
 
-        yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the thief";
+        yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the attacker";
     }
 
     public IEnumerable<string> FormatStress()
@@ -56,7 +56,7 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
             : $"shock: host-takeover, host: {Bridge.Name}-nodes";
         yield return "    # The breach is certain, so the limits test its consequences. No guardian freezes a lender.";
         yield return $"    - {{at: 1h, name: {Breach}, {cause}, for: 1h}}";
-        yield return $"    - {{at: 1h, name: {Thief}, attack: stolen-funds-sale, target: {Bridge.Name}, "
+        yield return $"    - {{at: 1h, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
             + $"market: {Token.Market},";
         var lenders = string.Join(", ", Lenders.Select(lender => lender.Member.Name));
         yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{lenders}]}}";

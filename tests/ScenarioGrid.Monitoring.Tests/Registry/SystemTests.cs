@@ -139,7 +139,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
-    public async Task Lenders_on_one_chain_share_a_router_and_the_thief_reaches_all_chains()
+    public async Task Lenders_on_one_chain_share_a_router_and_the_attacker_reaches_all_chains()
     {
         await _system.AddAllAsync();
 
@@ -150,8 +150,8 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         Assert.Equal(Get("aave", "routers.rsETH"), Get("spark", "routers.rsETH"));
         Assert.Equal(["curve", "uni"], Get(Get("aave", "routers.rsETH")[0], "venues"));
         Assert.Equal(["aero"], Get(Get("moon", "routers.wrsETH")[0], "venues"));
-        Assert.Equal(["aero", "curve", "uni"], Get(Get("kelp-thief", "venue")[0], "venues"));
-        Assert.Equal(["aave", "moon", "spark"], Get("kelp-thief", "lenders"));
+        Assert.Equal(["aero", "curve", "uni"], Get(Get("kelp-theft", "venue")[0], "venues"));
+        Assert.Equal(["aave", "moon", "spark"], Get("kelp-theft", "lenders"));
         Assert.Equal(Get("aero", "market"), Get("curve", "market"));
     }
 
@@ -190,7 +190,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     [InlineData("multisig", "rsETH", 2400, "ETH")]
     [InlineData("multisig", "MKR", 900, "MKR")]
     [InlineData("optimistic", "rsETH", 2000, "ETH")]
-    public async Task A_thief_borrows_the_open_credit_that_the_query_shows(
+    public async Task An_attacker_borrows_the_open_credit_that_the_query_shows(
         string bridge, string token, int price, string follows)
     {
         await _system.AddLenderAsync("aave", "ethereum", token, price, follows);
