@@ -79,10 +79,9 @@ scenario:
     # The attacker sells on all five chains.
     exit: {kind: optimal-router, market: token, venues: [pool-*]}
   stress:
-    # A wave of phishing takes each key with a probability of one in five. Its length is assumed, and so pinned.
-    # No threshold withstands an attacker who can keep up this rate.
+    # The attacker can afford one hour of phishing, which takes each key with a probability of one in five.
     - {name: phishing, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2000 /yr, for: 1h,
-       repeat: false, fixed: all}
+       budget: 1M USD, spending: 1M USD/h}
     # False data from the signers' nodes forges one transfer, whatever the threshold. It is a stress case.
     - {name: forgery, at: 1h, shock: host-takeover, host: nodes, severity: 0}
     - {name: theft, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,

@@ -33,9 +33,6 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
     /// </summary>
     private const double DustDeficit = 100;
 
-    /// <summary>The lowest initial utilisation that the model accepts.</summary>
-    private const double MinUtilisation = 0.05;
-
     /// <summary>The error in the mean borrow rate per year from which the import warns.</summary>
     private const double MaxRateDifference = 0.05;
 
@@ -161,9 +158,6 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         var source = $"the value of {reserve.Token.Symbol}, which has the most debt, is used where a reserve has none";
         static double GetUtilisation(AaveReserve item) =>
             item.Debt > 0 ? item.Debt / (item.Debt + item.Token.ToTokens(item.Cash)) : 0;
-        var utilisation = Math.Max(GetUtilisation(reserve), MinUtilisation);
-        parameters.Estimate("initialUtilisation", ValueText.Precise(utilisation), source)
-            .Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
 
         if (reserve.Rates is not { } curve)
         {
@@ -171,7 +165,11 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
             return;
         }
 
-        curve.AddTo(parameters, Origin.Estimated, source);
+        if (book.Book.Assets.Any(asset => asset is { Borrowed: > 0, Rates: null }))
+        {
+            curve.AddTo(parameters, Origin.Estimated, source);
+        }
+
         var meanRate = debts.Sum(debt => debt.Value * debt.Reserve.BorrowRate) / debts.Sum(debt => debt.Value);
         var simulated = debts.Sum(d => d.Value * (d.Reserve.Rates ?? curve).GetRate(GetUtilisation(d.Reserve)))
             / debts.Sum(debt => debt.Value);

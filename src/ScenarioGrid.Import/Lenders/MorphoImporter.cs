@@ -47,9 +47,12 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
             .Read("oracle", market.Oracle.ToString(), "idToMarketParams()")
             .Read("rateModel", market.RateModel.ToString(), "idToMarketParams()");
         DescribeColumns(files, loanToken, loanPrice);
-        files.Parameters.Read("rules", Kind, "the contract")
-            .Read("reserveFactor", ValueText.Percent(market.Fee, MorphoMarket.WadDecimals), "the fee in market()");
-        curve.AddTo(files.Parameters, Origin.Estimated, RateSource);
+        files.Parameters.Read("rules", Kind, "the contract");
+        if (assets[1].Rates is null)
+        {
+            curve.AddTo(files.Parameters, Origin.Estimated, RateSource);
+        }
+
         await files.AddCampaignAsync(chain);
     }
 

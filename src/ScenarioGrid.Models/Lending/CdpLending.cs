@@ -368,6 +368,7 @@ public sealed class CdpLending : Component, IPositionHolder
 
             var collateral = book.Collateral;
             book.SetDefaults(changes, LoanRules);
+            ReserveParameters.SetRateDefaults(Loans.Borrowers.Positions!, book.Debt, changes);
             AssetParameters.Adapt(book, changes);
             changes.SetDefault("liquidationThreshold", collateral.Threshold);
             changes.SetDefault("liquidationBonus", collateral.Bonus);

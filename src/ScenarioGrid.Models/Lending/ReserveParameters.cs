@@ -10,11 +10,8 @@ internal sealed record ReserveParameters
     private const string ExitLoanShareName = "exitLoanShare";
     private const double DefaultExitLoanShare = 0.25;
 
-    /// <summary>Difference up to which a lender's value repeats that of a reserve, as in an import.</summary>
-    private const double Tolerance = 1e-3;
-
-    /// <summary>The lowest initialUtilisation that can be stated.</summary>
-    private const double MinUtilisation = 0.05;
+    private static readonly BookTerm[] RateTerms =
+        [BookTerm.RateBase, BookTerm.RateKink, BookTerm.RateSlope, BookTerm.RateSlopeHigh, BookTerm.ReserveFactor];
 
     /// <summary>
     /// The assets that keepers take from an account with several collaterals or debts. With most-profitable, each call
@@ -40,19 +37,14 @@ internal sealed record ReserveParameters
     public static IEnumerable<(string Parameter, string Reason)> GetOverridden(CdpLending.Parameters p)
     {
         var book = p.Loans.PricedBook!;
-        var lent = BookReserves.Get(book).All.Where(reserve => reserve.Borrowed > 0).ToList();
-        (BookTerm Term, double Value)[] rates =
-        [
-            (BookTerm.RateBase, p.RateBase), (BookTerm.RateKink, p.RateKink), (BookTerm.RateSlope, p.RateSlope),
-            (BookTerm.RateSlopeHigh, p.RateSlopeHigh), (BookTerm.ReserveFactor, p.ReserveFactor),
-        ];
-        foreach (var (term, value) in rates)
+        var reserves = BookReserves.Get(book);
+        var lent = reserves.All.Where(reserve => ReserveList.Lends(reserves, reserve.Index)).ToList();
+        foreach (var term in RateTerms)
         {
-            var own = lent.Select(reserve => new BookSetting(term, reserve.Asset.Name).GetValue(book));
-            if (own.All(other => other < Quantity.None && Math.Abs(other - value) > Tolerance))
+            if (lent.TrueForAll(reserve => new BookSetting(term, reserve.Asset.Name).GetValue(book) < Quantity.None))
             {
                 var setting = new BookSetting(term, "NAME");
-                yield return (setting.TermName, $"every borrowed asset has its own value, which {setting.Key} sets");
+                yield return (setting.TermName, $"every lent asset has its own value, which {setting.Key} sets");
             }
         }
 
@@ -62,11 +54,22 @@ internal sealed record ReserveParameters
             yield break;
         }
 
-        var shown = lent.Select(r => r.Borrowed / (r.Borrowed + r.Cash)).Select(u => Math.Max(u, MinUtilisation));
-        if (!ReserveList.FindAssumed(p.Loans).Any()
-            && shown.All(utilisation => Math.Abs(utilisation - p.Loans.LoanPool.InitialUtilisation) > Tolerance))
+        if (!ReserveList.FindAssumed(p.Loans).Any())
         {
             yield return ("initialUtilisation", "every reserve has its own cash, which assets.NAME.cash sets");
+        }
+    }
+
+    /// <summary>Takes the defaults of a lender with one pair from the rates of its borrowed asset.</summary>
+    public static void SetRateDefaults(PositionBook book, BookAsset debt, ParameterChanges changes)
+    {
+        foreach (var setting in RateTerms.Select(term => new BookSetting(term, debt.Name)))
+        {
+            if (setting.GetValue(book) is < Quantity.None and var value)
+            {
+                changes.ExtendRange(setting.TermName, value);
+                changes.SetDefault(setting.TermName, value);
+            }
         }
     }
 

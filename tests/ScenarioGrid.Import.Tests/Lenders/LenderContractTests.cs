@@ -56,8 +56,7 @@ public sealed class LenderContractTests(LenderChain chain)
         Assert.Equal(8e6, assets["DAI"].BorrowCap);
         var parameters = result.Instances[0].Parameters.Items.ToDictionary(item => item.Name, item => item.Value);
         Assert.Equal($"aave-{version}", parameters["rules"]);
-        Assert.Equal("80 %", parameters["rateKink"]);
-        Assert.Equal("75 %/yr", parameters["rateSlopeHigh"]);
+        Assert.Equal((0.8, 0.75), (link.Rates?.Kink, link.Rates?.SlopeHigh));
         Assert.Empty(result.Warnings);
     }
 

@@ -15,7 +15,7 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
 {
     private readonly bool _hasCaps = HasCaps(book);
 
-    /// <summary>Amount of each asset that is pledged. It is only tracked if an asset has a cap.</summary>
+    /// <summary>Amount of each asset that is supplied. It is only tracked if an asset has a cap.</summary>
     public Lane<Usd> AssetSupplied { get; } = Lane.State<Usd>(0, HasCaps(book) ? book.Terms.Length : 1);
 
     public void Start(int i)
@@ -26,25 +26,28 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
         }
     }
 
-    /// <summary>Records that collateral in an asset was added.</summary>
-    public void RecordChange(int asset, Vec collateral, int i)
+    /// <summary>Records a change in the supply of an asset.</summary>
+    public void RecordChange(int asset, Vec amount, int i)
     {
         if (_hasCaps)
         {
-            AssetSupplied[asset, i] += collateral;
+            AssetSupplied[asset, i] += amount;
         }
     }
+
+    /// <summary>Returns the amount by which an asset is below its cap. It can be negative or infinite.</summary>
+    public Vec GetRoom(int asset, int i) => book.Terms[asset].SupplyCap is < Quantity.None and var cap
+        ? cap * caps.SupplyCapMultiple[i] - AssetSupplied[asset, i]
+        : double.PositiveInfinity;
 
     /// <summary>Limits the multiple of a row's initial collateral that is added to what fits the caps.</summary>
     public Vec LimitSupply(BookRow row, Vec multiple, int i)
     {
         foreach (var leg in _hasCaps ? row.Assets : [])
         {
-            var cap = book.Terms[leg.Asset].SupplyCap;
-            if (leg.Supplied > 0 && cap < Quantity.None)
+            if (leg.Supplied > 0)
             {
-                var room = Vec.Max(cap * caps.SupplyCapMultiple[i] - AssetSupplied[leg.Asset, i], 0);
-                multiple = Vec.Min(multiple, room / leg.Supplied);
+                multiple = Vec.Min(multiple, Vec.Max(GetRoom(leg.Asset, i), 0) / leg.Supplied);
             }
         }
 

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <code>
 /// cash_a          = initial cash_a + deposited_a - paid out_a + repaid_a - lent_a
 /// utilisation_a   = debt_a / (debt_a + cash_a)
-/// lendable_a      = min(cash_a, borrowCap_a * borrowCapMultiple - debt_a)
+/// lendable_a      = min(cash_a, borrowCap_a * borrowCapMultiple - debt_a), or 0 while the reserve is frozen
 /// </code>
 /// <para>The lender's own cash, deposits and utilisation are those of all reserves that lend.</para>
 /// <para>Source: aave-v3-origin, ReserveLogic.sol, ValidationLogic.sol and LiquidationLogic.sol.</para>
@@ -16,7 +16,9 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <param name="setups">The reserve of each asset.</param>
 /// <param name="pool">The lender's totals.</param>
 /// <param name="caps">The stress input that scales all borrow caps.</param>
-internal sealed class AssetReserves(ReserveList list, ReserveSetup[] setups, LoanPool pool, Caps caps) : Part
+/// <param name="frozen">The guardian's switch.</param>
+internal sealed class AssetReserves(
+    ReserveList list, ReserveSetup[] setups, LoanPool pool, Caps caps, Lane<Fraction> frozen) : Part
 {
     /// <summary>The measures of the reserves in <see cref="Material"/>.</summary>
     public PartMap<ReserveMeasures> Measures { get; } = new(list.GetKeys(), _ => new ReserveMeasures());
@@ -33,7 +35,7 @@ internal sealed class AssetReserves(ReserveList list, ReserveSetup[] setups, Loa
     /// <summary>Amount owed to the depositors of each asset.</summary>
     public Lane<Usd> AssetDeposits { get; } = Lane.State<Usd>(0, setups.Length);
 
-    /// <summary>The part of each asset's deposits that loans need as collateral.</summary>
+    /// <summary>The part of each asset's deposits that backs loans.</summary>
     public Lane<Usd> AssetCollateral { get; } = Lane.State<Usd>(0, setups.Length);
 
     /// <summary>Realised bad debt in each asset that no fund has covered.</summary>
@@ -84,11 +86,27 @@ internal sealed class AssetReserves(ReserveList list, ReserveSetup[] setups, Loa
     public Vec GetPayableCollateral(int asset, int i) =>
         setups[asset].HoldsCollateral ? AssetCash[asset, i] : double.PositiveInfinity;
 
+    /// <summary>Returns the paths on which a guardian has frozen a reserve.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Mask IsFrozen(ReserveSetup reserve, int i) => reserve.IsGuarded ? frozen.IsOn(i) : false;
+
+    /// <summary>Returns the paths on which a guardian has frozen any collateral of a row.</summary>
+    public Mask HasFrozenCollateral(BookRow row, int i)
+    {
+        Mask isFrozen = false;
+        foreach (var leg in row.Assets)
+        {
+            isFrozen |= IsFrozen(setups[leg.Asset], i) & (leg.Supplied > 0);
+        }
+
+        return isFrozen;
+    }
+
     /// <summary>Returns the amount that a reserve can lend within its cash and its cap.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec GetLendable(ReserveSetup reserve, int i)
     {
-        var cash = AssetCash[reserve.Asset, i];
+        var cash = Vec.Where(!IsFrozen(reserve, i), AssetCash[reserve.Asset, i]);
         if (reserve.BorrowCap >= Quantity.None)
         {
             return cash;

@@ -71,6 +71,23 @@ internal sealed class BookRows(
         ChangeShares(ref position, collateral, debt, i);
     }
 
+    /// <summary>Removes a share of one of a row's collaterals, and returns its amount.</summary>
+    /// <remarks>The row must be divisible or have no other collateral.</remarks>
+    public Vec Release(int row, int asset, Vec share, int i)
+    {
+        var amount = share * CollateralShare[row, i] * holdings.GetSupplied(row, asset, i);
+        if (holdings.IsDivisible(row))
+        {
+            holdings.RemoveCollateral(row, asset, share, i);
+        }
+        else
+        {
+            CollateralShare[row, i] *= 1 - share;
+        }
+
+        return amount;
+    }
+
     /// <summary>Removes the collateral that a liquidation seizes and the debt that it closes.</summary>
     /// <param name="position">The row.</param>
     /// <param name="closed">The amounts, as multiples of the selected assets.</param>

@@ -79,7 +79,8 @@ internal sealed class CreditLines(MultiAssetLoans loans)
 
         var needed = cover / (BorrowerDraws.UsableShare * _factors.OracleRatio[_book.GetFactor(line.Collateral), i]);
         var share = Vec.Min(Vec.Min(deposits / needed, loans.GetRoom(i) / lendable), 1);
-        share = Vec.Where(IsOpen(line, i) & !loans.Frozen.IsOn(i) & (needed > 0), share);
+        var isFrozen = _reserves.IsFrozen(_reserves.All[line.Collateral], i);
+        share = Vec.Where(IsOpen(line, i) & !isFrozen & (needed > 0), share);
         var pledged = Vec.Where(share > 0, Vec.Min(share * needed, deposits));
         _reserves.AssetCollateral[line.Collateral, i] += pledged;
         Pledge(line, pledged, i);

@@ -30,7 +30,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
 {
     private readonly bool _isEnabled = p.HasFlows;
 
-    public sealed record Parameters : PartParameters
+    public sealed record Parameters : PartParameters, IConstrainedParameters
     {
         /// <summary>
         /// Share of deposits that is withdrawn and replaced per year in normal conditions. With 0 there is no ordinary
@@ -58,6 +58,17 @@ public sealed class Depositors(Depositors.Parameters p) : Part
 
         /// <summary>True if deposits change at all.</summary>
         internal bool HasFlows => DepositTurnover + DepositRunSpeed > 0;
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarningsIfSet()
+        {
+            string[] names = HasFlows ? [] : ["exitLoanShare"];
+            return names.Concat(DepositRunSpeed > 0 ? [] : ["lockInLoss", "lockInUtilisation"]).Select(
+                name => (name, $"{name} has no effect while depositRunSpeed is 0; set that to simulate runs"));
+        }
     }
 
     /// <summary>Deposits made this tick.</summary>
@@ -96,7 +107,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var uninsuredLoss = Vec.Max(uncovered - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
             + Vec.Max(unrealisedLoss - insured, 0);
         var lossShare = Vec.Where(uninsuredLoss > 0, Vec.Min(uninsuredLoss / deposits, 1));
-        var requestedShare = GetRequestedShare(tick, lossShare, pool.Utilisation[i]);
+        var requestedShare = GetRequestedShare(tick, GetRunRate(lossShare, pool.Utilisation[i]));
         var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * requestedShare;
         var isUp = loans.IsUp(i);
         var offered = GetNewDeposits(tick, lossShare, pool.SupplyRate[i], pool.InitialSupplyRate, pool.InitialDeposits);
@@ -114,12 +125,15 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     }
 
     /// <summary>Returns the share of the deposits outside the queue whose owners ask for them in a tick.</summary>
-    internal Vec GetRequestedShare(in Tick tick, Vec lossShare, Vec utilisation)
+    internal Vec GetRequestedShare(in Tick tick, Vec runRate) =>
+        -LaneMath.Expm1((p.DepositTurnover + runRate) * -tick.Years);
+
+    /// <summary>Returns the share of the deposits per year whose owners ask for them out of fear.</summary>
+    internal Vec GetRunRate(Vec lossShare, Vec utilisation)
     {
         Vec lockInStart = p.LockInUtilisation;
         var lockedIn = Vec.Max(utilisation - lockInStart, 0) / (1 - lockInStart);
-        var speed = p.DepositTurnover + p.DepositRunSpeed * (lossShare + p.LockInLoss * lockedIn);
-        return -LaneMath.Expm1(speed * -tick.Years);
+        return p.DepositRunSpeed * (lossShare + p.LockInLoss * lockedIn);
     }
 
     /// <summary>Returns the deposits that a supply rate attracts in a tick.</summary>

@@ -51,7 +51,8 @@ internal sealed class FactorBook
         AttackDebtCap = AttackAsset < 0 ? 0 : ComputeAttackDebtCap();
         LiquidatableDebt = accounts.Where(row => row.Total.Limit < row.Total.Debt)
             .Aggregate(0.0, (sum, row) => sum + row.Total.Debt);
-        CapitalEfficiency = ComputeCapitalEfficiency();
+        CapitalEfficiency = ComputeCapitalEfficiency(isFrozen: false);
+        FrozenCapitalEfficiency = ComputeCapitalEfficiency(isFrozen: true);
     }
 
     /// <summary>The names of the factors that have an oracle and a venue.</summary>
@@ -98,6 +99,12 @@ internal sealed class FactorBook
 
     /// <summary>The amount that can be borrowed per dollar of the book's collateral.</summary>
     public double CapitalEfficiency { get; }
+
+    /// <summary>The same amount during a guardian's freeze.</summary>
+    public double FrozenCapitalEfficiency { get; }
+
+    /// <summary>Returns true if a guardian freezes an asset. Without an attack asset, it freezes all.</summary>
+    public bool IsGuarded(int asset) => AttackAsset < 0 || asset == AttackAsset;
 
     /// <summary>Returns the initial cash of an asset's reserve in dollars, which is infinite without a limit.</summary>
     public double GetCash(int asset) => Terms[asset].Cash * Scale;
@@ -244,7 +251,7 @@ internal sealed class FactorBook
             : GetAttackerModes().Sum(BookReserves.GetDebtRoom);
 
     /// <summary>Computes the mean loan-to-value limit of the collateral.</summary>
-    private double ComputeCapitalEfficiency()
+    private double ComputeCapitalEfficiency(bool isFrozen)
     {
         var limit = 0.0;
         var collateral = 0.0;
@@ -253,7 +260,8 @@ internal sealed class FactorBook
         {
             var terms = Terms[holding.Asset];
             var value = GetValue(holding);
-            limit += value * terms.GetLoanToValue(holding.Threshold, _borrowGap);
+            var isClosed = isFrozen && IsGuarded(holding.Asset);
+            limit += isClosed ? 0 : value * terms.GetLoanToValue(holding.Threshold, _borrowGap);
             collateral += value;
         }
 

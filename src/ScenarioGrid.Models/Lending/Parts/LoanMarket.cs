@@ -18,6 +18,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
 
     /// <summary>
     /// Switch with which a guardian stops new supply and new loans. Liquidations, repayments and withdrawals continue.
+    /// A lender with an attackAsset freezes only that asset, so its other reserves can still be borrowed.
     /// </summary>
     public Lane<Fraction> Frozen { get; } = Lane.StressInput<Fraction>(0);
 
@@ -170,11 +171,13 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// Attackers' requests under the earlier terms are still served. They take a tick to arrive, so rejecting them
     /// would let a long tick stop loans that were made before the freeze.
     /// </remarks>
-    protected void ApplyFreeze(int i)
+    /// <param name="remainingLoanToValue">The mean LTV of all collateral, with 0 for the frozen assets.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    protected void ApplyFreeze(double remainingLoanToValue, int i)
     {
         var isOffered = !Frozen.IsOn(i);
         BorrowLimit[i] = Vec.Where(isOffered, BorrowLimit[i]);
-        CapitalEfficiency[i] = Vec.Where(isOffered, CapitalEfficiency[i]);
+        CapitalEfficiency[i] = Vec.Min(CapitalEfficiency[i], Vec.Select(isOffered, 1, remainingLoanToValue));
         Caps.Lendable[i] = Vec.Where(isOffered, Caps.Lendable[i]);
         Caps.SupplyRoom[i] = Vec.Where(isOffered, Caps.SupplyRoom[i]);
     }

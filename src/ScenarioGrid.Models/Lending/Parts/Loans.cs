@@ -495,7 +495,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         PublishLosses(tick, debt, i);
         RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
-        ApplyFreeze(i);
+        ApplyFreeze(remainingLoanToValue: 0, i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);

@@ -63,7 +63,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         PriceFactors = new PriceFactors(book, p.PriceCheck);
         AssetCaps = new AssetCaps(book, Caps);
         var setups = book.Reserves.CreateSetups(book, rules, p.LoanPool.InitialUtilisation);
-        AssetReserves = new AssetReserves(book.Reserves, setups, LoanPool, Caps);
+        AssetReserves = new AssetReserves(book.Reserves, setups, LoanPool, Caps, Frozen);
         Losses = new ReserveLosses(AssetReserves, PriceFactors, this);
         _interest = new ReserveInterest(p, book, AssetReserves, Losses, PriceFactors, LoanPool);
         RowHoldings = new RowHoldings(book, AssetReserves, isDivisible);
@@ -166,7 +166,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         RowBorrowers.Defended[i] = 0;
 
         Losses.BeginTick(i);
-        var room = Vec.Where(PriceFactors.PriceAccepted[i] & !Frozen.IsOn(i), GetRoom(i));
+        var room = Vec.Where(PriceFactors.PriceAccepted[i], GetRoom(i));
         var debtChange = _interest.Accrue(tick, room, IsUp(i), i);
         ReserveRuns.ProcessFlows(tick, inventoryLoss, i);
         if (Book.AttackLine is { } line && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
@@ -377,7 +377,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
         RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
         AssetReserves.Publish(i);
-        ApplyFreeze(i);
+        ApplyFreeze(Book.FrozenCapitalEfficiency, i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -437,8 +437,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         var maxDeposit = _p.Caps.BlocksTopUps || AssetCaps.BlocksTopUps(row) ? 0 : GetMaxDeposit(row, i);
-        maxDeposit = Vec.Where(!Frozen.IsOn(i), maxDeposit);
-        var maxLoan = Vec.Where(!Frozen.IsOn(i), GetRoom(i) / PathLeg.SumDebt(position.Legs));
+        maxDeposit = Vec.Where(!AssetReserves.HasFrozenCollateral(row, i), maxDeposit);
+        var maxLoan = GetRoom(i) / PathLeg.SumDebt(position.Legs);
         RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i);
         RowBorrowers.Defend(ref position, acts, maxDeposit, i);
     }

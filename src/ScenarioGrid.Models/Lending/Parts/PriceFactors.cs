@@ -372,11 +372,12 @@ internal sealed class PriceFactors : Part
         }
     }
 
-    /// <summary>Adds collateral of one factor that comes from outside the venues.</summary>
+    /// <summary>Adds collateral of one factor without a trade. A negative amount removes it.</summary>
     public void Pledge(int factor, Vec amount, int i)
     {
         _mayHaveActivity = true;
-        Balances[factor].BaseIn[i] += amount;
+        Balances[factor].BaseIn[i] += Vec.Max(amount, 0);
+        Balances[factor].BaseOut[i] += Vec.Max(-amount, 0);
         Balances[factor].Pledged[i] += amount;
     }
 

@@ -61,6 +61,10 @@ internal sealed class ReserveList
         return keys;
     }
 
+    /// <summary>Returns true if an asset has loans or is offered for them.</summary>
+    public static bool Lends(BookReserves reserves, int asset) =>
+        reserves.All[asset].Borrowed > 0 || (reserves.IsLent(asset) && reserves.All[asset].Asset.BorrowCap != 0);
+
     /// <summary>Returns true if the campaign's terms allow new loans of an asset in some mode.</summary>
     public bool IsOffered(int asset) => IsLent(Configured, asset) && Configured.IsLent(asset);
 
@@ -71,7 +75,7 @@ internal sealed class ReserveList
     public ReserveSetup[] CreateSetups(FactorBook book, LoanRules rules, double utilisation)
     {
         var cash = GetCash(book, 1 / utilisation - 1);
-        var needed = GetNeededCollateral(book);
+        var pledged = GetCollateral(book);
 
         ReserveSetup Create(Reserve reserve, int index)
         {
@@ -84,7 +88,7 @@ internal sealed class ReserveList
             // A cap that is a parameter already allows for the unlisted debt.
             var isShifted = _stated.AssetSettings.Find(AssetTerms.GetName(asset, nameof(AssetTerms.BorrowCap))) >= 0;
             var cap = Math.Max(book.Terms[index].BorrowCap - (isShifted ? 0 : unlisted), 0);
-            var collateral = holdsCollateral ? needed[index] : 0;
+            var collateral = holdsCollateral ? pledged[index] : 0;
             return new ReserveSetup(index, book.GetFactor(index), ApplyRates(rules, asset))
             {
                 Cash = cash[index],
@@ -95,31 +99,33 @@ internal sealed class ReserveList
                 IsLent = isLent,
                 HoldsCollateral = holdsCollateral,
                 IsFrozen = asset.IsFrozen,
+                IsGuarded = book.IsGuarded(index),
             };
         }
 
         return [.. _file.All.Select(Create)];
     }
 
-    /// <summary>Returns the deposits of each asset that the accounts' loans need at the maximum LTV.</summary>
-    private static double[] GetNeededCollateral(FactorBook book)
+    /// <summary>Returns the deposits of each asset that accounts with debt have pledged.</summary>
+    private static double[] GetCollateral(FactorBook book)
     {
-        var needed = new double[book.Terms.Length];
-        foreach (var row in book.Rows.Where(row => row is { IsCreditLine: false, Group: not RowGroup.Responsive }))
+        var pledged = new double[book.Terms.Length];
+
+        // A responsive row repeats the unresponsive one.
+        var rows = book.Rows.Where(row => row is { IsCreditLine: false, Group: not RowGroup.Responsive });
+        foreach (var leg in rows.Where(row => row.Total.Debt > 0).SelectMany(row => row.Assets))
         {
-            var share = row.Total.Debt > 0 ? Math.Min(row.Total.Debt / row.Total.BorrowLimit, 1) : 0;
-            Array.ForEach(row.Assets, leg => needed[leg.Asset] += share * leg.Supplied);
+            pledged[leg.Asset] += leg.Supplied;
         }
 
-        return needed;
+        return pledged;
     }
 
     private static double EstimateCash(Reserve reserve) => AssetParameters.EstimateCash(
         reserve.ListedSupply * reserve.Asset.Price, reserve.ListedDebt * reserve.Asset.Price);
 
-    private bool IsLent(BookReserves reserves, int asset) => _lendsOneAsset
-        ? reserves.All[asset].ListedDebt > 0
-        : reserves.All[asset].Borrowed > 0 || (reserves.IsLent(asset) && reserves.All[asset].Asset.BorrowCap != 0);
+    private bool IsLent(BookReserves reserves, int asset) =>
+        _lendsOneAsset ? reserves.All[asset].ListedDebt > 0 : Lends(reserves, asset);
 
     private LoanRules ApplyRates(LoanRules rules, BookAsset asset) => _lendsOneAsset ? rules : rules with
     {

@@ -3,8 +3,9 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <summary>The depositors of each reserve, and the loans with which those who are locked in spread a run.</summary>
 /// <remarks>
 /// <para>
-/// Each reserve follows the equations of <see cref="Parts.Depositors"/> with its own loss and utilisation. Deposits
-/// that loans need stay. Q_a is the queue of the asset a, and X_a the deposits that have left it for an exit loan:
+/// Each reserve follows the equations of <see cref="Parts.Depositors"/> with its own loss and utilisation. Borrowers
+/// take no part in the ordinary turnover, but join a run with their <see cref="SpareCollateral"/>. Q_a is the queue of
+/// the asset a, and X_a the deposits that have left it for an exit loan:
 /// </para>
 /// <code>
 /// pledged_a  = max(exitLoanShare * (Q_a + X_a) - X_a, 0), as far as other reserves can lend
@@ -16,6 +17,7 @@ internal sealed class ReserveRuns : Part
 {
     private readonly MultiAssetLoans _loans;
     private readonly AssetReserves _reserves;
+    private readonly SpareCollateral _spare;
     private readonly bool _hasFlows;
     private readonly double _initialDeposits;
     private readonly double _meanRate;
@@ -34,6 +36,7 @@ internal sealed class ReserveRuns : Part
 
         _loans = loans;
         _reserves = loans.AssetReserves;
+        _spare = new SpareCollateral(loans);
         _hasFlows = p.HasFlows;
         _initialRates = Array.ConvertAll(_reserves.All, GetInitialRate);
         _initialDeposits = _reserves.Lent.Sum(reserve => reserve.Deposits);
@@ -41,6 +44,7 @@ internal sealed class ReserveRuns : Part
         _openLosses = new Vec[_hasFlows ? _reserves.All.Length : 1];
         Depositors = new Depositors(p);
         AssetQueue = Lane.State<Usd>(0, _openLosses.Length);
+        CollateralQueue = Lane.State<Usd>(0, _openLosses.Length);
         AssetOutflow = Lane.State<Usd>(0, _openLosses.Length);
         ExitCollateral = Lane.State<Usd>(0, _openLosses.Length);
     }
@@ -49,6 +53,9 @@ internal sealed class ReserveRuns : Part
 
     /// <summary>Withdrawals of each asset that wait for cash.</summary>
     public Lane<Usd> AssetQueue { get; }
+
+    /// <summary>The part of each queue that still backs loans.</summary>
+    public Lane<Usd> CollateralQueue { get; }
 
     /// <summary>Cumulative withdrawals of each asset, less new deposits.</summary>
     public Lane<Usd> AssetOutflow { get; }
@@ -96,9 +103,8 @@ internal sealed class ReserveRuns : Part
         var deficit = reserve.Rules.BadDebt == BadDebtRule.Socialised ? 0 : _reserves.AssetDeficit[asset, i];
         var lossShare = Vec.Where(deficit + openLoss > 0, Vec.Min((deficit + openLoss) / deposits, 1));
         var utilisation = _reserves.GetUtilisation(reserve, i);
-        var free = Vec.Max(deposits - _reserves.AssetCollateral[asset, i], 0);
-        var queued = Vec.Min(AssetQueue[asset, i], free);
-        var requested = queued + (free - queued) * Depositors.GetRequestedShare(tick, lossShare, utilisation);
+        var spare = AddRequests(tick, asset, Depositors.GetRunRate(lossShare, utilisation), i);
+        var requested = AssetQueue[asset, i];
 
         // A rise from a rate near zero would attract unbounded deposits, so it is compared with the lender's mean.
         var offset = Math.Max(_meanRate - _initialRates[asset], 0);
@@ -107,28 +113,74 @@ internal sealed class ReserveRuns : Part
         var offered = Depositors.GetNewDeposits(tick, lossShare, rate, _initialRates[asset] + offset, initiallyFree);
 
         var isUp = _loans.IsUp(i);
-        var deposited = Vec.Where(isUp & !_loans.Frozen.IsOn(i), offered);
+        var room = reserve.HoldsCollateral ? _loans.AssetCaps.GetRoom(asset, i) : double.PositiveInfinity;
+
+        // Withdrawals make room under the supply cap.
+        var accepted = Vec.Clamp(room + Vec.Min(requested, _reserves.AssetCash[asset, i] + offered), 0, offered);
+        var deposited = Vec.Where(isUp & !_reserves.IsFrozen(reserve, i), accepted);
         var cash = _reserves.AssetCash[asset, i] + deposited;
         var paid = Vec.Where(isUp, Vec.Min(requested, Vec.Clamp(deposits - deficit, 0, cash)));
         _reserves.AssetCash[asset, i] = cash - paid;
         _reserves.AddDeposits(asset, deposited - paid, i);
-        AssetQueue[asset, i] = requested - paid;
+        _loans.AssetCaps.RecordChange(asset, reserve.HoldsCollateral ? deposited - paid : 0, i);
+        Dequeue(asset, paid, spare, i);
         AssetOutflow[asset, i] += paid - deposited;
         Depositors.Deposited[i] += deposited;
         Depositors.Withdrawn[i] += paid;
     }
 
+    /// <summary>Adds the requests of a tick to an asset's queue.</summary>
+    /// <returns>The spare collateral, which is only measured if it is needed.</returns>
+    private Vec AddRequests(in Tick tick, int asset, Vec runRate, int i)
+    {
+        static Vec Grow(Vec queue, Vec total, Vec share) => Vec.Min(queue, total) + Vec.Max(total - queue, 0) * share;
+
+        ref var ofBorrowers = ref CollateralQueue[asset, i];
+        var unpledged = _reserves.AssetDeposits[asset, i] - _reserves.AssetCollateral[asset, i];
+        var ofOthers = Vec.Max(AssetQueue[asset, i] - ofBorrowers, 0);
+        ofOthers = Grow(ofOthers, Vec.Max(unpledged, 0), Depositors.GetRequestedShare(tick, runRate));
+
+        var spare = Vec.Zero;
+        if (((runRate > 0) | (ofBorrowers > 0)).Any)
+        {
+            // A stated cash can imply fewer deposits than the accounts pledge.
+            spare = _spare.Measure(asset, i);
+            var available = Vec.Clamp(spare + unpledged, 0, spare);
+            ofBorrowers = Grow(ofBorrowers, available, -LaneMath.Expm1(runRate * -tick.Years));
+        }
+
+        AssetQueue[asset, i] = ofOthers + ofBorrowers;
+        return spare;
+    }
+
+    /// <summary>Takes an amount from a queue pro rata, and the borrowers' part of it from their accounts.</summary>
+    private void Dequeue(int asset, Vec amount, Vec spare, int i)
+    {
+        var released = Vec.Where(amount > 0, CollateralQueue[asset, i] * (amount / AssetQueue[asset, i]));
+        AssetQueue[asset, i] -= amount;
+        CollateralQueue[asset, i] -= released;
+        if ((released > 0).Any)
+        {
+            _spare.Release(asset, Vec.Where(released > 0, Vec.Min(released / spare, 1)), i);
+        }
+    }
+
     private void LendToLockedIn(CreditLine line, int i)
     {
-        ref var queue = ref AssetQueue[line.Collateral, i];
+        var queue = AssetQueue[line.Collateral, i];
         ref var pledged = ref ExitCollateral[line.Collateral, i];
         var wanted = Vec.Clamp(_loans.Book.Reserves.ExitLoanShare * (queue + pledged) - pledged, 0, queue);
-        if ((wanted > 0).Any)
+        if ((wanted > 0).None)
         {
-            var (used, dollars) = _loans.CreditLines.LendToDepositors(line, wanted, i);
-            queue -= used;
-            pledged += used;
-            ExitLoans[i] += dollars;
+            return;
+        }
+
+        var (used, dollars) = _loans.CreditLines.LendToDepositors(line, wanted, i);
+        pledged += used;
+        ExitLoans[i] += dollars;
+        if ((used > 0).Any)
+        {
+            Dequeue(line.Collateral, used, _spare.Measure(line.Collateral, i), i);
         }
     }
 

@@ -15,7 +15,7 @@ internal sealed record ReserveSetup(int Asset, int Factor, LoanRules Rules)
     /// <summary>Loans of accounts that the book omits. They pay interest and are never liquidated.</summary>
     public double UnlistedDebt { get; init; }
 
-    /// <summary>The deposits that loans need as collateral, and that therefore cannot run.</summary>
+    /// <summary>The deposits that back loans.</summary>
     public double Collateral { get; init; }
 
     /// <summary>The most that the simulated accounts may owe. It may be infinite.</summary>
@@ -29,6 +29,9 @@ internal sealed record ReserveSetup(int Asset, int Factor, LoanRules Rules)
 
     /// <summary>True if the reserve accepts no deposits.</summary>
     public bool IsFrozen { get; init; }
+
+    /// <summary>True if a guardian's freeze closes the reserve.</summary>
+    public bool IsGuarded { get; init; }
 
     /// <summary>The amount owed to depositors.</summary>
     public double Deposits => Cash + Debt;

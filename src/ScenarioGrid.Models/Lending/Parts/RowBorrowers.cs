@@ -94,6 +94,10 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
             : slack;
     }
 
+    /// <summary>Returns the health factor that the owners of a row restore, or 0 if they do not respond.</summary>
+    public Vec GetDefendedHealth(in RowPosition position, int i) =>
+        _isPassive ? 0 : Vec.Where(IsResponsive[position.Index, i], p.GetDefenceTarget(position.Row.ChosenHealth));
+
     /// <summary>Returns the uniform variate that decides whether and when the owners of a row act in a tick.</summary>
     public Vec DrawReaction(in Tick tick, int row, int i) => tick.Uniform(FirstDraw + book.Rows[row].Source, i);
 

@@ -171,6 +171,10 @@ internal sealed class RowHoldings : Part
         }
     }
 
+    /// <summary>Removes a share of one collateral of a divisible row.</summary>
+    public void RemoveCollateral(int row, int asset, Vec share, int i) =>
+        SuppliedLeft[_offsets[row] + asset, i] *= 1 - share;
+
     private Lane<Number> GetIndices(int row) => _rows[row].IsCreditLine ? _reserves.InterestIndex : _reserves.DebtIndex;
 
     private readonly record struct RowDebt(int Leg, int Asset, double Amount);

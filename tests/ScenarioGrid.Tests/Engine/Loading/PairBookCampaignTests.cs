@@ -37,10 +37,11 @@ public sealed class PairBookCampaignTests : IDisposable
     [InlineData("supplyCap", 400_000)]
     [InlineData("borrowCap", 180_000)]
     [InlineData("initialUtilisation", 0.75)]
+    [InlineData("reserveFactor", 0.15)]
     public void Limits_and_deposits_in_the_files_become_defaults(string parameter, double expected)
     {
-        const string Limits = "asset,price,threshold,bonus,follows,ltv,supplyCap,borrowCap\n"
-            + "ETH,2000,0.8,0.08,ETH,0.75,200,\nDAI,1,0,0,USD,,,180000\n";
+        const string Limits = "asset,price,threshold,bonus,follows,ltv,supplyCap,borrowCap,reserveFactor\n"
+            + "ETH,2000,0.8,0.08,ETH,0.75,200,,\nDAI,1,0,0,USD,,,180000,0.15\n";
         var campaign = Load("cdp-lending", Positions + "c,DAI,200000,0,\n", Limits);
         Assert.Equal(expected, GetValue(campaign, parameter), 1e-12);
     }

@@ -109,6 +109,17 @@ public sealed class StolenTokenScenarioTests : IDisposable
     }
 
     [Fact]
+    public void Buyers_lose_more_than_a_pool_holds_only_if_arbitrageurs_refill_it()
+    {
+        // The two pools hold 1M USD of dollars together.
+        string[] sales = [.. SlowTheft[..^1], "thief.maxLoanDiscount=0", "*-pool.liquidity=1M USD"];
+        double GetLoss(string refillTime) =>
+            Run([.. sales, "thief.sellImpact=5 %", $"*-pool.refillTime={refillTime}"])("thief.liquidityLoss");
+
+        Assert.InRange(1e6, GetLoss("1d"), GetLoss("1s"));
+    }
+
+    [Fact]
     public void A_later_crash_does_not_reduce_the_loss_of_holders()
     {
         const string Crash = "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %}";

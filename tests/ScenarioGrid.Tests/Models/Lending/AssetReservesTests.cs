@@ -108,10 +108,81 @@ public class AssetReservesTests
     [InlineData(7.2e6, 600_000)]
     public void Borrowers_withdraw_the_collateral_that_their_loans_do_not_need(double debt, double cash)
     {
-        BookAccount onlyDepositor = new("all", [new(0, 5000, 0, null, null), new(2, 0, debt, null, null)]);
-        var rig = new MultiAssetRig(Book with { Accounts = [Book.Accounts[0], onlyDepositor] }, 9, (RunSpeed, 1e6));
+        var rig = new MultiAssetRig(WithOnlyDepositor(debt), ticks: 9, (RunSpeed, 1e6));
 
         Assert.Equal(cash, rig.SetPrice("RS", 0.8, oracleRatio: 1).Step(4)["cash.WETH"], 1e-3);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1e6)]
+    public void Withdrawn_collateral_no_longer_backs_its_loan(double dollarCollateral)
+    {
+        Holding dollars = new(2, dollarCollateral, 7.2e6 + 0.75 * dollarCollateral, null, null);
+        var book = Book with
+        {
+            Assets = [Ether, Staked, Dollar with { Threshold = 0.8, LoanToValue = 0.75 }],
+            Accounts = [Book.Accounts[0], new("all", [new(0, 5000, 0, null, null), dollars])],
+        };
+        var rig = new MultiAssetRig(book, ticks: 21, (RunSpeed, 1e6), ("lockInLoss", 0));
+
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Step(20).SetPrice("ETH", 0.7, oracleRatio: 1).Step();
+
+        Assert.Equal(dollars.Borrowed - dollarCollateral - 0.7 * 9.6e6, rig["reserveLoss.USDC"], 0.01);
+    }
+
+    [Fact]
+    public void Borrowers_cannot_withdraw_collateral_that_a_fall_in_prices_has_made_necessary()
+    {
+        var rig = new MultiAssetRig(WithOnlyDepositor(debt: 7.2e6), ticks: 9, (RunSpeed, 1e6));
+
+        rig.SetPrice("RS", 0.5, oracleRatio: 1).SetPrice("ETH", 0.95).Step(4);
+
+        Assert.Equal((1e6, 0), (rig["cash.WETH"], rig["withdrawalQueue"]));
+    }
+
+    [Fact]
+    public void Collateral_for_an_exit_loan_does_not_also_back_the_earlier_loan()
+    {
+        var rig = new MultiAssetRig(
+            WithOnlyDepositor(debt: 6e6), ticks: 9, (RunSpeed, 1e6), ("exitLoanShare", 1), ("lockInLoss", 0));
+
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Step(8).SetPrice("ETH", 0.5, oracleRatio: 1).Step();
+
+        Assert.Equal(750_000, rig["exitLoans"], 0.01);
+        Assert.Equal(6.75e6 - 0.5 * 9e6, rig["reserveLoss.USDC"], 0.01);
+    }
+
+    [Fact]
+    public void Ordinary_turnover_leaves_collateral_alone()
+    {
+        var rig = new MultiAssetRig(Book, ticks: 49, ("depositTurnover", 1000)).Step(48);
+
+        Assert.Equal(140_000, rig.SetPrice("ETH", 0.5, oracleRatio: 1).Step()["reserveLoss.USDC"], 1e-6);
+    }
+
+    [Fact]
+    public void Withdrawals_make_room_under_the_supply_cap()
+    {
+        var book = WithOnlyDepositor(debt: 7.2e6) with { Assets = [Ether with { SupplyCap = 5000 }, Staked, Dollar] };
+        var rig = new MultiAssetRig(MultiAssetRig.Specialise("cdp-lending", book, "WETH"), ticks: 9, (RunSpeed, 1e6));
+
+        Assert.Equal(0, rig["supplyRoom"]);
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Step(4);
+        Assert.Equal(400_000, rig["supplyRoom"] * MultiAssetRig.Spot, 1e-3);
+    }
+
+    [Fact]
+    public void Freezing_the_attacked_asset_stops_attackers_but_not_exit_loans()
+    {
+        var kind = MultiAssetRig.Specialise("cdp-lending", Book, "rsETH");
+        var rig = new MultiAssetRig(kind, ticks: 49, (RunSpeed, 4380), ("exitLoanShare", 0.5));
+
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Set("frozen", 1).Step(48);
+
+        Assert.Equal((0, 0), (rig["borrowLimit"], rig["supplyRoom"]));
+        Assert.Equal(0.75 / 11, rig["capitalEfficiency"], 1e-12);
+        Assert.Equal(1, rig["reserveUtilisation.USDC"], 1e-9);
     }
 
     [Fact]
@@ -195,6 +266,12 @@ public class AssetReservesTests
         Assert.All(["exitLoans", "attackBorrowed", "badDebtRealised"], name => Assert.True(rig[name] > 1e5, name));
         Assert.Equal(rig["badDebt"], rig["reserveLoss.WETH"] + rig["reserveLoss.USDC"], 1e-4);
     }
+
+    /// <summary>Returns the book in which one borrower of USDC has pledged all 10M USD of WETH.</summary>
+    private static PositionBook WithOnlyDepositor(double debt) => Book with
+    {
+        Accounts = [Book.Accounts[0], new("all", [new(0, 5000, 0, null, null), new(2, 0, debt, null, null)])],
+    };
 
     /// <summary>Creates a lender whose loop has a shortfall of 1M USD, which the oracle does not show.</summary>
     private static MultiAssetRig StartRun(double exitLoanShare) =>

@@ -278,9 +278,9 @@ public sealed class MultiAssetCampaignTests : IDisposable
     }
 
     [Theory]
-    [InlineData("initialUtilisation: 80 %", "initialUtilisation: 50 %")]
-    [InlineData("rateKink: 80 %", "rateKink: 90 %")]
-    public void A_value_of_the_lender_that_all_reserves_replace_is_rejected(string replaced, string repeated)
+    [InlineData("initialUtilisation: 50 %")]
+    [InlineData("rateKink: 90 %")]
+    public void A_value_of_the_lender_that_all_reserves_replace_is_rejected(string replaced)
     {
         const string Reserves = """
             asset,price,threshold,bonus,follows,cash,rateKink,rateSlope,rateSlopeHigh
@@ -290,15 +290,32 @@ public sealed class MultiAssetCampaignTests : IDisposable
             """;
 
         Assert.Equal("NO_EFFECT", GetError(() => Load($"{Aave}, {replaced}", "", OnePair, Reserves)).Code);
-        var means = CampaignRuns.RunMeans(Load($"{Aave}, {repeated}", "", OnePair, Reserves));
+        var means = CampaignRuns.RunMeans(Load(Aave,  "", OnePair, Reserves));
         Assert.Equal(0.04 * 0.5 / 0.9, means("aave.reserveRate.DAI"), 1e-6);
     }
 
     [Fact]
-    public void The_example_gives_the_same_bits_at_any_block_size()
+    public void The_rates_of_the_lender_apply_to_a_reserve_that_has_no_debt_yet()
+    {
+        const string Reserves = """
+            asset,price,threshold,bonus,follows,borrowable,rateKink,rateSlope,rateSlopeHigh
+            WETH,2000,0.8,0.05,ETH,true,,,
+            wstETH,2500,0.75,0.07,STETH,false,,,
+            DAI,1,0,0,USD,true,0.9,0.04,0.6
+            """;
+
+        var means = CampaignRuns.RunMeans(Load($"{Aave}, rateBase: 3 %/yr", "", OnePair, Reserves));
+
+        Assert.Equal(0.03, means("aave.reserveRate.WETH"), 1e-12);
+    }
+
+    [Theory]
+    [InlineData]
+    [InlineData("lending.depositRunSpeed=100k /yr", "lending.lockInUtilisation=20 %", "lending.depositTurnover=2 /yr")]
+    public void The_example_gives_the_same_bits_at_any_block_size(params string[] settings)
     {
         var path = ExampleFiles.Paths["multi-asset-lending"];
-        var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, ["paths=24"])
+        var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, ["paths=24", .. settings])
             with { StressCases = StressCaseSet.None };
         string Run(int blockPaths) =>
             $"{CellResult.Hash([.. CellRunner.Run(new ScenarioPlan(campaign, blockPaths), [1])])}";
