@@ -83,6 +83,7 @@ scenario:
     - {name: phishing, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2000 /yr, for: 1h,
        budget: 1M USD, spending: 1M USD/h}
     # False data from the signers' nodes forges one transfer, whatever the threshold. It is a stress case.
+    # The bridge then stops, so a low threshold loses less in this case than to the phishing alone.
     - {name: forgery, at: 1h, shock: host-takeover, host: nodes, severity: 0}
     - {name: theft, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,
        lenders: [lend-*], fixed: at}

@@ -56,6 +56,13 @@ internal sealed class BlockedAttackRule : IFindingRule
             return null;
         }
 
+        // An attack that finds its opportunity in a stress case has been tested there.
+        if (blocker == AttackBlocker.NoOpportunity
+            && evaluated.AttackCases.Any(result => result.Attack == attack.Name && result.Profit.Value > 0))
+        {
+            return null;
+        }
+
         var current = context.Campaign.Current;
         var finding = new Finding(GetCode(blocker), GetSeverity(blocker)) { Subject = attack.Name, Cell = cell };
         var cost = GetValue(cell, WellKnownNames.Ports.ExpectedCost, "p50");
