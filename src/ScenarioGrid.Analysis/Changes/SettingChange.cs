@@ -96,13 +96,8 @@ internal sealed class SettingChange
     }
 
     /// <summary>Returns a case in which the other members of the group keep their values under some settings.</summary>
-    public CaseRequest HoldOthers(CaseRequest request, double[] settings)
-    {
-        var held = _plan.Axes[Index].Members
-            .Where(other => other.Target == AxisTarget.Instance && other.Name != Axis.Name)
-            .Select(other => new InputOverride(other.Owner, other.Field, other.Factor * settings[Index])).ToList();
-        return held.Count == 0 ? request : request with { Overrides = [.. request.Overrides, .. held] };
-    }
+    public CaseRequest HoldOthers(CaseRequest request, double[] settings) =>
+        _plan.Axes[Index].IsGroup ? request with { Isolated = new(Index, Axis.Name, settings[Index]) } : request;
 
     /// <summary>Returns the instance's book under some settings, or null if it has none.</summary>
     public PositionBook? GetBook(double[] settings) => Kind?.GetBook(_plan.GetParameterValues(Instance, settings));

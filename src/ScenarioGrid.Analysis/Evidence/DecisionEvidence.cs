@@ -88,7 +88,7 @@ public sealed record DecisionEvidence : ICellEvidence
     {
         if (IsPending)
         {
-            return cell.Limits.Length == 0 ? cell : WithholdPasses(cell);
+            return cell.Limits.Length == 0 ? cell with { AwaitsChecks = true } : WithholdPasses(cell);
         }
 
         if (ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change)

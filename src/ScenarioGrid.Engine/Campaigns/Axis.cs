@@ -58,6 +58,9 @@ public sealed record Axis
     /// <summary>The settings of the members, without levels, or null if the axis varies a single setting.</summary>
     internal IReadOnlyList<Axis>? Group { get; init; }
 
+    /// <summary>The settings that are left out of a group of multiples, because they are 0 or none.</summary>
+    internal IReadOnlyList<Axis> Unscaled { get; init; } = [];
+
     /// <summary>The name without its owner, such as "window". Empty for <see cref="AxisTarget.Substitute"/>.</summary>
     public string Field => Name[Math.Min(Owner.Length + 1, Name.Length)..];
 

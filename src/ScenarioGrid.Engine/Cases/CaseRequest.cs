@@ -15,6 +15,12 @@ public sealed record InputOverride(string Owner, string Name, double Value)
     public string Key => $"{Owner}.{Name}";
 }
 
+/// <summary>The one member of a group that takes the group's setting in a case.</summary>
+/// <param name="Axis">The index of the group among the axes.</param>
+/// <param name="Name">The name of the member's setting, such as "lend-a.oracle".</param>
+/// <param name="OthersLevel">The level of the other members.</param>
+public sealed record IsolatedMember(int Axis, string Name, double OthersLevel);
+
 /// <summary>A request to simulate one configuration in one case, outside the sweep.</summary>
 /// <param name="Settings">
 /// The values of the swept axes in base units. For a stress case, the values of the uncertainties follow.
@@ -28,6 +34,9 @@ public sealed record CaseRequest(double[] Settings, int Paths)
 
     /// <summary>The inputs to replace. They take precedence over <see cref="Settings"/>.</summary>
     public IReadOnlyList<InputOverride> Overrides { get; init; } = [];
+
+    /// <summary>The member that is varied apart from its group, or null.</summary>
+    public IsolatedMember? Isolated { get; init; }
 
     /// <summary>
     /// The number that is added to the campaign's seed. With 0, the case has the same random numbers as the sweep. Any

@@ -40,6 +40,17 @@ public static class CaseSimulator
         Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
         double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
+        if (request.Isolated is { } isolated)
+        {
+            // The member comes last, so that it also sets an instance which it shares with others through a slot.
+            var group = axes[isolated.Axis];
+            var members = group.Group!.ToLookup(member => member.Name == isolated.Name);
+            axes = [.. axes, group with { Group = [.. members[true]] }];
+            axes[isolated.Axis] = group with { Group = [.. members[false]] };
+            settings = [.. settings, settings[isolated.Axis]];
+            settings[isolated.Axis] = isolated.OthersLevel;
+        }
+
         var minGroups = request.KeepsPathValues ? 1 : RareEventSpec.MinGroups;
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths, minGroups);
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;

@@ -48,7 +48,8 @@ internal sealed record BoundScenario(
     /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
     public double GetBaseValue(Axis axis) => axis.Target switch
     {
-        _ when axis.Group is [var first, ..] => GetBaseValue(first) / first.Factor,
+        _ when axis.Unit == Axis.MultipleUnit => 1,
+        _ when axis.Group is [var first, ..] => GetBaseValue(first),
         AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Values[axis.Parameter],
         AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Values[axis.Parameter],
         AxisTarget.Correlation => Correlations[axis.Parameter].Value,

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
@@ -9,6 +10,11 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The creation and the checks of axes that vary one setting of every member of a group.</summary>
 public sealed class GroupAxes
 {
+    /// <summary>The code of the warning that multiples leave some members of a group unchanged.</summary>
+    public const string UnscaledCode = "GROUP_UNSCALED";
+
+    private const int MaxNamedMembers = 5;
+
     private readonly BoundScenario _system;
     private readonly DiagnosticBag _problems;
 
@@ -19,12 +25,8 @@ public sealed class GroupAxes
     }
 
     /// <summary>Returns true if an entry gives a group multiples, such as 0.5x, of each member's own value.</summary>
-    public static bool HasMultiples(SpecEntry entry)
-    {
-        static bool IsMultiple(SpecNode node) => node is SpecScalar { Text: [>= '0' and <= '9', .., 'x'] };
-        return NamePattern.IsGroup(entry.Key)
-            && ScenarioTree.GetChildren(entry.Value).Append(entry.Value).Any(IsMultiple);
-    }
+    public static bool HasMultiples(SpecEntry entry) =>
+        NamePattern.IsGroup(entry.Key) && GetLevels(entry).Any(IsMultiple);
 
     /// <summary>Returns the entries of all sections whose key names a group.</summary>
     internal static ILookup<string, SpecEntry> FindEntries(SpecMap root) =>
@@ -49,13 +51,22 @@ public sealed class GroupAxes
             return null;
         }
 
+        var unscaled = members.FindAll(m => hasMultiples && _system.GetBaseValue(m) is 0 or Quantity.None);
+        members = [.. members.Except(unscaled)];
+        if (unscaled.Count > 0 && !CheckUnscaled(entry, unscaled, hasOthers: members.Count > 0))
+        {
+            return null;
+        }
+
         members = members.ConvertAll(m => hasMultiples ? m with { Factor = _system.GetBaseValue(m) } : m);
-        var setting = Intersect(members) with { Unit = hasMultiples ? Axis.MultipleUnit : first.Unit };
+        var accepted = members.Count > 0 ? Intersect(members) : first.Setting! with { Low = 1, High = 1 };
+        var setting = accepted with { Unit = hasMultiples ? Axis.MultipleUnit : first.Unit };
         return first with
         {
             Name = entry.Key,
             Owner = entry.Key[..^(first.Field.Length + 1)],
             Group = members,
+            Unscaled = unscaled,
             Setting = setting,
             Unit = setting.Unit,
             Suffix = hasMultiples ? Axis.MultipleUnit.Suffixes[0] : first.Suffix,
@@ -76,8 +87,10 @@ public sealed class GroupAxes
     /// <summary>Reports a setting that a group and another axis both vary, because one would hide the other.</summary>
     internal void RejectOverlaps(IReadOnlyList<Axis> axes, Sweep sweep)
     {
-        var uses = axes.SelectMany(
-            axis => CampaignInputs.GetKeys(_system.Instances, sweep, axis).Distinct(), (axis, key) => (axis, key));
+        IEnumerable<string> GetKeys(Axis axis) =>
+            CampaignInputs.GetKeys(_system.Instances, sweep, axis).Union(axis.Unscaled.Select(member => member.Name));
+
+        var uses = axes.SelectMany(GetKeys, (axis, key) => (axis, key));
         var overlaps = uses.GroupBy(use => use.key, use => use.axis).Where(same => same.Count() > 1);
         foreach (var same in overlaps)
         {
@@ -99,6 +112,14 @@ public sealed class GroupAxes
             }
         }
     }
+
+    private static IEnumerable<string> GetLevels(SpecEntry entry) =>
+        ScenarioTree.GetChildren(entry.Value).Append(entry.Value).OfType<SpecScalar>().Select(node => node.Text);
+
+    private static bool IsMultiple(string level) => level is [>= '0' and <= '9', .., 'x'];
+
+    private static bool HasFactor(string level, double factor) =>
+        double.TryParse(level.TrimEnd('x'), CultureInfo.InvariantCulture, out var value) && value == factor;
 
     private static bool AreAlike(Axis first, Axis other) =>
         first.Target == other.Target && first.Field == other.Field && first.Unit?.Name == other.Unit?.Name
@@ -124,6 +145,36 @@ public sealed class GroupAxes
         };
     }
 
+    /// <summary>Reports the members that multiples leave at 0 or none. Returns false after an error.</summary>
+    private bool CheckUnscaled(SpecEntry entry, List<Axis> unscaled, bool hasOthers)
+    {
+        var levels = _system.GroupEntries[entry.Key].SelectMany(GetLevels)
+            .Where(level => level == Quantity.NoneText || (IsMultiple(level) && !HasFactor(level, 1))).ToList();
+        if (levels.Count == 0)
+        {
+            return true;
+        }
+
+        foreach (var same in unscaled.GroupBy(member => _system.GetBaseValue(member) == 0 ? "0" : Quantity.NoneText))
+        {
+            // These levels are meant to open a closed member, or to close an unlimited one.
+            var opposite = levels.Find(level => same.Key == "0" ? level == Quantity.NoneText : HasFactor(level, 0));
+            var more = same.Count() > MaxNamedMembers ? $" and {same.Count() - MaxNamedMembers} more" : "";
+            var names = string.Join(", ", same.Take(MaxNamedMembers).Select(member => member.Owner)) + more;
+            var message = $"multiples of {entry.Key} do not change {names}, where the value is {same.Key}; "
+                + "narrow the pattern, and give those members absolute values";
+            if (opposite is not null || !hasOthers)
+            {
+                _problems.Add(entry.Value, "GROUP", message);
+                return false;
+            }
+
+            _problems.Warn(entry.Value, UnscaledCode, message);
+        }
+
+        return true;
+    }
+
     private SpecNode Locate(Axis group) => _system.GroupEntries[group.Name].First().Value;
 
     private string? FindObstacleToMultiples(Axis member) => member switch
@@ -131,8 +182,7 @@ public sealed class GroupAxes
         { Unit: null } or { Setting.IsInteger: true } => "it is a choice or an integer; list its values",
         { Target: AxisTarget.SlotParameter } => "it refers to a slot; name the instances in the slot",
         _ when member.Unit == Number.Info => "x is also the unit of this number; write its values without x",
-        _ when _system.GetBaseValue(member) is not (> 0 and < Quantity.None) =>
-            $"{member.Name} is none, 0 or negative; give it a positive value, or narrow the pattern",
+        _ when _system.GetBaseValue(member) < 0 => $"{member.Name} is negative; list its values",
         _ => null,
     };
 }

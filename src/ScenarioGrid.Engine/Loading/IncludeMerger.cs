@@ -124,7 +124,8 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
         }
     }
 
-    private void ReportDifference(string name, SpecNode first, SpecNode second, bool isKind)
+    /// <summary>Reports two values of one setting, unless they are equal.</summary>
+    public void ReportDifference(string name, SpecNode first, SpecNode second, bool isKind)
     {
         if (Format(first) == Format(second))
         {

@@ -27,6 +27,9 @@ internal sealed class IncludedFiles(InputFolders folders)
     private readonly List<string> _origin = [];
     private readonly List<string> _notes = [];
 
+    /// <summary>The pairs of a file and one that it includes, directly or through others.</summary>
+    private readonly HashSet<(string File, string Included)> _inclusions = [];
+
     /// <summary>One line for each file of the last merge, with its name and hash.</summary>
     public IReadOnlyList<string> Origin => _origin;
 
@@ -39,13 +42,14 @@ internal sealed class IncludedFiles(InputFolders folders)
     {
         _origin.Clear();
         _notes.Clear();
+        _inclusions.Clear();
         if (!root.TryGet(Key, out _))
         {
             return SharedSettings.Expand(root, problems);
         }
 
         var combined = Expand(root, [], problems);
-        if (problems.HasErrors || SharedSettings.Expand(combined, problems) is not { } merged)
+        if (problems.HasErrors || SharedSettings.Expand(combined, _inclusions, problems) is not { } merged)
         {
             return null;
         }
@@ -112,6 +116,8 @@ internal sealed class IncludedFiles(InputFolders folders)
             if (keys.As<SpecScalar>(item, Key, "a file name or a list of file names") is { } name
                 && Read(name, chain, problems) is { } next)
             {
+                var nested = _inclusions.Where(pair => pair.File == next.File).Select(pair => pair.Included);
+                _inclusions.UnionWith([.. nested.Append(next.File).Select(inner => (file.File, inner))]);
                 included = new IncludeMerger(problems, firstTakesPrecedence: false).Merge(included, next);
             }
         }

@@ -6,16 +6,28 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The expansion of entries such as <c>pool-*: {fee: 5 bps}</c> under <c>scenario.instances</c>.</summary>
-/// <remarks>Each member receives the keys that it does not set itself. The order of the file has no effect.</remarks>
+/// <remarks>
+/// A file takes precedence over those that it includes. Within a file, each member receives the keys that it does not
+/// set itself. The order of the entries has no effect.
+/// </remarks>
 public sealed class SharedSettings
 {
     private readonly DiagnosticBag _problems;
     private readonly HashSet<SpecNode> _used = [];
+    private readonly IReadOnlySet<(string File, string Included)> _inclusions;
 
-    private SharedSettings(DiagnosticBag problems) => _problems = problems;
+    private SharedSettings(IReadOnlySet<(string File, string Included)> inclusions, DiagnosticBag problems)
+    {
+        _inclusions = inclusions;
+        _problems = problems;
+    }
 
     /// <summary>Returns the campaign with its shared settings copied, or null after reporting an error.</summary>
-    public static SpecMap? Expand(SpecMap root, DiagnosticBag problems)
+    public static SpecMap? Expand(SpecMap root, DiagnosticBag problems) => Expand(root, [], problems);
+
+    /// <summary>Expands a campaign that was merged from files, given which of them include which.</summary>
+    internal static SpecMap? Expand(
+        SpecMap root, HashSet<(string File, string Included)> inclusions, DiagnosticBag problems)
     {
         if (!AreUsedBy(root))
         {
@@ -23,7 +35,7 @@ public sealed class SharedSettings
         }
 
         var errorsBefore = problems.Count;
-        var instances = new SharedSettings(problems).ExpandInstances(IncludedFiles.FindInstances(root)!);
+        var instances = new SharedSettings(inclusions, problems).ExpandInstances(IncludedFiles.FindInstances(root)!);
         if (problems.Count > errorsBefore)
         {
             return null;
@@ -84,23 +96,35 @@ public sealed class SharedSettings
     /// <summary>Combines the value that an instance has for a key, if any, with those of its groups.</summary>
     private SpecNode Merge(SpecNode? own, List<SpecNode> shared)
     {
-        if (own is SpecMap || (own is null && shared.TrueForAll(node => node is SpecMap)))
+        List<SpecNode> all = own is null ? shared : [own, .. shared];
+        var files = all.Select(node => node.File).ToHashSet();
+        bool IsReplaced(SpecNode node) => files.Any(file => _inclusions.Contains((file, node.File)));
+        var value = all.MinBy(IsReplaced)!;
+        if (all.TrueForAll(node => node is SpecMap) || (value is SpecMap && value == own))
         {
             return MergeMaps(own as SpecMap, [.. shared.OfType<SpecMap>()]);
         }
 
-        var value = own ?? shared[0];
-        var others = shared.FindAll(node => IncludeMerger.Format(node) != IncludeMerger.Format(value));
-        _used.UnionWith(own is null ? shared : shared.Except(others));
-        if (own is null && others is [var conflicting, ..])
+        foreach (var other in all)
         {
-            _problems.Add(conflicting, "GROUP_CONFLICT", $"{GetName(conflicting)} and {GetName(value)} give an "
-                + "instance different values; narrow one pattern, or set the value in that instance");
-        }
-        else if (others.Find(node => node.File != value.File) is { } replaced)
-        {
-            _problems.Warn(replaced, "INCLUDE_OVERRIDE", $"{GetName(value)} in {value.File}:{value.Line} is used "
-                + $"instead of {GetName(replaced)}; to replace it, set it under the instance's own name");
+            var differs = IncludeMerger.Format(other) != IncludeMerger.Format(value);
+            var isReplaced = IsReplaced(other);
+            if (isReplaced || other.File != value.File)
+            {
+                var isKind = value != own && GetName(value).Split('.') is [_, "kind"];
+                new IncludeMerger(_problems, isReplaced).ReportDifference(GetName(other), value, other, isKind);
+            }
+            else if (differs && value == own)
+            {
+                continue;
+            }
+            else if (differs)
+            {
+                _problems.Add(other, "GROUP_CONFLICT", $"{GetName(other)} and {GetName(value)} give an instance "
+                    + "different values; narrow one pattern, or set the value in that instance");
+            }
+
+            _used.UnionWith(ScenarioTree.Descend(other).Append(other));
         }
 
         return value;
@@ -116,7 +140,9 @@ public sealed class SharedSettings
         {
             var ownValue = own is not null && own.TryGet(sameKey.Key, out var found) ? found : null;
             var values = sameKey.Select(entry => entry.Value).Where(value => value != ownValue);
-            merged.Append(sameKey.Last() with { Value = Merge(ownValue, [.. values]) });
+            var result = Merge(ownValue, [.. values]);
+            var source = sameKey.FirstOrDefault(entry => entry.Value == result) ?? sameKey.Last();
+            merged.Append(source with { Value = result });
         }
 
         return merged;

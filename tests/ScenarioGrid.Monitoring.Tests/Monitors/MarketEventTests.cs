@@ -89,6 +89,35 @@ public sealed class MarketEventTests : IAsyncLifetime
         await AssertVerdictAsync(text + Current + "1x}", RunStatus.Pass, "", _ => { });
     }
 
+    [Fact]
+    public async Task The_current_multiple_of_a_group_is_1x_even_without_a_cap()
+    {
+        const string Cap = "lend*.assets.WETH.supplyCap";
+        var text = CreateCampaign(Factors);
+
+        await AssertVerdictAsync(text + $"current: {{{Cap}: 1x}}", RunStatus.Pass, "", _ => { });
+        var error = await Assert.ThrowsAnyAsync<Exception>(() => EvaluateAsync(
+            new TestMarket("cdp-lending"), text + "current: {ven*.liquidity: 2x}", TestSnapshots.CreateUser()));
+        Assert.Contains("must be 1x", error.Message);
+    }
+
+    [Fact]
+    public async Task A_current_value_of_a_group_is_an_error_once_a_later_snapshot_supplies_it()
+    {
+        const string Setting = "lend*.assets.WETH.liquidationThreshold";
+        var owner = TestSnapshots.CreateUser();
+        var snapshot = new TestMarket("cdp-lending").TakeSnapshot(_cluster.Clock.GetUtcNow());
+        await SnapshotTransfer.PushAsync(_cluster.Registry, "book", snapshot, owner);
+        var campaigns = new MonitorCampaigns(_cluster.Registry, MonitoringCluster.Catalog);
+        var text = CreateCampaign(Factors);
+        var (_, inputs) = await campaigns.BindAsync(text, TableSet.Empty, [], owner);
+
+        var error = await Assert.ThrowsAsync<GridException>(
+            () => campaigns.BindAsync(text + $"current: {{{Setting}: 85 %}}", TableSet.Empty, inputs, owner));
+
+        Assert.Contains($"sets {Setting}", error.Message);
+    }
+
     /// <remarks>To save time, the runs use neither the grid nor the checks that follow a sweep.</remarks>
     [Theory]
     [InlineData("cdp-lending", TwoFactors, 1)]

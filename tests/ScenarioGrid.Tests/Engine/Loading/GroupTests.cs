@@ -81,6 +81,20 @@ public class GroupTests
         Assert.Equal([1e6, 12e6], GetValues(CaseSimulator.CreatePlan(campaign, request), 0, "pool-*.liquidity"));
     }
 
+    [Theory]
+    [InlineData("0 USD", 0)]
+    [InlineData("none", double.PositiveInfinity)]
+    public void A_multiple_leaves_a_closed_or_unlimited_member_unchanged_and_names_it(string cap, double expected)
+    {
+        var doubled = Bind($"lend-a.supplyCap={cap}", "sweep={lend-*.supplyCap: [2x]}");
+        var current = Bind($"lend-*.supplyCap={cap}", "current={lend-*.supplyCap: 1x}");
+
+        Assert.Equal([expected, 160e6], GetValues(new ScenarioPlan(doubled), 0, "lend-*.supplyCap"));
+        Assert.Contains("lend-a", doubled.Warnings.Single(w => w.Code == GroupAxes.UnscaledCode).Message);
+        Assert.Equal(Hash(Bind($"lend-*.supplyCap={cap}")), Hash(current));
+        Assert.DoesNotContain(current.Warnings, warning => warning.Code == GroupAxes.UnscaledCode);
+    }
+
     [Fact]
     public void A_limit_holds_for_each_member_and_a_price_applies_to_each()
     {
@@ -141,6 +155,9 @@ public class GroupTests
     [InlineData("GROUP", "sweep={lend-*.supplyCap: [90M USD]}")]
     [InlineData("GROUP", "current={lend-*.supplyCap: 2x}")]
     [InlineData("GROUP", "sweep={lend-*.borrowCap: [2x]}")]
+    [InlineData("GROUP", "sweep={lend-*.supplyCap: [0x, 1x]}", "lend-b.supplyCap=none")]
+    [InlineData("GROUP", "sweep={lend-*.supplyCap: [1x, none]}", "lend-b.supplyCap=0 USD")]
+    [InlineData("GROUP_CONFLICT", "sweep={pool-b.fee: [5 bps]}", "uncertainties={pool-*.fee: [2x]}", "pool-b.fee=0 %")]
     [InlineData("GROUP", "sweep={lend-*.ratioHigh: [2x]}")]
     [InlineData("UNIT", "sweep={lend-*.supplyCap: [2x, 90M USD]}")]
     [InlineData("RANGE", "sweep={lend-*.liquidationThreshold: [2x]}")]

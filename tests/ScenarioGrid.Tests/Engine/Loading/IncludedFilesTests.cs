@@ -52,6 +52,33 @@ public sealed class IncludedFilesTests : IDisposable
         Assert.Equal(["INCLUDE_OVERRIDE", "INCLUDE_OVERRIDE"], campaign.Warnings.Select(warning => warning.Code));
     }
 
+    [Theory]
+    [InlineData("eth: {volatility: 70 %/yr}", "e*: {volatility: 90 %/yr}")]
+    [InlineData("et*: {volatility: 70 %/yr}", "e*: {volatility: 90 %/yr}")]
+    [InlineData("e*: {volatility: 70 %/yr}", "eth: {volatility: 90 %/yr}")]
+    [InlineData("e*: {volatility: 90 %/yr}", "")]
+    [InlineData("", "e*: {volatility: 90 %/yr}")]
+    public void The_including_file_wins_whether_or_not_a_setting_is_shared(string included, string own)
+    {
+        Write("outer.yaml", $"include: markets.yaml\nscenario: {{instances: {{{included}}}}}");
+
+        var campaign = Bind("other.yaml", own, overrides: "include=outer.yaml")!;
+
+        Assert.Equal(0.9, GetValue(TestCampaigns.Parse(campaign.Text), "eth", "volatility"), 1e-12);
+        Assert.Equal(["INCLUDE_OVERRIDE"], campaign.Warnings.Select(warning => warning.Code).Distinct());
+    }
+
+    [Theory]
+    [InlineData("e*: {volatility: 90 %/yr}", "", "INCLUDE_CONFLICT")]
+    [InlineData("", "e*: {kind: peg-market}", "INCLUDE_KIND")]
+    public void A_shared_setting_replaces_neither_a_kind_nor_an_unrelated_file(string included, string own, string code)
+    {
+        Write("other.yaml", $"scenario: {{instances: {{{included}}}}}");
+
+        Assert.Null(Bind("[markets.yaml, other.yaml]", own));
+        Assert.Equal(code, Assert.Single(_problems.Sorted()).Code);
+    }
+
     [Fact]
     public void An_override_can_replace_the_list_of_files()
     {
