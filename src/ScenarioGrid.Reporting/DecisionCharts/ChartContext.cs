@@ -132,7 +132,7 @@ internal sealed class ChartContext
     public VerdictLabel? GetVerdict(EvaluatedCell cell)
     {
         var label = GetVerdictOfFigures(cell);
-        return label is null ? null : label with { IsStopped = cell.IsStopped };
+        return label is null ? null : label.For(cell) with { IsStopped = cell.IsStopped };
     }
 
     private CaseFigure FindWorstCase(EvaluatedCell cell) =>

@@ -64,7 +64,7 @@ internal static class StressCaseChart
     {
         var label = cell.IsConditional ? VerdictLabel.Conditional : Judge(context, cell.Limits);
         var isUntested = !cell.IsTested && label?.Verdict == Verdict.Pass;
-        return new Bar("", context.Figure.GetEstimate(cell), isUntested ? VerdictLabel.NotTested : label);
+        return new Bar("", context.Figure.GetEstimate(cell), isUntested ? VerdictLabel.NotTested : label?.For(cell));
     }
 
     /// <summary>Returns the tactic that decides the base case, otherwise the most profitable one, or null.</summary>
@@ -119,7 +119,7 @@ internal static class StressCaseChart
             label = new VerdictLabel(Verdict.Undecided);
         }
 
-        return new Bar("", context.GetEstimate(cell, result), label);
+        return new Bar("", context.GetEstimate(cell, result), label?.For(cell));
     }
 
     private static VerdictLabel? Judge(ChartContext context, LimitVerdict[] limits)

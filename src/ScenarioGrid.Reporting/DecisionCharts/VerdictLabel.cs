@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Drawing;
 
@@ -34,6 +35,10 @@ internal sealed record VerdictLabel(Verdict Verdict)
     public static IEnumerable<string> ListFootnotes(IEnumerable<VerdictLabel?> labels) =>
         labels.SelectMany(label => new[] { label?.Footnote, label?.IsStopped == true ? Stopped : null })
             .OfType<string>().Distinct().Order(StringComparer.Ordinal);
+
+    /// <summary>Returns the label for a configuration, which is not called undecided before its checks.</summary>
+    public VerdictLabel For(EvaluatedCell cell) =>
+        cell.AwaitsChecks && Verdict != Verdict.Fail ? new(Verdict.Undecided) { Word = "unchecked" } : this;
 
     private Paint Select(Paint pass, Paint fail, Paint undecided) => Verdict switch
     {

@@ -17,9 +17,9 @@ internal static class DataNotes
     public static IEnumerable<MemoNote> Create(Campaign campaign) =>
         campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).SelectMany(DescribeBook);
 
-    /// <summary>Returns the assumptions of which loading warned, without the advice to the file's author.</summary>
-    public static IEnumerable<string> GetWarnings(Campaign campaign) => campaign.Warnings
-        .Where(warning => warning.Code == "ASSUMPTION")
+    /// <summary>Returns loading's warnings with one code, without the advice to the file's author.</summary>
+    public static IEnumerable<string> GetWarnings(Campaign campaign, string code = "ASSUMPTION") => campaign.Warnings
+        .Where(warning => warning.Code == code)
         .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.");
 
     /// <summary>Returns a caveat if a lender's oracle does not follow the market of its token.</summary>

@@ -79,7 +79,7 @@ internal sealed class FailuresBlock(MemoContext context)
         {
             { Fails: true } when ofLimit.Verdict != Verdict.Fail => new MemoValue("fails another limit", Verdict.Fail),
             { Fails: true } => MemoContext.FormatVerdict(Verdict.Fail),
-            { IsInconclusive: true } => MemoContext.FormatVerdict(Verdict.Undecided),
+            { IsInconclusive: true } => MemoContext.FormatVerdict(cell, Verdict.Undecided),
             _ => MemoContext.FormatVerdict(Verdict.Pass),
         };
         var cause = result.Attack is null ? "" : " (attack)";

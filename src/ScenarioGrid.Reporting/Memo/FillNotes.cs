@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -15,16 +16,24 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     /// <summary>The ratio of possible to simulated dollar loans from which they deserve a caveat (assumed).</summary>
     private const double MaterialRatio = 1.25;
 
-    /// <summary>States to how much debt each lender's caps were filled, or why they were not.</summary>
+    /// <summary>States to how much debt the lenders' caps were filled, or why they were not.</summary>
     public IEnumerable<MemoNote> DescribeFill()
     {
         var lenders = context.Campaign.Instances.Index().Where(entry => entry.Item.FilledCaps.Any()
             || change.Axes.Any(axis => axis.HasOwner(entry.Item.Name) && CapSweep.IsCap(axis))).ToList();
 
         // One note for each lender would crowd out the description of the simulation.
-        var notes = lenders.OrderByDescending(entry => change.Books is [var main, ..] && main.Lender == entry.Item)
-            .Select(e => new MemoNote("Caps", (lenders.Count > 1 ? $"{e.Item.Name}: " : "") + Describe(e.Index)));
-        return notes.Select((note, index) => index == 0 ? note : note with { Rank = CaveatRank.Background });
+        var unfilled = new ScenarioPlan(context.Data.Plan.Campaign.WithoutFilledCaps());
+        foreach (var alike in lenders.GroupBy(lender => Describe(lender.Index, unfilled)))
+        {
+            double GetTotal(EvaluatedCell cell) => alike.Sum(lender => GetDebt(context.Data.Plan, cell, lender.Index));
+            var (today, then) = BookFigures.FormatPair(GetTotal(change.Current), GetTotal(change.Proposal), Usd.Info);
+            var amounts = today == then
+                ? $"{today} under both terms"
+                : $"{today} under the current terms and {then} under the proposed";
+            var owners = lenders.Count > 1 ? $" of {NameLenders([.. alike.Select(lender => lender.Item.Name)])}" : "";
+            yield return new MemoNote("Caps", $"{alike.Key} The simulated debt{owners} is {amounts}.");
+        }
     }
 
     /// <summary>Returns the exposure to new deposits that borrow more dollars than today's do.</summary>
@@ -32,21 +41,28 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     {
         var raised = change.Assets.Where(asset => asset.Proposed.SupplyRoom > asset.Current.SupplyRoom)
             .Where(asset => asset.Current is { ListedSupply: > 0, Asset.Factor: not BookAsset.DollarFactor });
-        foreach (var (asset, loans) in raised.Select(asset => (asset, FindDollarLoans(asset))))
+        var riskier =
+            from asset in raised
+            let loans = FindDollarLoans(asset)
+            let debt = loans.Sum(loan => loan.Value)
+            where debt < Quantity.None && debt > MaterialRatio * GetSimulatedDollarDebt(asset)
+            orderby debt descending
+            select (Asset: asset, Debt: debt, Ltv: loans[0].Mode.LoanToValue);
+        if (riskier.ToList() is not [var (largest, amount, ltv), ..] all)
         {
-            var debt = loans.Sum(loan => loan.Value);
-            if (debt < Quantity.None && debt > MaterialRatio * GetSimulatedDollarDebt(asset))
-            {
-                var ltv = loans[0].Mode.LoanToValue;
-                var text = $"New {asset.Name} is simulated as borrowing like today's. It could instead borrow "
-                    + $"{Figures.FormatDollars(debt)} in dollars at an LTV of {Figures.Format(ltv, Fraction.Info)}. "
-                    + $"That exceeds its collateral after a fall of {Figures.Format(1 - ltv, Fraction.Info)}.";
-                var rank = change.Proposal.Verdict == Verdict.Fail ? CaveatRank.Scope : CaveatRank.Contradiction;
-                return [new MemoNote("Riskier loans", text) { Rank = rank }];
-            }
+            return [];
         }
 
-        return [];
+        string GetLender(ChangedAsset asset) => change.Books.First(b => b.Comparison == asset.Comparison).Lender.Name;
+        string[] lenders = [.. all.Select(entry => GetLender(entry.Asset)).Distinct()];
+        var hasSeveral = context.Campaign.Instances.Count(spec => spec.Kind.Family == Family.Lending) > 1;
+        var place = hasSeveral ? $" at {lenders[0]}" : "";
+        var others = lenders.Length > 1 ? $" Such loans are also possible at {NameLenders(lenders[1..])}." : "";
+        var text = $"New {largest.Name}{place} is simulated as borrowing like today's. It could instead borrow "
+            + $"{Figures.FormatDollars(amount)} in dollars at an LTV of {Figures.Format(ltv, Fraction.Info)}. "
+            + $"That exceeds its collateral after a fall of {Figures.Format(1 - ltv, Fraction.Info)}.";
+        var rank = change.Proposal.Verdict == Verdict.Fail ? CaveatRank.Scope : CaveatRank.Contradiction;
+        return [new MemoNote("Riskier loans", text + others) { Rank = rank }];
     }
 
     /// <summary>Returns the open credit of an asset if only dollars are lent.</summary>
@@ -68,12 +84,16 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         return asset.Proposed.SupplyRoom is < Quantity.None and var room ? today * room / asset.Proposed.Supplied : 0;
     }
 
-    private string Describe(int lender)
+    private static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>
+        new CaseExposure(plan, cell.Settings).GetLargest([lender]);
+
+    private static string NameLenders(string[] names) =>
+        names.Length > 2 ? Prose.Count(names.Length, "lender") : Prose.List(names);
+
+    private string Describe(int lender, ScenarioPlan unfilled)
     {
         var spec = context.Campaign.Instances[lender];
         var plan = context.Data.Plan;
-        var unfilled = new ScenarioPlan(plan.Campaign.WithoutFilledCaps());
-        double GetDebt(ScenarioPlan of, EvaluatedCell cell) => new CaseExposure(of, cell.Settings).GetLargest([lender]);
 
         // The switch "assets.WETH.fillSupplyCap" belongs to the cap "assets.WETH.supplyCap".
         var caps = spec.FilledCaps.Select(name => name.Replace("fill", "", StringComparison.Ordinal)).ToList();
@@ -82,8 +102,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
             .Any(cap => !cap.First.IsSwitch && cap.Second < Quantity.None && IsFilled(cap.First.Name));
 
         EvaluatedCell[] cells = [change.Current, change.Proposal];
-        var debts = Array.ConvertAll(cells, cell => GetDebt(plan, cell));
-        var grows = cells.Zip(debts).Any(pair => !Axis.IsSame(GetDebt(unfilled, pair.First), pair.Second));
+        var grows = cells.Any(cell => !Axis.IsSame(GetDebt(unfilled, cell, lender), GetDebt(plan, cell, lender)));
         var filling = grows switch
         {
             true when change.Assets.Any(asset => asset.IsListing) => "New accounts fill the cap at the maximum LTV.",
@@ -95,10 +114,6 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
             ? $" The {context.GetRole(open).ToLowerInvariant()} terms have no cap to fill."
             : "";
 
-        var (current, proposed) = BookFigures.FormatPair(debts[0], debts[1], Usd.Info);
-        var amounts = current == proposed
-            ? $"{current} under both terms"
-            : $"{current} under the current terms and {proposed} under the proposed";
-        return $"{filling}{uncapped} The simulated debt is {amounts}.";
+        return filling + uncapped;
     }
 }

@@ -15,6 +15,9 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <summary>The label of the note that counts the verdicts of more than <see cref="MaxLimits"/> limits.</summary>
     public const string AllLimits = "All limits";
 
+    /// <summary>The number of intervals outside the appendix.</summary>
+    private const int MaxIntervals = 3;
+
     private const string Arrow = "\u2192";
     private const string EffectiveSample = " Crude Monte Carlo would need that many paths for the same precision.";
 
@@ -36,7 +39,8 @@ internal sealed class ImpactBlock(MemoContext context)
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
         var tables = hasCriteria ? CreateTable() : CreateMeasureTable();
         var depths = new DepthNotes(context, _cells[0].Index).Create();
-        MemoNote[] precision = [.. DescribeOmissions(), .. GetIntervals(), .. GetPeaks(), .. GetNotes()];
+        var intervals = GetIntervals().Select((note, index) => index < MaxIntervals ? note : ToBackground(note));
+        MemoNote[] precision = [.. DescribeOmissions(), .. intervals, .. GetPeaks(), .. GetNotes()];
         if (ProposedChange.Find(context) is not { } change)
         {
             return new MemoBlock("impact", "Impact", tables, [.. precision, .. depths]);
@@ -66,7 +70,7 @@ internal sealed class ImpactBlock(MemoContext context)
     {
         string Count(EvaluatedCell cell) => Prose.List(context.Limits.CountBy(limit => GetWorstVerdict(cell, limit))
             .OrderBy(count => MemoContext.Rank(count.Key))
-            .Select(count => $"{count.Value} {MemoContext.FormatVerdict(count.Key).Text}"));
+            .Select(count => $"{count.Value} {MemoContext.FormatVerdict(cell, count.Key).Text}"));
 
         if (context.Limits.Count > MaxLimits)
         {
@@ -304,6 +308,8 @@ internal sealed class ImpactBlock(MemoContext context)
             Verdict.Fail => MemoContext.FormatVerdict(verdict),
             _ when failsUnderStress && cell.FailsRequiredCases =>
                 MemoContext.FormatStressFailure(cell.Limits[limit.Position]),
+            _ when cell.AwaitsChecks && failsUnderStress => new MemoValue("fails stress", Verdict.Undecided),
+            _ when cell.AwaitsChecks => MemoContext.FormatVerdict(cell, verdict),
             Verdict.Undecided when failsUnderStress => new MemoValue("undecided, fails stress", Verdict.Undecided),
             _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
                 new MemoValue(verdict == Verdict.Pass ? "undecided (stress)" : "undecided", Verdict.Undecided),

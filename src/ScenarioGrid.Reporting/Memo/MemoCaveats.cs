@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -41,6 +42,7 @@ internal static class MemoCaveats
             DataNotes.DescribeFixedOracles(campaign, name => (change?.ConcernsOracle(name) ?? true) == areRelevant);
 
         Add(CaveatRank.Contradiction, [.. DescribeWorstCircumstance(context), .. attacks.DescribeBreachAtLoss()]);
+        Add(CaveatRank.Contradiction, DataNotes.GetWarnings(campaign, GroupAxes.UnscaledCode));
         Add(timeStepRank, TimeStepText.GetWarnings(campaign, assessment, proposed));
         Add(CaveatRank.Unchecked, attacks.DescribeMissingSearch());
         Add(CaveatRank.Unchecked, TimeStepText.GetUnresolved(campaign, assessment));

@@ -175,8 +175,8 @@ internal sealed class MemoContext
     /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>
     public static MemoValue FormatVerdict(EvaluatedCell cell) => cell switch
     {
-        { AwaitsChecks: true, Verdict: not Verdict.Fail } => new MemoValue("not yet checked", Verdict.Undecided),
         { Limits.Length: 0 } => new MemoValue(""),
+        { AwaitsChecks: true, Verdict: not Verdict.Fail } => FormatVerdict(cell, cell.Verdict),
         { IsConditional: true } => new MemoValue("conditional", Verdict.Undecided),
         _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
         { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
@@ -191,6 +191,12 @@ internal sealed class MemoContext
     /// <summary>Returns a failure, and blames the stress cases unless the base case is beyond a limit too.</summary>
     public static MemoValue FormatStressFailure(params LimitVerdict[] baseCase) =>
         new(Array.Exists(baseCase, limit => limit.Margin < 0) ? "fail" : "fail (stress)", Verdict.Fail);
+
+    /// <summary>Returns one verdict of a configuration. Before the run's checks, only a failure is known.</summary>
+    public static MemoValue FormatVerdict(EvaluatedCell cell, Verdict verdict) =>
+        cell.AwaitsChecks && verdict != Verdict.Fail
+            ? new MemoValue("not yet checked", Verdict.Undecided)
+            : FormatVerdict(verdict);
 
     /// <summary>Returns "pass", "fail" or "undecided".</summary>
     public static MemoValue FormatVerdict(Verdict verdict) => new(verdict.ToString().ToLowerInvariant(), verdict);

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -69,8 +70,27 @@ internal static class ParametersBlock
 
         var rows = MemoContext.GetDifferences(change.Current, change.Proposal).Select(CreateRow)
             .Concat(change.Assets.SelectMany(asset => asset.GetListedTerms()));
-        MemoNote[] notes = nextStep is null ? [] : [DescribeSteps(context, recommendation!)];
-        return new MemoBlock("parameters", "Specification", SpecificationRow.Tabulate(rows), notes);
+        MemoNote[] steps = nextStep is null ? [] : [DescribeSteps(context, recommendation!)];
+        var values = MemoContext.GetDifferences(change.Current, change.Proposal)
+            .Where(axis => context.Data.Axes[axis].Unit == Axis.MultipleUnit)
+            .Select(axis => DescribeMembers(context, axis, change.Proposal.Settings[axis]));
+        return new MemoBlock("parameters", "Specification", SpecificationRow.Tabulate(rows), [.. steps, .. values]);
+    }
+
+    /// <summary>States the values of a group's members, because a protocol cannot set a multiple.</summary>
+    private static MemoNote DescribeMembers(MemoContext context, int axis, double multiple)
+    {
+        var groups = context.Data.Axes[axis].Members.GroupBy(m => m.Factor).OrderBy(same => same.Count()).ToList();
+        string Describe(IGrouping<double, Axis> same)
+        {
+            var owners = same == groups[^1] && same.Count() > 2
+                ? $"each of {same.Count()} members"
+                : Prose.List(same.Select(member => member.Owner));
+            string Format(double value) => BookFigures.FormatTerm(value, same.First().Unit);
+            return $"From {Format(same.Key)} to {Format(multiple * same.Key)} in {owners}.";
+        }
+
+        return new MemoNote("Values", $"{context.GetLabel(axis)}. {string.Join(' ', groups.Select(Describe))}");
     }
 
     private static MemoNote DescribeSteps(MemoContext context, Recommendation recommendation)

@@ -45,7 +45,13 @@ internal static class ProposalConditions
     public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
     {
         var lenders = campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending).ToList();
-        var rules = lenders.SelectMany(spec => DescribeInputs(campaign, spec).Prepend(DescribeRules(campaign, spec)));
+        IEnumerable<string> Describe(InstanceSpec spec) => DescribeInputs(campaign, spec)
+            .Prepend(DescribeRules(campaign, spec, lenders.Count == 1 ? "the lender" : Name(campaign, spec.Name)));
+
+        var rules = lenders.GroupBy(spec => DescribeRules(campaign, spec, "every lender")).ToList() is [var common]
+            && lenders.Count > 1
+            ? lenders.SelectMany(spec => DescribeInputs(campaign, spec)).Prepend(common.Key)
+            : lenders.SelectMany(Describe);
         var inputs = campaign.Instances.Where(spec => spec.Kind.Family is Family.Markets or Family.Venues)
             .SelectMany(spec => DescribeInputs(campaign, spec));
         var borrowers = campaign.Instances.Where(spec => IsPassive(campaign, spec))
@@ -103,10 +109,8 @@ internal static class ProposalConditions
             + $"{Figures.Format(Math.Abs(size), Fraction.Info)}.";
     }
 
-    private static string DescribeRules(Campaign campaign, InstanceSpec lender)
+    private static string DescribeRules(Campaign campaign, InstanceSpec lender, string name)
     {
-        var isOnly = campaign.Instances.Count(spec => spec.Kind.Family == Family.Lending) == 1;
-        var name = isOnly ? "the lender" : Name(campaign, lender.Name);
         if (!IsFixed(campaign, lender, "rules"))
         {
             return $"The rules of {name} depend on the configuration.";

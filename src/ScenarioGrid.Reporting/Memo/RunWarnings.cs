@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -13,6 +14,7 @@ public static class RunWarnings
         IEnumerable<string> Select(params CaveatRank[] ranks) =>
             caveats.Where(caveat => ranks.Contains(caveat.Rank)).Select(caveat => caveat.Text);
         return Select(CaveatRank.Status, CaveatRank.Contradiction, CaveatRank.Unchecked)
+            .Except(DataNotes.GetWarnings(outcome.Campaign, GroupAxes.UnscaledCode))
             .Concat(outcome.Campaign.Warnings.Select(warning => warning.Message))
             .Concat(Select(CaveatRank.Input).Except(DataNotes.GetWarnings(outcome.Campaign)));
     }

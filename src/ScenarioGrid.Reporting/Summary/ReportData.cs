@@ -109,7 +109,8 @@ public sealed class ReportData : ResultLookup
         _ when Campaign.Current == cell => "the current configuration",
         _ when Campaign.Proposal == cell => "the proposed configuration",
         _ when Outcome.Grid.Count == 1 => "the scenario",
-        _ => Recommendation is { Passes: true } ? "the recommended configuration" : "the reported configuration",
+        _ when Recommendation is { Passes: true, Cell.AwaitsChecks: false } => "the recommended configuration",
+        _ => "the reported configuration",
     };
 
     /// <summary>Returns true if a cell passes, but the assumed inputs were varied only for other cells.</summary>

@@ -69,7 +69,7 @@ public sealed partial class PathPagesTests
     public async Task The_system_map_groups_400_instances_by_chain_and_shows_a_theft_spreading()
     {
         var file = Path.Combine(_site.Root, "system.yaml");
-        await File.WriteAllTextAsync(file, SampleSystem.Write(chains: 12));
+        await File.WriteAllTextAsync(file, SampleSystem.Write(chains: 12) + "store: []");
         (await ConsoleRun.RunAsync("run", file, "--runs", _site.Root, "--id", "system")).Expect(ExitCode.Ok);
 
         var page = await _site.OpenAsync("runs/system/map");

@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -12,6 +13,7 @@ using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Tests.Reporting.Memo;
 
 namespace ScenarioGrid.Tests.Analysis;
@@ -72,6 +74,7 @@ public class GroupDecisionTests
 
     [Theory]
     [InlineData("liquidationBonus: 1.5x", "lend-b")]
+    [InlineData("oracle.deviation: 60 %", "lend-b.oracle")]
     [InlineData("liquidationBonus: 8 %, lend-b.liquidationBonus: 8 %", null)]
     public void The_effect_on_one_member_does_not_test_another(string change, string? member)
     {
@@ -80,6 +83,7 @@ public class GroupDecisionTests
         [
             "scenario.instances.btc={kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}", "slow.market=btc",
             "pool-b.market=btc", "router.venues=[pool-a]", "lend-b.oracle=slow", "lend-b.router=pool-b",
+            "feed.deviation=20 %",
         ];
 
         var outcome = Run([.. calm, $"presets={{proposal: {{{owner}.{change}}}}}", Limit]);
@@ -88,6 +92,78 @@ public class GroupDecisionTests
         Assert.Equal(RunStatus.NotTested, outcome.Assessment.Status);
         Assert.Equal(member, Assert.Single(check.Untested).Member);
         Assert.False(check.HasNoEffect);
+    }
+
+    [Theory]
+    [InlineData("lend-*.router: twin", "lend-b.oracle=fixed", "lend-b")]
+    [InlineData("lend-*.router: twin", "seed=1", null)]
+    [InlineData("lend-*.oracle.deviation: 60 %", "seed=1", null)]
+    [InlineData("fall-*.size: -40 %", "fall-b.severity=0", "fall-b")]
+    [InlineData("fall-*.size: -40 %", "seed=1", null)]
+    [InlineData("fall-*.at: 20m", "fall-b.severity=0", "fall-b")]
+    [InlineData("fall-*.at: 20m", "seed=1", null)]
+    public void A_slot_or_a_shock_is_tested_for_each_member(string change, string setting, string? member)
+    {
+        static string Fall(string name) =>
+            $"{{name: fall-{name}, at: 10m, shock: price-jump, market: eth, size: -20 %}}";
+        string[] scenario =
+        [
+            "scenario.instances.twin={kind: optimal-router, venues: [pool-*]}", "scenario.stressTick=1m",
+            "scenario.instances.fixed={kind: fixed-price-oracle, market: eth}",
+            $"scenario.stress=[{Fall("a")}, {Fall("b")}]",
+        ];
+        var text = Encoding.UTF8.GetBytes(GroupTests.Bind(scenario).Text);
+        var source = CampaignSource.Open("groups.yaml", text, BuiltInComponents.Catalog, new())!;
+        var problems = new DiagnosticBag();
+        var campaign = source.Bind([setting, $"presets={{proposal: {{{change}}}}}", Limit], problems);
+
+        var outcome = Run(campaign ?? throw new CampaignException(problems));
+
+        UntestedChange[] expected = member is null ? [] : [new(0, UntestedReason.NoEffect, member)];
+        Assert.Equal(expected, Assert.Single(outcome.Evidence.ChangeChecks).Untested);
+    }
+
+    [Fact]
+    public void The_memo_states_the_values_behind_a_multiple_and_the_members_that_it_leaves_unchanged()
+    {
+        const string Uncapped = "scenario.instances.lend-c={kind: cdp-lending, oracle: feed, router: router}";
+
+        var memo = WriteMemo(Run(Uncapped, "presets={proposal: {lend-*.supplyCap: 2x}}", Limit));
+
+        var body = memo.Split("<details>")[0];
+        Assert.Matches("40M USD to 80M USD in lend-a.*80M USD to 160M USD in lend-b", body);
+        Assert.Contains("do not change lend-c", body);
+        Assert.Contains("debt of lend-a and lend-b is", body);
+        Assert.Contains("model of every lender", memo);
+    }
+
+    [Theory]
+    [InlineData("lending.reserveLoss.WETH", "lending.assets.rsETH.supplyCap: 600000 rsETH")]
+    [InlineData("lending.haircut.USDC", "lending.assets.WETH.liquidationBonus: 6 %")]
+    [InlineData("sale.lenderLoss + sale.liquidityLoss", "bridge.detectionTime: 10m")]
+    public void The_losses_of_reserves_and_of_a_theft_do_not_depend_on_the_stored_measures(string sum, string change)
+    {
+        var file = Path.Combine(ChangeSummaryTests.Folder, "campaign.yaml");
+        var isTheft = sum.StartsWith("sale", StringComparison.Ordinal);
+        var text = Encoding.UTF8.GetBytes(isTheft ? SampleSystem.Write(chains: 1) : File.ReadAllText(file));
+        var source = CampaignSource.Open(file, text, BuiltInComponents.Catalog, new())!;
+        var limit = sum.Contains("haircut") ? "limits=[loss.p50 < 50 %]" : Limit;
+        string[] question = [$"measures={{loss: {sum}}}", limit, $"presets={{proposal: {{{change}}}}}"];
+
+        var all = Run(source.Bind(question, new())!);
+        var few = Run(source.Bind([.. question, "store=[]"], new())!);
+
+        var names = few.Campaign.Measures.Select(measure => measure.Name).ToList();
+        IEnumerable<Estimate> GetEstimates(RunOutcome run) =>
+            from result in run.Results
+            from name in names
+            from statistic in run.Campaign.Statistics.Index()
+            select result.At(run.Campaign.IndexOfMeasure(name), statistic.Index, run.Campaign.Statistics.Count);
+
+        Assert.Contains(isTheft ? "sale.holderLoss" : "lending.reserveLoss.USDC", names);
+        Assert.Equal(GetEstimates(all), GetEstimates(few));
+        Assert.Equal(all.Assessment.Status, few.Assessment.Status);
+        Assert.Equal(WriteMemo(all), WriteMemo(few));
     }
 
     [Fact]
@@ -111,6 +187,11 @@ public class GroupDecisionTests
         Assert.DoesNotContain("Exact figures (lend-b)", body);
         Assert.Contains("Exact figures (lend-b)", WriteMemo(outcome));
         MemoLimits.AssertMet(outcome);
+
+        string[] doubled =
+            ["lend*.assets.WETH.supplyCap=4M WETH", "presets={proposal: {lend*.assets.WETH.supplyCap: 2x}}"];
+        var riskier = Run(source.Bind(doubled, new())!);
+        Assert.Matches("Riskier loans: New WETH at lend-b .* also possible at lending", WriteMemo(riskier));
     }
 
     private static RunOutcome Run(params string[] overrides) => Run(GroupTests.Bind(overrides));

@@ -96,7 +96,8 @@ public sealed class StressCasesView(ReportData data)
             return failures.Count == 1 ? $"fails with {example}" : $"fails {failures.Count} cases, including {example}";
         }
 
-        return cell.StressCases.Any(result => result.IsInconclusive) ? "undecided in some cases" : "no failures";
+        var doubt = cell.AwaitsChecks ? "not yet checked" : "undecided in some cases";
+        return cell.StressCases.Any(result => result.IsInconclusive) ? doubt : "no failures";
     }
 
     public sealed record Row(long Cell, string Configuration, string Summary, IReadOnlyList<Mark> Marks);

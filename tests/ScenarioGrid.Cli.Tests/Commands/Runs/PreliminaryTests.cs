@@ -53,11 +53,26 @@ public sealed class PreliminaryTests : IDisposable
         {
             var html = await site.Client.GetStringAsync($"/runs/early/{page}");
             Assert.Contains("not yet checked", html, StringComparison.Ordinal);
+            Assert.Empty(Regex.Matches(html, ".{40}(>|, |\\? )undecided.{20}").Select(match => match.Value));
             Assert.Empty(Regex.Matches(html, $".{{20}}{Pass}").Select(match => match.Value));
         }
 
         Assert.DoesNotMatch(Pass, (await ConsoleRun.RunAsync("show", run.FullPath)).Out);
         var json = (await ConsoleRun.RunAsync("show", run.FullPath, "-o", "json")).Out;
         Assert.DoesNotMatch("\"pass\"|\"passes\": ?true", json);
+    }
+
+    [Fact]
+    public async Task An_unfinished_run_without_limits_recommends_nothing()
+    {
+        await using var site = await PageSite.StartAsync();
+        var campaign = CampaignLoader.Load(SmallRun.File, BuiltInComponents.Catalog);
+        using var run = RunFolder.Create(site.Root, "open", campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
+        run.Add(CellRunner.Run(new ScenarioPlan(campaign), [0, 1]));
+
+        var html = await site.Client.GetStringAsync("/runs/open/report");
+
+        Assert.Contains("not yet checked", html, StringComparison.Ordinal);
+        Assert.Empty(Regex.Matches(html, "(?i).{20}[> ]recommended.{20}").Select(match => match.Value));
     }
 }
