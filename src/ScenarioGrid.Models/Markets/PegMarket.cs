@@ -48,6 +48,7 @@ public enum PegBackingType
 /// attacker has received unbacked tokens instead, and d is its share of the thefts. The assets then back more tokens.
 /// An attacker that nothing has stopped also redeems those assets, so d falls to 0 over the last tenth of the backing.
 /// A fall to a bridge's known backing needs no arbitrage, and has a half-life of at most one hour (assumed).
+/// In the last two ticks, all thefts are known and fully priced, so that a scenario cannot end with a hidden loss.
 /// </para>
 /// <para>
 /// Redemptions are paid at par, regardless of the backing, until the backing is exhausted. This gives holders the
@@ -200,12 +201,16 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Longest half-life with which the price falls to a bridge's known backing (assumed).</summary>
     private const double RepricingHalfLife = 3600;
 
+    /// <summary>Final ticks in which thefts are priced. A token that is pegged to this one needs the second.</summary>
+    private const int ClosingTicks = 2;
+
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
 
     private double _years;
     private double _sqrtYears;
     private double _repricedShare;
+    private bool _isClosing;
 
     /// <summary>Price of the asset to which the token is pegged, or one dollar without an underlying market.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
@@ -319,7 +324,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     {
         MarketPrice.Begin(tick, Risk);
         _years = tick.Years;
-        _repricedShare = 1 - Decay.Remaining(tick.Seconds, RepricingHalfLife);
+        _isClosing = tick.Index >= tick.Count - ClosingTicks;
+        _repricedShare = _isClosing ? 1 : 1 - Decay.Remaining(tick.Seconds, RepricingHalfLife);
         _sqrtYears = Math.Sqrt(tick.Years);
     }
 
@@ -327,6 +333,10 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     {
         var par = p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i];
         var pressure = ProcessExits(tick, i, par);
+        var trueBacking = Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]);
+        var knownBacking = _isClosing ? trueBacking : BridgeBacking[i];
+        Backing[i] = ComputeBacking(i, par, knownBacking);
+
         var reversion = p.PegReversion * _years * (1 - Run[i]);
         var reverted = -LaneMath.Expm1(-reversion);
 
@@ -335,7 +345,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
         logPrice += pressure;
         var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (logPrice + _logStart - LogPar[i]);
-        reverted = Vec.Max(reverted, Vec.Where((BridgeBacking[i] < SoundBacking) & (gap < 0), _repricedShare));
+        reverted = Vec.Max(reverted, Vec.Where((knownBacking < SoundBacking) & (gap < 0), _repricedShare));
         logPrice += gap * reverted + multiple * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * normal;
         var jump = p.JumpIntensity > 0
             ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * multiple * multiple)
@@ -346,7 +356,6 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
         var shift = LaneMath.Exp(Vec.Min(MarketPrice.LogShift[i], MaxLogShift));
         ParPrice[i] = par;
-        var trueBacking = Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]);
         FairPrice[i] = par * shift * ComputeBacking(i, par, trueBacking);
         Dilution[i] = 1 - 1 / (1 + GetShortfall(i, trueBacking).Unbacked);
     }
@@ -374,7 +383,6 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         LogPar[i] = logPar;
         Supply[i] = Holders[i] + Queue[i];
         Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
-        Backing[i] = ComputeBacking(i, par, BridgeBacking[i]);
         return pressure;
     }
 

@@ -174,7 +174,7 @@ internal sealed class FailuresBlock(MemoContext context)
 
         if (context.Cells.Any(HasCaseBetterThanBase))
         {
-            sentences.Add("Sampling error can make a stress case look better than the base case.");
+            sentences.Add("A stress case can beat the base case by sampling error, or by triggering a defence.");
         }
 
         var text = string.Join(' ', sentences);

@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -11,9 +10,6 @@ internal sealed class LossesBlock
 {
     private const int MaxRows = 10;
     private const int MaxTotals = 3;
-
-    /// <summary>The ratio of the lenders' loss to their bad debt from which it needs explaining (assumed).</summary>
-    private const double MaterialRatio = 1.25;
 
     /// <summary>The measures in which an attack divides a theft between its victims, without overlap.</summary>
     private static readonly (string Port, string Party)[] Victims =
@@ -88,12 +84,7 @@ internal sealed class LossesBlock
         {
             var parts = Victims.Select(v => $"{v.Party}: {Compare(cell => GetMean(cell, v.Port)!.Value)}.");
             var opening = $"Mean losses from {Prose.Quote(attack.Name)}, without overlap.";
-            var last = _cells[^1].Index;
-            var badDebt = _losses[last].Where(loss => loss.Port.Name == WellKnownNames.Ports.BadDebt).Sum(l => l.Mean);
-            var gap = GetMean(last, Victims[0].Port) > MaterialRatio * badDebt + InstanceLoss.MinLoss
-                ? " Bad debt shows less, because it values the stolen tokens at their price and not at their backing."
-                : "";
-            yield return new MemoNote("Victims", string.Join(' ', parts.Prepend(opening)) + gap);
+            yield return new MemoNote("Victims", string.Join(' ', parts.Prepend(opening)));
         }
     }
 

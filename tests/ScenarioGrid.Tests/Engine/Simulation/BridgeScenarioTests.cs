@@ -13,8 +13,9 @@ public class BridgeScenarioTests
     [Fact]
     public void Selling_stolen_tokens_moves_the_pool_price()
     {
-        var with = Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), Never);
-        var without = Run("", Never);
+        // The token does not depend on the bridge here, so that only the sale moves its pool.
+        var with = Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), Never, bridgedShare: 0);
+        var without = Run("", Never, bridgedShare: 0);
         Assert.True(with("thief.proceeds") > 1e5, $"proceeds {with("thief.proceeds")}");
         Assert.True(with("thief.impact") > 0.001, $"impact {with("thief.impact")}");
         Assert.True(with("pool.mispricingMax") > 2 * without("pool.mispricingMax"),
@@ -51,7 +52,7 @@ public class BridgeScenarioTests
             $"{earlyPrice} USD per token with early detection, {latePrice} with late detection");
     }
 
-    private static Func<string, double> Run(string sale, string detectionTime = "6h")
+    private static Func<string, double> Run(string sale, string detectionTime = "6h", int bridgedShare = 1)
     {
         var text = $$"""
             version: 1
@@ -68,7 +69,7 @@ public class BridgeScenarioTests
                 bridge: {kind: multisig-bridge, market: eth, tvl: 50M USD, limit: none, commonCause: 1000 /yr,
                          launchRate: 1M /yr, detectionTime: {{detectionTime}}}
                 wrapped: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD,
-                          supply: 25k token, runSpeed: 0 /yr, pegReversion: 20k /yr}
+                          supply: 25k token, runSpeed: 0 /yr, pegReversion: 20k /yr, bridgedShare: {{bridgedShare}} }
                 pool: {kind: constant-product-venue, market: wrapped, liquidity: 20M USD, arbitrageTiming: next-tick}
                 router: {kind: optimal-router, venues: [pool]}
               stress:

@@ -155,7 +155,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
     {
         var mean = Run(SlowTheft);
 
-        Assert.Equal(0, mean("multi.badDebt"));
+        AssertNear(mean("thief.lenderLoss"), mean("pair.badDebt") + mean("multi.badDebt"), tolerance: 0.05);
         Assert.True(mean("thief.lenderLoss") > 1e6);
     }
 

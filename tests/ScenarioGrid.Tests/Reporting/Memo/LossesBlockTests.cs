@@ -74,7 +74,6 @@ public class LossesBlockTests
     {
         var memo = GetMemo(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
 
-        Assert.Contains("Bad debt shows less", memo.Losses.Notes[^1].Text, StringComparison.Ordinal);
         Assert.Contains("attacker: 7M USD", Assert.Single(memo.Losses.Notes).Text, StringComparison.Ordinal);
     }
 
