@@ -92,6 +92,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
 
         // The reserves are 0 until the venues have started, so use the market price, at which they will start.
         var price = Vec.Select(totalBase > 0, totalQuote / totalBase, venues.Market[0][i]);
+
+        // Pools that sellers have emptied still have a price, at the end of their range.
+        price = Vec.Select((totalBase > 0) & (totalQuote <= 0), venues.Spot[0][i], price);
         ReserveBase[i] = totalBase;
         ReserveQuote[i] = totalQuote;
         Fee[i] = Vec.Where(totalQuote > 0, fees / totalQuote);
