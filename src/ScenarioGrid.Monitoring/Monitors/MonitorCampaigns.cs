@@ -13,8 +13,8 @@ namespace ScenarioGrid.Monitoring.Monitors;
 /// <summary>The campaigns that the text of a monitor gives with particular snapshots.</summary>
 internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatalog catalog)
 {
-    /// <summary>The most limits of a monitor. It bounds the size of its entries.</summary>
-    private const int MaxLimits = 32;
+    /// <summary>The most limits of a monitor. A page of its history must fit into a message of 8 MiB.</summary>
+    private const int MaxLimits = 256;
 
     /// <summary>Binds the text of a monitor and checks that it can be monitored.</summary>
     /// <param name="text">The campaign with its references.</param>
@@ -111,7 +111,9 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
     private static void Check(Campaign campaign)
     {
         Require(campaign.Limits.Count > 0, "the campaign has no limits, so it can neither pass nor fail; add 'limits'");
-        Require(campaign.Limits.Count <= MaxLimits, $"a monitor may have at most {MaxLimits} limits");
+        Require(campaign.Limits.Count <= MaxLimits,
+            $"a monitor may have at most {MaxLimits} limits, but the campaign has {campaign.Limits.Count}, counting "
+            + "each member of a group; limit a sum under 'measures', or divide the limits between monitors");
         Require(campaign.Current is not null || !HasSweep(campaign),
             "the campaign varies settings but does not include the current configuration, which is the one that a "
             + "monitor evaluates; add 'current: {}' to use the values of the scenario and its snapshots");

@@ -13,6 +13,8 @@ public sealed class MonitorView(
     MonitorStatus status, MonitorHistoryPage history, bool isNewestPage, IReadOnlySet<string> runIds,
     DateTimeOffset now) : IPageView
 {
+    public const int MaxCharts = 32;
+
     public PageFrame Frame => MonitorText.CreateFrame(status.Name);
 
     public MonitorStatus Status => status;
