@@ -33,6 +33,7 @@ public sealed record SnapshotContent(
     public string? QuoteAsset { get; init; }
 
     /// <summary>The known addresses of at most 256 tokens, by symbol. They distinguish namesakes on one chain.
+    /// An imported pool adds its own address as <c>pool.address</c>.
     /// </summary>
     [Id(8)]
     public Dictionary<string, string>? Addresses { get; init; }

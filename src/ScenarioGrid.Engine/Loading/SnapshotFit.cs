@@ -110,10 +110,10 @@ internal sealed class SnapshotFit
             absent.Remove(kind);
         }
 
-        var unreached = FindUnreachedToken(name, book);
+        var unreached = DescribeUnreachedToken(name, book);
         if (unreached is not null)
         {
-            _notes.Add((name, $"{unreached} is listed but is not the attackAsset, so a theft cannot use it"));
+            _notes.Add((name, unreached));
         }
 
         if (fit.IsMaterial || absent.IsMaterial || unreached is not null)
@@ -126,8 +126,8 @@ internal sealed class SnapshotFit
         _notes.AddRange(absent.Removed.Distinct().Select(item => (name, $"{item} applies to nothing and is left out")));
     }
 
-    /// <summary>Returns a listed claim on a stolen token that is neither pledged nor limited, or null.</summary>
-    private string? FindUnreachedToken(string lender, PositionBook book)
+    /// <summary>Describes a possible claim on a stolen token that the campaign omits, or returns null.</summary>
+    private string? DescribeUnreachedToken(string lender, PositionBook book)
     {
         var pledged = _tree.GetText($"{lender}.{FactorPricing.AttackAssetKey}");
         _tree.Root.TryGet("limits", out var limits);
@@ -135,9 +135,19 @@ internal sealed class SnapshotFit
         bool IsCovered(string symbol) =>
             symbol == pledged || (pledged is not null && limited.Contains($"{lender}.openCredit.{symbol}"));
 
-        var stolen = GetOracles(lender).Count == 0 ? [] : ListStolenSymbols();
-        return book.Assets.Where(a => stolen.Exists(symbol => AssetSymbols.DependsOn(a.Name, a.Factor, symbol)))
-            .Select(asset => asset.Name).FirstOrDefault(symbol => !IsCovered(symbol));
+        var oracles = GetOracles(lender);
+        var stolen = (oracles.Count == 0 ? [] : ListStolenSymbols())
+            .ConvertAll(symbol => new AssetClaims(symbol, book.Assets.Select(a => (a.Name, (string?)a.Factor))));
+        var isClaim = book.Assets.Select(asset => asset.Name).ToLookup(name => stolen.Exists(s => s.Contains(name)));
+        if (isClaim[true].FirstOrDefault(symbol => !IsCovered(symbol)) is { } claim)
+        {
+            return $"{claim} is listed but is not the attackAsset, so a theft cannot use it";
+        }
+
+        // An oracle of its own states that a token with a similar symbol is independent.
+        var suspect = isClaim[false].Where(symbol => stolen.Exists(claims => claims.IsSuspected(symbol)))
+            .FirstOrDefault(symbol => !oracles.Exists(key => AssetSymbols.IsSameOrWrapped(symbol, key)));
+        return suspect is null ? null : $"{suspect} may be a claim on a stolen token, but has no oracle of its own";
     }
 
     /// <summary>Returns the markets of bridged tokens that attackers pledge, and the keys of their oracles.</summary>

@@ -7,9 +7,10 @@ public static class AssetSymbols
     public static bool IsSameOrWrapped(string symbol, string asset) =>
         Normalise(symbol) == Normalise(asset) || Normalise(symbol) == 'W' + Normalise(asset);
 
-    /// <summary>Returns true if a token fails with an asset, according to its symbol or its price factor.</summary>
-    public static bool DependsOn(string symbol, string? factor, string asset) =>
-        IsSameOrWrapped(symbol, asset) || (factor is not null && IsSameOrWrapped(factor, asset));
+    /// <summary>Returns the token for which a principal token is redeemed, such as rsETH for PT-rsETH-25JUN2026.
+    /// </summary>
+    public static string? FindRedeemed(string symbol) =>
+        symbol.Split('-', '_') is ["PT" or "pt", { Length: > 0 } token, ..] ? token : null;
 
     /// <summary>Returns true if a symbol contains that of an asset, or names its unwrapped form.</summary>
     public static bool Resembles(string symbol, string asset) =>

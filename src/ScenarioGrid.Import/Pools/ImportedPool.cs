@@ -2,6 +2,7 @@ using System.Numerics;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Reporting.Starters;
 
 namespace ScenarioGrid.Import.Pools;
 
@@ -67,7 +68,8 @@ internal abstract class ImportedPool(Address address, PoolToken first, PoolToken
         }
 
         AddVenue(result, name, baseToken, quotePrice);
-        result.SetTokens([baseToken, quoteToken], baseToken.Symbol, quoteToken.Symbol);
+        var contract = new Erc20Token(address, SystemMember.PoolKey, Decimals: 0);
+        result.SetTokens([baseToken, quoteToken, contract], baseToken.Symbol, quoteToken.Symbol);
         AddToken(result, $"{name}.token0", first);
         AddToken(result, $"{name}.token1", second);
         return price;

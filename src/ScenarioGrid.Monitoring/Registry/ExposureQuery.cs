@@ -29,10 +29,8 @@ internal static class ExposureQuery
         var asset = bridge?.Assets[0].Asset ?? subject;
 
         var all = instances.SelectMany(i => i.Assets, (i, stake) => new ExposedInstance(i.Status, stake)).ToList();
-        var matching = all.Select(row => row.Stake)
-            .Where(stake => AssetSymbols.DependsOn(stake.Asset, stake.Factor, asset))
-            .Select(stake => stake.Asset).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        if (matching.Count == 0)
+        var matching = new AssetClaims(asset, all.Select(row => (row.Stake.Asset, row.Stake.Factor)));
+        if (!all.Exists(row => matching.Contains(row.Stake.Asset)))
         {
             // An empty answer would make a misspelt symbol look safe.
             var suggestion = Suggestion.Text(subject, all.Select(row => row.Stake.Asset).Distinct());
@@ -43,7 +41,7 @@ internal static class ExposureQuery
         var isExposed = all.ToLookup(row => matching.Contains(row.Stake.Asset));
         var exposed = isExposed[true]
             .OrderByDescending(row => row.Stake.Loss + row.Stake.OpenCredit ?? double.PositiveInfinity);
-        var similar = isExposed[false].Where(row => AssetSymbols.Resembles(row.Stake.Asset, asset))
+        var similar = isExposed[false].Where(row => matching.IsSuspected(row.Stake.Asset))
             .Select(row => $"{row.Instance.Name} has {row.Stake.Asset}, which is not counted as {asset}.");
         var warnings = instances.Where(instance => instance.Assets.Any(stake => matching.Contains(stake.Asset)))
             .SelectMany(instance => instance.Warnings, (instance, text) => $"{instance.Status.Name}: {text}");

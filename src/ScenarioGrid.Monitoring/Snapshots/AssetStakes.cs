@@ -59,6 +59,15 @@ internal static class AssetStakes
         return [.. reserves.All.Select(Create)];
     }
 
+    /// <summary>Returns the tokens that fail with an asset. A principal token stands for an unlisted underlying.
+    /// </summary>
+    private static AssetClaims FindClaims(PositionBook book, string symbol)
+    {
+        var root = AssetSymbols.FindRedeemed(symbol) ?? symbol;
+        var isListed = book.Assets.Any(asset => asset.Name.Equals(root, StringComparison.OrdinalIgnoreCase));
+        return new AssetClaims(isListed ? symbol : root, book.Assets.Select(a => (a.Name, (string?)a.Factor)));
+    }
+
     /// <summary>Returns the further debt above collateral if one asset is worthless, for each asset.</summary>
     /// <remarks>Tokens that depend on the asset fail with it, so they cannot cover the debt.</remarks>
     private static double[] ComputeLosses(PositionBook book)
@@ -71,8 +80,8 @@ internal static class AssetStakes
         }
 
         var indices = Enumerable.Range(0, prices.Length).ToList();
-        var dependents = indices.ConvertAll(asset => indices.FindAll(other =>
-            AssetSymbols.DependsOn(book.Assets[other].Name, book.Assets[other].Factor, book.Assets[asset].Name)));
+        var dependents = book.Assets.Select(asset => FindClaims(book, asset.Name))
+            .Select(claims => indices.FindAll(other => claims.Contains(book.Assets[other].Name))).ToList();
         var causes = indices.ConvertAll(held => indices.FindAll(asset => dependents[asset].Contains(held)));
         var losses = new double[prices.Length];
         foreach (var account in book.Accounts)

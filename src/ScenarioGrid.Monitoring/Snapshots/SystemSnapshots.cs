@@ -25,7 +25,7 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
     {
         var snapshot = await registry.GetSnapshotAsync(name, SnapshotSelector.Latest, caller);
         var tables = await SnapshotTransfer.DownloadAsync(registry, name, snapshot.Content, caller);
-        Add(snapshot.Instance, new PreparedSnapshot(snapshot.Content, tables), name);
+        _members.Add(Read(snapshot.Instance, new PreparedSnapshot(snapshot.Content, tables), name));
     }
 
     /// <summary>Adds all instances in the folder of an import, and names them after the folder.</summary>
@@ -38,8 +38,15 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
         foreach (var (index, instance) in instances.DefaultIfEmpty().Index())
         {
             var snapshot = SnapshotFiles.Read(folder, catalog, new SnapshotFileOptions { Instance = instance });
-            var name = Add(index == 0 ? stem : $"{stem}-{instance}", snapshot, registeredName: null);
-            _imported.Add((name, snapshot.Content));
+            var member = Read(index == 0 ? stem : $"{stem}-{instance}", snapshot, registeredName: null);
+            if (index > 0 && _members.Exists(member.IsSamePool))
+            {
+                // Lenders that were imported with the same venue share it.
+                continue;
+            }
+
+            _members.Add(member);
+            _imported.Add((member.Name, snapshot.Content));
             try
             {
                 ImportedTables = new TableSet(ImportedTables.All.Concat(snapshot.Tables.All));
@@ -52,10 +59,12 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
     }
 
     /// <summary>Matches the assets of the snapshots. Returns null after adding a sentence for each error.</summary>
-    public CoupledSystem? Couple(List<string> errors)
+    /// <param name="follows">The bridged token on which each symbol is a claim, or the symbol itself.</param>
+    /// <param name="errors">The collector of errors.</param>
+    public CoupledSystem? Couple(IReadOnlyDictionary<string, string> follows, List<string> errors)
     {
         errors.AddRange(_errors);
-        return CoupledSystem.Create(_members, errors);
+        return CoupledSystem.Create(_members, follows, errors);
     }
 
     /// <summary>Returns the text of <see cref="SystemCampaign.InstancesFile"/>, or null without an import.</summary>
@@ -75,8 +84,7 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
             """.ReplaceLineEndings("\n");
     }
 
-    /// <summary>Adds a member and returns its name in the campaign.</summary>
-    private string Add(string name, PreparedSnapshot snapshot, string? registeredName)
+    private SystemMember Read(string name, PreparedSnapshot snapshot, string? registeredName)
     {
         name = string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
         name = char.IsAsciiLetter(name[0]) ? name : $"instance-{name}";
@@ -95,7 +103,6 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
             _errors.Add($"{name} does not state its chain; push it again with --chain NAME");
         }
 
-        _members.Add(member);
-        return name;
+        return member;
     }
 }

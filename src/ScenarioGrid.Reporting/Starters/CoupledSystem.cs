@@ -16,10 +16,10 @@ public sealed class CoupledSystem
     /// <summary>The share of a lender's book from which the depth of a market is not guessed (assumed).</summary>
     private const double MaterialShare = 0.01;
 
-    private CoupledSystem(IReadOnlyList<SystemMember> members)
+    private CoupledSystem(IReadOnlyList<SystemMember> members, IReadOnlyDictionary<string, string> follows)
     {
         Members = members;
-        Assets = new SystemAssets(members);
+        Assets = new SystemAssets(members, follows);
         string[] bridged = [.. Bridges.Select(GetMarket)];
         Lenders = [.. members.Where(m => m.Book is not null).Select(m => new SystemLender(m, Assets, bridged))];
         Markets = [.. Lenders.SelectMany(lender => lender.Slots).Select(slot => slot.Market).Distinct()];
@@ -37,7 +37,11 @@ public sealed class CoupledSystem
     internal IEnumerable<SystemMember> Bridges => Members.Where(member => member.IsBridge);
 
     /// <summary>Matches the assets of the members. Returns null after adding a sentence for each error.</summary>
-    public static CoupledSystem? Create(IReadOnlyList<SystemMember> members, List<string> errors)
+    /// <param name="members">The instances.</param>
+    /// <param name="follows">The bridged token on which each symbol is a claim, or the symbol itself.</param>
+    /// <param name="errors">The collector of errors.</param>
+    public static CoupledSystem? Create(
+        IReadOnlyList<SystemMember> members, IReadOnlyDictionary<string, string> follows, List<string> errors)
     {
         errors.AddRange(members.Select(CheckRole).OfType<string>());
         errors.AddRange(members.CountBy(member => member.Name).Where(name => name.Value > 1)
@@ -52,9 +56,10 @@ public sealed class CoupledSystem
             return null;
         }
 
-        var system = new CoupledSystem([.. members.OrderBy(member => member.Name, StringComparer.Ordinal)]);
+        var system = new CoupledSystem([.. members.OrderBy(member => member.Name, StringComparer.Ordinal)], follows);
         errors.AddRange([.. system.CheckPrices(), .. system.CheckAddresses(), .. system.CheckBridges()]);
-        errors.AddRange([.. system.CheckUses(), .. system.CheckQuotes()]);
+        errors.AddRange([.. system.CheckUses(), .. system.CheckQuotes(), .. system.CheckPools()]);
+        errors.AddRange([.. system.Assets.CheckFollows(), .. system.CheckClaims()]);
         return errors.Count == 0 ? system : null;
     }
 
@@ -148,16 +153,6 @@ public sealed class CoupledSystem
 
         foreach (var lender in Lenders)
         {
-            var unwrapped = from asset in lender.Book.Assets.Except(lender.Bridged)
-                            from bridge in Bridges
-                            where AssetSymbols.IsSameOrWrapped(bridge.Asset!, asset.Name)
-                            select (asset.Name, bridge);
-            foreach (var (symbol, bridge) in unwrapped)
-            {
-                yield return $"{bridge.Name} backs {bridge.Asset}, but {lender.Member.Name} lists {symbol}; register "
-                    + $"the bridge with --asset {symbol}, which covers both, or leave the lender out";
-            }
-
             var bridges = lender.Bridged.Select(asset => FindBridge(asset.Factor)!.Name).Distinct().ToList();
             if (bridges.Count > 1)
             {
@@ -166,6 +161,26 @@ public sealed class CoupledSystem
             }
         }
     }
+
+    /// <summary>Returns an error for each token whose symbol alone suggests that it fails with a bridge.</summary>
+    private IEnumerable<string> CheckClaims()
+    {
+        var listings = Lenders.SelectMany(lender => lender.Book.Assets, (lender, asset) => (lender.Member, asset.Name));
+        foreach (var (lender, symbol) in listings.DistinctBy(listing => AssetSymbols.Normalise(listing.Name)))
+        {
+            if (Assets.FindSuspected(symbol) is { } market && FindBridge(market) is { } bridge)
+            {
+                yield return $"{bridge.Name} backs {bridge.Asset}, but {lender.Name} lists {symbol}; give --follows "
+                    + $"{symbol}={bridge.Asset} if it fails with the bridge, or else --follows {symbol}={symbol}";
+            }
+        }
+    }
+
+    private IEnumerable<string> CheckPools() =>
+        from member in Members
+        let first = Members.FirstOrDefault(member.IsSamePool)
+        where first is not null && first.Name != member.Name
+        select $"{first.Name} and {member.Name} are the same pool, whose depth would count twice; leave one out";
 
     /// <summary>Returns an error for each member that nothing would connect to.</summary>
     private IEnumerable<string> CheckUses()

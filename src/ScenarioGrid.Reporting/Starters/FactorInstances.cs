@@ -11,6 +11,9 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <param name="imported">The imported lender, or null.</param>
 internal sealed class FactorInstances(StarterFactor factor, StarterQuestion question, ImportedLender? imported)
 {
+    /// <summary>The setting for the time in which arbitrage refills an imported pool (assumed).</summary>
+    public const string PoolRefill = "refillTime: 10m";
+
     /// <summary>The depth at 2 % as a share of the value that follows a factor (assumed).</summary>
     private const double DepthShare = 0.01;
 
@@ -152,7 +155,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
     {
         if (VenuePrice is not null)
         {
-            return $"{{{Links}, refillTime: 10m}}  # ASSUMED: the refill, and that liquidators use no other pool";
+            return $"{{{Links}, {PoolRefill}}}  # ASSUMED: the refill, and that liquidators use no other pool";
         }
 
         var venue = $"kind: aggregator-venue, {Links}";

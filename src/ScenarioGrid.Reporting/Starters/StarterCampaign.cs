@@ -194,7 +194,7 @@ public sealed class StarterCampaign
             .ToList();
         var hasRally = changed.Count > 0 && opposite.Exists(shock => shock.IsCrash);
         var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
-        var reversed = Array.FindAll(shocks, CanHarmDrawnAccountInReverse);
+        var reversed = Array.FindAll(shocks, s => s.CanHarmDrawnInReverse(_book, _factors, _exposure.DefaultLimit));
         var draws = FormatDraws(shocks, reversed);
         var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
         var labels = FormatLabels([.. varied.Union(reversed).Union(cancelled)]);
@@ -226,20 +226,10 @@ public sealed class StarterCampaign
 
     /// <summary>Returns the settings that cancel other crashes during a rally, because markets are correlated.
     /// </summary>
-    internal static string FormatUnmoved(StarterShock[] shocks, StarterShock reversed)
+    private static string FormatUnmoved(StarterShock[] shocks, StarterShock reversed)
     {
         var unmoved = shocks.Where(other => other != reversed && reversed.IsCrash && other.IsCrash);
         return string.Concat(unmoved.Select(other => $", {other.Name}.size: 0 %"));
-    }
-
-    /// <summary>Returns true if the opposite move would cost a fully drawn account more than the limit.</summary>
-    private bool CanHarmDrawnAccountInReverse(StarterShock shock)
-    {
-        // Factors that are pegged to this one move with it, so a loop between them is not exposed.
-        var debts = _factors.Where(factor => factor == shock.Factor || factor.Underlying?.Name == shock.Factor.Name)
-            .Select(factor => _book.GetExposedDebts(factor.Name)).ToList();
-        return Enumerable.Range(0, _book.Accounts.Count).Any(row =>
-            -debts.Sum(exposed => exposed[row].Potential) * shock.OppositeSize / 100 > _exposure.DefaultLimit);
     }
 
     private static string[] FormatDraws(StarterShock[] shocks, StarterShock[] reversed)

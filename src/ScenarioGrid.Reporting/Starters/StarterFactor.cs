@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 
@@ -42,7 +43,9 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         + string.Concat(Name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
 
     /// <summary>The name of its market.</summary>
-    public string Market => FittedMarket ?? Prefix;
+    public string Market => FittedMarket ?? (IsPrefixTaken ? $"{Prefix}-market" : Prefix);
+
+    private bool IsPrefixTaken { get; init; }
 
     /// <summary>Returns the factors of a book, largest first.</summary>
     /// <param name="book">The book as its files state it.</param>
@@ -69,6 +72,11 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
     }
 
+    /// <summary>Returns the factor with a market that has none of some names, as a lender may have that of a token.
+    /// </summary>
+    public StarterFactor Avoid(IReadOnlyCollection<string> names) =>
+        this with { IsPrefixTaken = names.Contains(Prefix), PegTarget = PegTarget?.Avoid(names) };
+
     /// <summary>Returns the factor of a bridged token, after one for the locked asset if it has no other peg.</summary>
     public StarterFactor[] AsBridged()
     {
@@ -84,6 +92,11 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         if (index < 0)
         {
             index = Array.FindIndex(factors, factor => factor.Assets.Any(total => Matches(total.Asset.Name)));
+        }
+
+        if (index < 0)
+        {
+            index = Array.FindIndex(factors, factor => AssetSymbols.IsSameOrWrapped(factor.Name, market.Key));
         }
 
         if (index < 0)

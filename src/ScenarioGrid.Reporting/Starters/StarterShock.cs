@@ -37,6 +37,15 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
     public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;
 
+    /// <summary>Returns true if the opposite move would cost a fully drawn account more than a limit.</summary>
+    public bool CanHarmDrawnInReverse(PositionBook book, IEnumerable<StarterFactor> factors, double limit)
+    {
+        // Factors that are pegged to this one move with it, so a loop between them is not exposed.
+        var debts = factors.Where(Moves).Select(factor => book.GetExposedDebts(factor.Name)).ToList();
+        return Enumerable.Range(0, book.Accounts.Count).Any(row =>
+            -debts.Sum(exposed => exposed[row].Potential) * OppositeSize / 100 > limit);
+    }
+
     /// <summary>Returns the entry of the price move under <c>stress</c>.</summary>
     public string Format()
     {

@@ -9,21 +9,67 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <summary>The assignment of the assets of several lenders to markets. Each symbol has one market.</summary>
 /// <remarks>
 /// An asset has a market of its own if a bridge backs it, if a venue trades it, or if lenders disagree on the factor
-/// that it follows. Any other asset has the market of its factor.
+/// that it follows. A claim on a bridged token has the market of that token.
+/// Any other asset has the market of its factor.
 /// </remarks>
 internal sealed class SystemAssets
 {
     private const string Dollar = BookAsset.DollarFactor;
 
     private readonly ILookup<string, BookAsset> _listings;
+    private readonly string[] _names;
     private readonly string[] _backed;
     private readonly string[] _traded;
+    private readonly AssetClaims[] _claims;
+    private readonly IReadOnlyDictionary<string, string> _follows;
 
-    public SystemAssets(IReadOnlyList<SystemMember> members)
+    /// <param name="members">The instances.</param>
+    /// <param name="follows">The bridged token on which each symbol is a claim, or the symbol itself.</param>
+    public SystemAssets(IReadOnlyList<SystemMember> members, IReadOnlyDictionary<string, string> follows)
     {
         _listings = members.SelectMany(member => member.Book?.Assets ?? []).ToLookup(asset => Key(asset.Name));
         _backed = [.. members.Where(member => member.IsBridge).Select(member => Key(member.Asset!))];
         _traded = [.. members.Where(member => member.IsVenue).Select(member => Key(member.Asset!))];
+        _follows = follows;
+        _names = [.. members.SelectMany(member => new[] { member.Name, member.Chain })];
+
+        var listed = _listings.SelectMany(same => same).Select(asset => (asset.Name, (string?)asset.Factor));
+        var traded = members.SelectMany(member => new[] { member.Asset, member.QuoteAsset }).OfType<string>();
+        var tokens = listed.Concat(traded.Select(symbol => (symbol, (string?)null)))
+            .Concat(follows.Select(pair => (pair.Key, (string?)pair.Value)));
+        _claims = Array.ConvertAll(_backed, backed => new AssetClaims(backed, tokens));
+    }
+
+    /// <summary>Returns true if the user has stated whether a token is a claim on a bridged one.</summary>
+    public bool IsStated(string symbol) => _follows.Keys.Any(stated => Key(stated) == Key(symbol));
+
+    /// <summary>Returns the market of a bridged token on which a symbol may or may not be a claim, or null.</summary>
+    public string? FindSuspected(string symbol) => FindBacked(symbol) is null && !IsStated(symbol)
+        ? _backed.Where((_, index) => _claims[index].IsSuspected(symbol)).FirstOrDefault()
+        : null;
+
+    /// <summary>Returns an error for each statement of the user that has no effect or contradicts the data.</summary>
+    public IEnumerable<string> CheckFollows()
+    {
+        foreach (var (symbol, token) in _follows)
+        {
+            var isOwn = Key(symbol) == Key(token);
+            if (!_listings.Contains(Key(symbol)))
+            {
+                var suggestion = Suggestion.Text(symbol, _listings.Select(same => same.First().Name));
+                yield return $"--follows: no lender lists {Diagnostic.Quote(symbol)}{suggestion}";
+            }
+            else if (isOwn && FindBacked(symbol) is { } backed)
+            {
+                yield return $"--follows {symbol}: its symbol or a book ties it to {backed}; leave out this option, "
+                    + "or correct the book";
+            }
+            else if (!isOwn && FindBacked(token) is null)
+            {
+                yield return $"--follows {symbol}: no bridge of the system backs {Diagnostic.Quote(token)}; name a "
+                    + $"bridged token, or {symbol} for a price of its own";
+            }
+        }
     }
 
     /// <summary>Returns the name of the market of a symbol. It is USD for a constant price.</summary>
@@ -35,13 +81,7 @@ internal sealed class SystemAssets
         }
 
         var followed = _listings[Key(symbol)].Select(asset => GetFactorMarket(asset.Factor)).Distinct().ToList();
-        if (followed.Find(_backed.Contains) is { } claim)
-        {
-            // A separate market would hide that the token fails with the bridge.
-            return claim;
-        }
-
-        return followed is [var only] && !_traded.Contains(Key(symbol)) ? only : Key(symbol);
+        return followed is [var only] && !_traded.Contains(Key(symbol)) && !IsStated(symbol) ? only : Key(symbol);
     }
 
     /// <summary>Returns the market of a price factor, which is that of its token if a lender lists one.</summary>
@@ -69,13 +109,14 @@ internal sealed class SystemAssets
         var totals = lenders.SelectMany(lender => lender.Priced).GroupBy(total => Key(total.Asset.Name))
             .Select(Add).ToList();
         var factors = StarterFactor.Find(book, totals, PegEvidence.Assess(book, totals), fitted, problems);
+        factors = Array.ConvertAll(factors, factor => factor.Avoid(_names));
         return [.. factors.SelectMany(factor => _backed.Contains(factor.Name) ? factor.AsBridged() : [factor])];
     }
 
     private static string Key(string symbol) => AssetSymbols.Normalise(symbol);
 
     private string? FindBacked(string symbol) =>
-        Array.Find(_backed, backed => AssetSymbols.IsSameOrWrapped(symbol, backed));
+        _backed.Where((_, index) => _claims[index].Contains(symbol)).FirstOrDefault();
 
     /// <summary>Returns a book with each symbol once and with all modes, which is the evidence for pegs.</summary>
     private PositionBook MergeListings(IReadOnlyList<SystemLender> lenders)

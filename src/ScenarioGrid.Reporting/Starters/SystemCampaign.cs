@@ -1,6 +1,5 @@
-using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Reporting.Starters.StarterYaml;
 
 namespace ScenarioGrid.Reporting.Starters;
@@ -53,16 +52,37 @@ public sealed class SystemCampaign
 
     private static string FormatLimit(SystemLender lender)
     {
-        var limit = new BookExposure(lender.Member.Book!, largestAccounts: 0).DefaultLimit;
+        var limit = lender.LossLimit;
         var realised = lender.Member.GetValue("initialBadDebt");
         var text = realised > 0 ? ExactDollars(Math.Ceiling(realised + limit)) : Dollars(limit);
         return $"  - {lender.Member.Name}.badDebt.p99 < {text}";
     }
 
-    /// <summary>Returns a limit for each further form of a bridged token. The attacker pledges only one.</summary>
-    private static IEnumerable<string> FormatCreditLimits(SystemLender lender) => lender.Bridged.Skip(1).Select(asset =>
-        $"  - {Quote($"{lender.Member.Name}.openCredit.{asset.Name} < 1 USD").Replace(@"\u003C", "<")}"
-        + "  # what an attacker may borrow in addition");
+    private static string FormatCreditLimit(SystemLender lender, BookAsset asset, double limit) =>
+        $"  - {Quote($"{lender.Member.Name}.openCredit.{asset.Name} < {Dollars(limit)}").Replace(@"\u003C", "<")}"
+        + "  # what an attacker may borrow in addition";
+
+    /// <summary>Returns a limit for each further asset that attackers could use, as they pledge only one.</summary>
+    private IEnumerable<string> FormatCreditLimits(SystemLender lender)
+    {
+        var stale = FindAttacks(lender).Select(attack => attack.Asset).Where(a => a != FindPledged(lender));
+        return lender.Bridged.Skip(1).Select(asset => FormatCreditLimit(lender, asset, 1))
+            .Concat(stale.Except(lender.Bridged).Select(asset => FormatCreditLimit(lender, asset, lender.LossLimit)));
+    }
+
+    private StarterAttack[] FindAttacks(SystemLender lender) =>
+        StarterAttack.Find(lender.Book, lender.Restrict(_factors).Where(f => f.Assets.Count > 0), _question);
+
+    private BookAsset? FindPledged(SystemLender lender) =>
+        lender.Bridged.FirstOrDefault() ?? FindAttacks(lender).FirstOrDefault()?.Asset;
+
+    /// <summary>Returns the attack on an oracle that can stay above the market, if a lender has one.</summary>
+    private IEnumerable<string> FormatAttack(SystemLender lender) =>
+        from attack in FindAttacks(lender)
+        where attack.Asset.Factor == FindPledged(lender)!.Factor
+        let name = lender.Member.Name
+        let router = FactorInstances.GetName("router", attack.Factor, lender.Member.Chain)
+        select $"    - {{at: 6h, name: {name}-stale, attack: stale-price-borrow, lending: {name}, venue: {router}}}";
 
     private IEnumerable<string> FindObstacles()
     {
@@ -101,7 +121,8 @@ public sealed class SystemCampaign
     {
         var ratePriced = _factors.Where(other => other.PegTarget?.Name == factor.Name)
             .Where(other => _question.Oracles.GetValueOrDefault(other.Name).Type == OracleType.ExchangeRate);
-        return IsSold(factor, chain) || ratePriced.Any(other => NeedsFeed(other, chain));
+        return GetLenders(chain).Any(lender => lender.Uses(factor.Name) && !lender.Member.IsMaker)
+            || ratePriced.Any(other => IsSold(other, chain) || NeedsFeed(other, chain));
     }
 
     /// <summary>Returns the names of a factor's venues on a chain. One is assumed if lenders have none.</summary>
@@ -115,18 +136,16 @@ public sealed class SystemCampaign
 
     private string Format(string? markets)
     {
-        var shocks = Array.ConvertAll(_factors, ChooseShock);
+        var cases = new SystemCases(_system.Lenders, _factors, _thefts, _question);
         var bridges = _thefts.SelectMany(theft => theft.FormatInstances(GetVenues(theft.Token)));
         var instances = FormatMarkets().Concat(_chains.SelectMany(FormatChain)).Concat(bridges);
 
         List<string> lines = [FormatHeader(markets), .. instances.Select(line => $"    {line}".TrimEnd())];
         lines.AddRange([.. StarterCampaign.FormatCorrelations(_factors), "  stress:  # ASSUMED"]);
         lines.AddRange(_thefts.SelectMany(theft => theft.FormatStress()));
-        lines.AddRange(shocks.Select(shock => shock.Format()));
+        lines.AddRange(cases.Shocks.Select(shock => shock.Format()));
         lines.AddRange(_factors.SelectMany(f => GetVenues(f)).Select(v => StarterShock.FormatFlight(v, v)));
-        lines.AddRange([StarterCampaign.UncertaintiesHeading, "  cases:"]);
-        lines.AddRange(ListCases(shocks).Select(settings => $"    - {{{settings}}}"));
-        lines.AddRange([.. FormatQuestion(), ""]);
+        lines.AddRange([.. _system.Lenders.SelectMany(FormatAttack), .. cases.Format(), .. FormatQuestion(), ""]);
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
 
@@ -136,8 +155,7 @@ public sealed class SystemCampaign
         var files = string.Join(", ", new[] { own, markets }.OfType<string>().Select(Quote));
         var theft = string.Concat(_thefts.Select(theft => $"a theft from {theft.Bridge.Name} and "));
         var description = $"Do the lenders get through {theft}large price moves while they share their venues? "
-            + "Borrowers are assumed not to defend their positions, unless a snapshot sets their policy."
-            + string.Concat(ListOmissions().Select(text => $" NOT TESTED: {text}"));
+            + "Borrowers are assumed not to defend their positions, unless a snapshot sets their policy.";
         return $"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
             # Replace every value that is marked ASSUMED.
@@ -184,6 +202,13 @@ public sealed class SystemCampaign
             yield return $"{FactorInstances.GetName("feed", factor, chain)}: {instances.FormatOracle()}";
         }
 
+        if (GetLenders(chain).Any(lender => lender.Uses(factor.Name) && lender.Member.IsMaker))
+        {
+            var question = _question with { Protocol = LendingProtocol.Maker };
+            var delayed = new FactorInstances(local, question, imported: null) { Chain = chain };
+            yield return $"{FactorInstances.GetName("osm", factor, chain)}: {delayed.FormatOracle()}";
+        }
+
         var venues = _system.FindVenues(factor.Name, chain);
         foreach (var venue in venues)
         {
@@ -205,16 +230,26 @@ public sealed class SystemCampaign
 
     private string FormatVenue(SystemMember venue, StarterFactor factor)
     {
-        var market = $"market: {Quote(factor.Market)}";
-        var quote = venue.QuoteAsset is { } symbol ? _system.Assets.GetMarket(symbol) : null;
-        if (Array.Find(_factors, other => other.Name == quote) is not { } paid)
+        List<string> settings = [$"market: {Quote(factor.Market)}"];
+        List<string> assumed = [];
+        if (venue.Addresses.Count > 0 && venue.LeavesUnset("refillTime"))
         {
-            return venue.Format(market);
+            settings.Add(FactorInstances.PoolRefill);
+            assumed.Add("the refill");
         }
 
-        return venue.HasSlot("quoteMarket")
-            ? venue.Format(market, $"quoteMarket: {Quote(paid.Market)}")
-            : $"{venue.Format(market)}  # ASSUMED: its {venue.QuoteAsset} keeps its dollar value";
+        var quote = venue.QuoteAsset is { } symbol ? _system.Assets.GetMarket(symbol) : null;
+        var paid = Array.Find(_factors, other => other.Name == quote);
+        if (paid is not null && venue.HasSlot("quoteMarket"))
+        {
+            settings.Add($"quoteMarket: {Quote(paid.Market)}");
+        }
+        else if (paid is not null)
+        {
+            assumed.Add($"that its {venue.QuoteAsset} keeps its dollar value");
+        }
+
+        return venue.Format(settings) + (assumed.Count > 0 ? $"  # ASSUMED: {string.Join(", and ", assumed)}" : "");
     }
 
     private string FormatLender(SystemLender lender)
@@ -227,49 +262,12 @@ public sealed class SystemCampaign
             ? $"{key}s: {FlowMap(lender.Slots.Select(slot => $"{Quote(slot.Key)}: {Name(role, slot.Market)}"))}"
             : $"{key}: {Name(role, lender.Slots[0].Market)}";
 
-        var pledged = hasFactors && lender.Bridged is [var asset, ..] ? $"attackAsset: {Quote(asset.Name)}" : null;
-        var policy = member.Instance.WrittenParameters.Contains("policy") ? null : "policy: passive";
-        return member.Format(policy, pledged, Break + Connect("oracle", "feed"), Break + Connect("router", "router"))
+        var pledged = hasFactors && FindPledged(lender) is { } asset ? $"attackAsset: {Quote(asset.Name)}" : null;
+        var policy = member.LeavesUnset("policy") ? "policy: passive" : null;
+        var oracles = Break + Connect("oracle", member.IsMaker ? "osm" : "feed");
+        return member.Format(policy, pledged, oracles, Break + Connect("router", "router"))
             .Replace(" " + Break, Break, StringComparison.Ordinal);
     }
-
-    /// <summary>Returns the move that harms the largest holder. The opposite move may harm another lender.</summary>
-    private StarterShock ChooseShock(StarterFactor factor)
-    {
-        var moving = Array.FindAll(_factors, other => other == factor || other.Underlying?.Name == factor.Name);
-        var holders = _system.Lenders.Where(lender => moving.Any(other => lender.Uses(other.Name)))
-            .OrderByDescending(lender => moving.Sum(other => lender.GetValue(other.Name)));
-        var shocks = holders.Select(lender => StarterShock.Choose(lender.Book, factor, _factors)).ToList();
-        var isOppositeHarmful = shocks.Exists(shock => shock.IsOppositeHarmful || shock.Size != shocks[0].Size);
-        return shocks[0] with { IsOppositeHarmful = isOppositeHarmful };
-    }
-
-    private IEnumerable<string> ListCases(StarterShock[] shocks)
-    {
-        // Each can hide the other: a crash shrinks the attacker's debt, and a theft shrinks debt in the stolen token.
-        if (_thefts.Length > 0)
-        {
-            yield return string.Join(", ", shocks.Select(shock => $"{shock.Name}.size: 0 %"));
-            yield return string.Join(", ", _thefts.Select(theft => $"{theft.Breach}.severity: 0"));
-        }
-
-        foreach (var shock in shocks.Where(shock => shock.IsOppositeHarmful))
-        {
-            yield return $"{shock.Name}.size: {shock.OppositeSize} %{StarterCampaign.FormatUnmoved(shocks, shock)}";
-        }
-
-        foreach (var shock in shocks.Where(shock => shock.Factor.IsPegged && IgnoresMarket(shock.Factor)))
-        {
-            yield return $"{shock.Name}.size: -{StarterCampaign.FailedPegDiscount} %";
-        }
-
-        var draws = _system.Lenders.Select(lender => $"{lender.Member.Name}.largestBorrowerDraw: 100 %, ");
-        yield return $"{string.Concat(draws)}judgedBy: median";
-    }
-
-    /// <summary>Returns true if the oracle of a token that is not stolen can stay above its market.</summary>
-    private bool IgnoresMarket(StarterFactor factor) => _system.FindBridge(factor.Name) is null
-        && _question.Oracles.GetValueOrDefault(factor.Name).Type != OracleType.Market;
 
     private IEnumerable<string> FormatQuestion()
     {
@@ -283,23 +281,5 @@ public sealed class SystemCampaign
             "limits:  # ASSUMED: 1 % of each lender's debt, plus its present losses",
             .. _system.Lenders.Select(FormatLimit), .. _system.Lenders.SelectMany(FormatCreditLimits),
         ];
-    }
-
-    private IEnumerable<string> ListOmissions()
-    {
-        foreach (var factor in _factors.Where(IgnoresMarket))
-        {
-            yield return $"borrowing against {factor.Name} at a stale price; see the attack stale-price-borrow.";
-        }
-
-        foreach (var lender in _system.Lenders)
-        {
-            var similar = lender.Book.Assets.Except(lender.Bridged).Where(asset =>
-                _thefts.Any(theft => AssetSymbols.Resembles(asset.Name, theft.Token.Name)));
-            foreach (var asset in similar)
-            {
-                yield return $"that {asset.Name} at {lender.Member.Name} is a claim on the stolen token.";
-            }
-        }
     }
 }

@@ -14,6 +14,7 @@ internal sealed class SystemLender
     {
         var own = member.Book!;
         Member = member;
+        LossLimit = new BookExposure(own, largestAccounts: 0).DefaultLimit;
         Book = own with { Assets = [.. own.Assets.Select(a => a with { Factor = assets.GetMarket(a.Name) })] };
 
         // A full or frozen reserve counts too, because a later snapshot may open it.
@@ -23,7 +24,8 @@ internal sealed class SystemLender
         Bridged = [.. bridged.Select(reserve => reserve.Asset)];
 
         var totals = AssetExposure.Compute(Book);
-        var used = totals.Where(total => total.Supplied + total.Borrowed > 0 || Bridged.Contains(total.Asset));
+        var used = totals.Where(total =>
+            total.Supplied + total.Borrowed > 0 || Bridged.Contains(total.Asset) || assets.IsStated(total.Asset.Name));
         Value = totals.Sum(total => total.Supplied + total.Borrowed);
         Priced = [.. used.Where(total => total.Asset.Factor != BookAsset.DollarFactor)];
 
@@ -44,6 +46,9 @@ internal sealed class SystemLender
     /// <summary>The deposits and the debt of its accounts, in dollars.</summary>
     public double Value { get; }
 
+    /// <summary>The assumed limit on its further bad debt, in dollars.</summary>
+    public double LossLimit { get; }
+
     /// <summary>The totals of the assets that need an oracle and a venue.</summary>
     public AssetExposure[] Priced { get; }
 
@@ -54,6 +59,14 @@ internal sealed class SystemLender
     public (string Key, string Market)[] Slots { get; }
 
     public bool Uses(string market) => Array.Exists(Slots, slot => slot.Market == market);
+
+    /// <summary>Returns the factors that move its prices, directly or through a peg, with its own holdings.</summary>
+    public StarterFactor[] Restrict(StarterFactor[] factors)
+    {
+        var underlyings = factors.Where(factor => Uses(factor.Name)).Select(factor => factor.Underlying?.Name).ToList();
+        return [.. factors.Where(factor => Uses(factor.Name) || underlyings.Contains(factor.Name))
+            .Select(factor => factor with { Assets = Array.FindAll(Priced, t => t.Asset.Factor == factor.Name) })];
+    }
 
     /// <summary>Returns the deposits and the debt that follow a market, in dollars.</summary>
     public double GetValue(string market) =>

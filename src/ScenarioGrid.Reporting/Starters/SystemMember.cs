@@ -10,6 +10,9 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <param name="Instance">Its kind, parameters and data.</param>
 public sealed record SystemMember(string Name, string Chain, InstanceSpec Instance)
 {
+    /// <summary>The key of a pool's own contract in <see cref="Addresses"/>. No imported symbol has a dot.</summary>
+    public const string PoolKey = "pool.address";
+
     /// <summary>Its name in the registry, or null if <see cref="SystemCampaign.InstancesFile"/> defines it.</summary>
     public string? RegisteredName { get; init; }
 
@@ -27,6 +30,9 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     /// <summary>True for a lender that can have an oracle and a router for each price factor.</summary>
     internal bool HasFactors => Instance.Kind.AcceptsFactorPricing || Book?.Pricing is not null;
 
+    /// <summary>True for Maker, which reads its prices with a delay.</summary>
+    internal bool IsMaker => Instance.Kind.Name == "maker-lending";
+
     internal bool IsVenue => Instance.Kind.Family == Family.Venues;
 
     /// <summary>True for a bridge that locks an asset and mints claims on it.</summary>
@@ -36,7 +42,15 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     public static PositionBook? FindBook(InstanceSpec instance) =>
         instance.Kind.GetBook(instance.Values) ?? instance.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Unmerge();
 
+    /// <summary>Returns true if both members sell the same token in the same imported pool.</summary>
+    public bool IsSamePool(SystemMember other) => Chain == other.Chain && Asset == other.Asset
+        && Addresses.TryGetValue(PoolKey, out var pool) && pool == other.Addresses.GetValueOrDefault(PoolKey);
+
     internal bool HasSlot(string name) => Instance.Kind.Slots.Any(slot => slot.Name == name);
+
+    /// <summary>Returns true if its kind has a parameter that its snapshot does not set.</summary>
+    internal bool LeavesUnset(string name) =>
+        Instance.Kind.IndexOf(name) >= 0 && !Instance.WrittenParameters.Contains(name);
 
     /// <summary>Returns the value of a parameter, or 0 if the kind has none of that name.</summary>
     internal double GetValue(string name) =>

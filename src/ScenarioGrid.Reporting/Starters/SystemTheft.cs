@@ -18,6 +18,8 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
 
     private string Router => $"router-{Token.Prefix}";
 
+    private string LenderNames => string.Join(", ", Lenders.Select(lender => lender.Member.Name));
+
     private bool HasKeys => Bridge.Instance.Kind.FindPort("compromiseRate") is not null;
 
     /// <summary>Returns the settings that tie the token's market to the bridge.</summary>
@@ -46,6 +48,9 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
         }
 
         yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the attacker";
+        yield return "# To add a guardian who freezes the token at the lenders, uncomment this and set the reaction.";
+        yield return $"# {Bridge.Name}-guard: {{kind: outflow-guard, watched: {Bridge.Name}, reaction: 1h, hold: 1d, "
+            + $"sampleInterval: 6m, averagingPeriod: 8h, threshold: 50, freezes: [{LenderNames}]}}";
     }
 
     public IEnumerable<string> FormatStress()
@@ -54,11 +59,10 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
             ? $"attack: bridge-key-compromise, target: {Bridge.Name},\n"
                 + "       addedBreachRate: 100k /yr, rational: false"
             : $"shock: host-takeover, host: {Bridge.Name}-nodes";
-        yield return "    # The breach is certain, so the limits test its consequences. No guardian freezes a lender.";
+        yield return "    # The breach is certain, so the limits test its consequences.";
         yield return $"    - {{at: 1h, name: {Breach}, {cause}, for: 1h}}";
         yield return $"    - {{at: 1h, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
             + $"market: {Token.Market},";
-        var lenders = string.Join(", ", Lenders.Select(lender => lender.Member.Name));
-        yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{lenders}]}}";
+        yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
     }
 }

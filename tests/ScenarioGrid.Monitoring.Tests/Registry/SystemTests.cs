@@ -6,6 +6,8 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Monitors;
+using ScenarioGrid.Monitoring.Snapshots;
+using ScenarioGrid.Reporting.Starters;
 using static ScenarioGrid.Monitoring.Tests.Registry.TestSnapshots;
 
 namespace ScenarioGrid.Monitoring.Tests.Registry;
@@ -16,6 +18,9 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
 {
     private const string Bucket = "token-bucket, bucketCapacity: 10k USD, bucketRate: 0.1 USD/s";
     private const string TightLimit = Bucket + ", detectionTime: 30m, responseTime: 10m";
+
+    private const string Header = "account,asset,supplied,borrowed\n";
+    private const string Pair = "asset,price,threshold,bonus,follows\nWETH,2000,0.8,0.05,ETH\nDAI,1,0.8,0.05,USD";
 
     private readonly TestSystem _system = new(silos.Cluster);
 
@@ -114,15 +119,150 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         Assert.Contains("aave.openCredit.wrsETH < 1 USD", after);
     }
 
+    [Theory]
+    [InlineData("PT-rsETH-25JUN2026", "ETH")]
+    [InlineData("PT-agETH", "PTAGETH")]
+    [InlineData("vault", "agETH")]
+    public async Task A_claim_on_the_token_or_on_another_claim_fails_with_the_bridge(string claim, string follows)
+    {
+        await AddSmallSystemAsync();
+        await _system.AddLenderAsync("gain", "ethereum", "agETH", follows: "rsETH");
+        await _system.AddLenderAsync("odd", "ethereum", claim, price: 1600, follows);
+
+        var exposure = await Registry.GetExposureAsync("kelp", _system.Owner);
+        var campaign = await BindBaseAsync(await _system.WriteAsync());
+
+        var stake = exposure.Exposed.Single(row => row.Instance.Name == "odd").Stake;
+        Assert.Equal(4e6, stake.Loss);
+        Assert.False(campaign.IsDraft);
+        Assert.InRange(GetMean(campaign, "odd.badDebt") / (4e6 + stake.OpenCredit!.Value), 0.6, 1.1);
+    }
+
     [Fact]
-    public async Task The_description_names_a_similar_token_that_is_left_out()
+    public async Task Two_claims_on_an_unlisted_token_do_not_cover_each_other()
+    {
+        await _system.AddLenderAsync("aave", "ethereum", "PT-rsETH", second: "wrsETH");
+
+        var exposure = await Registry.GetExposureAsync("rsETH", _system.Owner);
+
+        Assert.Equal(4e6, exposure.Exposed.Sum(row => row.Stake.Loss));
+    }
+
+    [Theory]
+    [InlineData("rsETH", true)]
+    [InlineData("rsETHx", false)]
+    public async Task A_similar_symbol_prevents_a_pass_until_the_user_settles_it(string follows, bool fails)
+    {
+        await AddSmallSystemAsync();
+        await _system.AddLenderAsync("odd", "ethereum", "cbETH");
+        var earlier = await _system.WriteAsync();
+        await _system.AddLenderAsync("odd", "ethereum", "rsETHx");
+
+        Assert.True((await _system.BindAsync(earlier)).IsDraft);
+        Assert.Null(await _system.WriteAsync());
+        Assert.Matches("kelp .* odd .*--follows rsETHx=rsETH ", Assert.Single(_system.Errors));
+
+        _system.Follows["rsETHx"] = follows;
+        await _system.AddPoolAsync("other", "ethereum", "rsETHx");
+        var campaign = await BindBaseAsync(await _system.WriteAsync());
+        Assert.False(campaign.IsDraft);
+        Assert.Equal(fails, GetMean(campaign, "odd.badDebt") > 1e6);
+    }
+
+    [Theory]
+    [InlineData("agETH", "rsETH")]
+    [InlineData("USDC", "rsEHT")]
+    [InlineData("wrsETH", "wrsETH")]
+    public async Task A_stated_relation_must_fit_the_data(string symbol, string follows)
     {
         await _system.AddAllAsync();
-        await _system.AddLenderAsync("odd", "ethereum", "PT-rsETH");
+        _system.Follows[symbol] = follows;
 
-        var campaign = await _system.BindAsync(await _system.WriteAsync());
+        Assert.Null(await _system.WriteAsync());
+        Assert.StartsWith("--follows", Assert.Single(_system.Errors));
+    }
 
-        Assert.Contains("NOT TESTED: that PT-rsETH at odd", campaign.Description);
+    [Fact]
+    public async Task A_theft_of_a_quarter_is_also_tested_with_a_backing_of_three_quarters()
+    {
+        await AddSmallSystemAsync(TightLimit.Replace("10k", "25M"));
+        var text = await _system.WriteAsync();
+
+        Assert.Contains("- {kelp-theft.severity: 0}", text);
+        Assert.InRange(GetMean(await BindBaseAsync(text, "kelp-theft.severity=0"), "rseth.backing"), 0.74, 0.76);
+    }
+
+    [Fact]
+    public async Task The_commented_guardian_stops_loans_against_a_slow_theft()
+    {
+        await AddSmallSystemAsync(
+            "token-bucket, bucketCapacity: 2M USD, bucketRate: 500 USD/s, detectionTime: 1d, responseTime: 1d");
+        var text = (await _system.WriteAsync())!.Replace("pace: 1M", "pace: 0");
+
+        var open = await BindBaseAsync(text);
+        var guarded = await BindBaseAsync(text.Replace("# kelp-guard", "kelp-guard"));
+
+        Assert.InRange(GetMean(guarded, "aave.attackBorrowed"), 1e6, 0.6 * GetMean(open, "aave.attackBorrowed"));
+    }
+
+    [Fact]
+    public async Task A_lender_gets_the_rally_that_harms_its_largest_borrower_after_a_draw()
+    {
+        await AddSmallSystemAsync();
+        await _system.AddBookAsync("odd", "ethereum", Pair,
+            Header + "long,WETH,1000,0\nlong,DAI,0,1400000\nshort,DAI,9000000,0\nshort,WETH,0,10");
+
+        Assert.Matches(
+            @"\{eth-crash.size: 30 %, kelp-breach.severity: 0, .*odd.largestBorrowerDraw", await _system.WriteAsync());
+    }
+
+    [Fact]
+    public async Task An_oracle_that_ignores_the_market_is_attacked_or_its_credit_is_limited()
+    {
+        await AddSmallSystemAsync();
+        await _system.AddLenderAsync("aave", "ethereum", second: "cbETH");
+        await _system.AddLenderAsync("odd", "ethereum", "cbETH");
+        await _system.AddPoolAsync("other", "ethereum", "cbETH");
+        _system.Oracles["CBETH"] = new StarterOracle(OracleType.ExchangeRate);
+        var text = await _system.WriteAsync();
+
+        Assert.Contains("{cbeth-depeg.size: -30 %, kelp-breach.severity: 0}", text);
+        Assert.Contains("aave.openCredit.cbETH <", text);
+        Assert.Contains("rseth-depeg.size: [-30 %]", text);
+        Assert.InRange(GetMean(await BindBaseAsync(text, "cbeth-depeg.size=-30%"), "odd.attackBorrowed"), 1e6, 8e6);
+    }
+
+    [Theory]
+    [InlineData("maker-lending", 3600)]
+    [InlineData("compound-lending", 0)]
+    public async Task Other_kinds_of_lender_keep_their_oracle_delay_and_can_be_guarded(string kind, double delay)
+    {
+        await AddSmallSystemAsync();
+        var assets = Pair.Replace("WETH", "rsETH").Replace("DAI,1,0.8,0.05", "DAI,1,0,0");
+        await _system.AddBookAsync("odd", "ethereum", assets, Header + "a,rsETH,1000,0\na,DAI,0,900000", kind);
+
+        var campaign = await BindBaseAsync((await _system.WriteAsync())?.Replace("# kelp-guard", "kelp-guard"));
+        _system.Oracles["RSETH"] = new StarterOracle(OracleType.Market);
+        var feeds = (await BindBaseAsync(await _system.WriteAsync())).Instances.Where(i => i.Kind.Name == "push-feed");
+
+        Assert.True(GetMean(campaign, "odd.badDebt") > 5e5);
+        Assert.Equal(delay, feeds.Max(feed => feed.Values[feed.Kind.IndexOf("osmDelay")]));
+    }
+
+    [Fact]
+    public async Task The_pattern_of_an_operator_matches_another_user_only_if_it_names_the_owner()
+    {
+        var other = new TestSystem(silos.Cluster);
+        await _system.AddBridgeAsync("bridge-b");
+        await other.AddBridgeAsync("bridge-a");
+        await other.AddBridgeAsync("bridge-b");
+        var caller = _system.Owner with { Role = Role.Operator };
+        var visible = await Registry.ListInstancesAsync(caller);
+        Task<List<string>> MatchAsync(string text) => InstancePatterns.MatchAsync(text, visible, Registry, caller);
+
+        Assert.Equal(["bridge-b"], await MatchAsync("bridge-*"));
+        Assert.Empty(await MatchAsync("bridge-a"));
+        Assert.Equal(2, (await MatchAsync($"{other.Owner.Name}:bridge-*")).Count);
     }
 
     [Theory]
@@ -238,9 +378,11 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await _system.AddBridgeAsync("kelp");
         var campaigns = new MonitorCampaigns(Registry, MonitoringCluster.Catalog);
 
-        var (_, inputs) = await campaigns.BindAsync((await _system.WriteAsync())!, TableSet.Empty, [], _system.Owner);
+        var text = await _system.WriteAsync() + "  - pool*.volume.mean < 1B USD\n";
+        var (campaign, inputs) = await campaigns.BindAsync(text, TableSet.Empty, [], _system.Owner);
 
         Assert.Equal(36, inputs.Length);
+        Assert.Equal(35, campaign.Limits.Count);
     }
 
     [Fact]
@@ -250,6 +392,9 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var campaigns = silos.Cluster.Campaigns;
         var monitors = silos.Cluster.Services.GetRequiredService<IMonitorService>();
         await _system.AddAllAsync();
+
+        // With an oracle that ignores the market, a failed peg would make the pass conditional.
+        _system.Oracles["RSETH"] = new StarterOracle(OracleType.Market);
 
         // A lower quantile needs fewer paths.
         var text = (await _system.WriteAsync())!.Replace(".p99", ".p50").Replace("paths: 384", "paths: 16");
@@ -269,6 +414,17 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         Assert.Equal(MonitorState.Pass, (await LeaveAsync(MonitorState.Fail)).State);
         Assert.All(await Registry.ListInstancesAsync(owner), instance => Assert.Equal(["system"], instance.Monitors));
     }
+
+    private async Task AddSmallSystemAsync(string limit = "none")
+    {
+        await _system.AddLenderAsync("aave", "ethereum");
+        await _system.AddPoolAsync("pool", "ethereum", "rsETH");
+        await _system.AddPoolAsync("ether", "ethereum", "WETH");
+        await _system.AddBridgeAsync("kelp", limit: limit);
+    }
+
+    private Task<Campaign> BindBaseAsync(string? text, params string[] overrides) =>
+        _system.BindAsync(text, ["paths=16", "uncertainties={}", "assumptions={}", .. overrides]);
 
     private static double GetMean(Campaign campaign, string measure)
     {

@@ -17,6 +17,10 @@ internal sealed class TestSystem(MonitoringCluster cluster)
 
     public List<string> Errors { get; } = [];
 
+    public Dictionary<string, string> Follows { get; } = [];
+
+    public Dictionary<string, StarterOracle> Oracles { get; } = [];
+
     private IRegistryService Registry => cluster.Registry;
 
     /// <summary>Registers three lenders of rsETH on two chains, their venues and a bridge.</summary>
@@ -39,15 +43,14 @@ internal sealed class TestSystem(MonitoringCluster cluster)
         string? second = null)
     {
         var listing = second is null ? "" : $"{second},{price},0.8,0.05,{follows},0.75,6000,5000";
-        using var folder = new TempFolder();
-        File.WriteAllText(Path.Combine(folder.Path, "assets.csv"), $"""
+        var assets = $"""
             asset,price,threshold,bonus,follows,ltv,supplyCap,cash
             {token},{price},0.8,0.05,{follows},0.75,15000,10000
             WETH,2000,0.8,0.05,ETH,0.75,,100000
             USDC,1,0.8,0.05,USD,0.75,,50000000
             {listing}
-            """);
-        File.WriteAllText(Path.Combine(folder.Path, "positions.csv"), $"""
+            """;
+        return AddBookAsync(name, chain, assets, $"""
             account,asset,supplied,borrowed
             looper,{token},10000,0
             looper,WETH,0,2000
@@ -55,8 +58,15 @@ internal sealed class TestSystem(MonitoringCluster cluster)
             holder,USDC,0,400000
             {(second is null ? "" : $"looper,{second},5000,0")}
             """);
+    }
+
+    public Task AddBookAsync(string name, string chain, string assets, string positions, string kind = "cdp-lending")
+    {
+        using var folder = new TempFolder();
+        File.WriteAllText(Path.Combine(folder.Path, "assets.csv"), assets);
+        File.WriteAllText(Path.Combine(folder.Path, "positions.csv"), positions);
         var file = Path.Combine(folder.Path, "lender.yaml");
-        File.WriteAllText(file, "{kind: cdp-lending, positions: {file: positions.csv, assets: assets.csv}}");
+        File.WriteAllText(file, $"{{kind: {kind}, positions: {{file: positions.csv, assets: assets.csv}}}}");
         var read = SnapshotFiles.Read(file, MonitoringCluster.Catalog, new() { DataTime = cluster.Clock.GetUtcNow() });
         var snapshot = read with { Content = read.Content with { Chain = chain } };
         return SnapshotTransfer.PushAsync(Registry, name, snapshot, Owner);
@@ -76,14 +86,16 @@ internal sealed class TestSystem(MonitoringCluster cluster)
     /// <summary>Returns the reviewed campaign of all instances, or null if there are <see cref="Errors"/>.</summary>
     public async Task<string?> WriteAsync()
     {
+        Errors.Clear();
         var snapshots = new SystemSnapshots(MonitoringCluster.Catalog);
         foreach (var instance in await Registry.ListInstancesAsync(Owner))
         {
             await snapshots.AddRegisteredAsync(Registry, instance.Name, Owner);
         }
 
-        var system = snapshots.Couple(Errors);
-        var text = system is null ? null : SystemCampaign.Create(system, new StarterQuestion(), null, Errors);
+        var system = snapshots.Couple(Follows, Errors);
+        var question = new StarterQuestion { Oracles = Oracles };
+        var text = system is null ? null : SystemCampaign.Create(system, question, null, Errors);
         return text?.Replace("draft: true", "", StringComparison.Ordinal);
     }
 

@@ -207,7 +207,7 @@ internal sealed class InitCommand
 
         await using var connection = await _system.ConnectAsync(parsed, stop);
         var snapshots = await _system.ReadAsync(parsed, connection);
-        var system = snapshots.Couple(errors) ?? throw Fail();
+        var system = snapshots.Couple(_system.ReadFollows(parsed), errors) ?? throw Fail();
         var depths = _factors.ReadDepths(parsed, system.Markets);
         var paths = ListFiles(depths).Prepend(markets).OfType<string>().ToList();
         var names = GetLocalNames(paths, folder);

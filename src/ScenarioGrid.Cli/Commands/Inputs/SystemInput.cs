@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.IO.Enumeration;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Client.Monitoring;
@@ -21,9 +20,17 @@ internal sealed class SystemInput
         Arity = ArgumentArity.OneOrMore,
     };
 
+    private readonly Option<string[]> _follows = new("--follows")
+    {
+        Description = "With --from, the bridged token with which an asset fails, such as agETH=rsETH, or the asset "
+            + "itself if it is independent; repeatable",
+        HelpName = "asset=token",
+    };
+
     public void AddTo(Command command)
     {
         command.Options.Add(_from);
+        command.Options.Add(_follows);
         _registry.AddTo(command);
     }
 
@@ -32,8 +39,14 @@ internal sealed class SystemInput
     {
         var option = _registry.FindGiven(parsed);
         CommonOptions.Require(option is null || HasNames(parsed), $"{option} needs --from with a registered instance");
-        return GetSources(parsed).Length > 0;
+        var isGiven = GetSources(parsed).Length > 0;
+        CommonOptions.Require(isGiven || parsed.GetResult(_follows) is null,
+            "--follows needs --from; for a single book, use the column 'follows' in its file of assets");
+        return isGiven;
     }
+
+    /// <summary>Returns the token that each named asset follows.</summary>
+    public Dictionary<string, string> ReadFollows(ParseResult parsed) => CommonOptions.ParsePairs(parsed, _follows);
 
     /// <summary>Connects to the registry, or returns null if only folders are named.</summary>
     public async Task<MonitoringConnection?> ConnectAsync(ParseResult parsed, CancellationToken stop) =>
@@ -72,12 +85,9 @@ internal sealed class SystemInput
         var names = new List<string>();
         foreach (var pattern in patterns)
         {
-            // Only a name with OWNER: can resolve to an instance of another user.
-            var hasOwner = pattern.Contains(':', StringComparison.Ordinal);
-            var matches = known.Select(status => hasOwner ? status.Id : status.Name)
-                .Where(name => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false)).ToList();
+            var matches = await InstancePatterns.MatchAsync(pattern, known, connection.Registry, connection.Caller);
             CommonOptions.Require(matches.Count > 0, $"--from: no registered instance matches '{pattern}'; "
-                + $"'instance list' shows the names, and a folder is written as ./{pattern}");
+                + $"'instance list' shows the names, another user's is OWNER:NAME, and a folder is ./{pattern}");
             names.AddRange(matches);
         }
 
