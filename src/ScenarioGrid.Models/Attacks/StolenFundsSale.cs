@@ -30,7 +30,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>
 /// The choice of market determines what was stolen. The locked asset keeps its price, so F is P. The wrapped token (a
 /// <c>peg-market</c> with this <c>bridge</c>) is released without backing and dilutes the other tokens. A is then its
-/// par value, and F the value of its backing even while the theft is undetected.
+/// par value, and F the value of its backing even while the theft is undetected. F uses the present backing, but the par
+/// value at the time of each sale or loan.
 /// </para>
 /// <para>
 /// An order is filled in the tick of the theft at the earliest. The attacker is assumed to trade ahead of other sellers
@@ -140,8 +141,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value that this attacker has stolen, at the prices of the thefts.</summary>
     public Lane<Usd> TotalStolen { get; } = Lane.State<Usd>();
 
-    /// <summary>Tokens sold so far.</summary>
-    public Lane<Token> TotalSold { get; } = Lane.State<Token>();
+    /// <summary>Par value of the tokens sold so far, at the times of the sales.</summary>
+    public Lane<Usd> SoldValue { get; } = Lane.State<Usd>();
 
     /// <summary>Proceeds of the sales so far.</summary>
     public Lane<Usd> TotalProceeds { get; } = Lane.State<Usd>();
@@ -223,6 +224,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [AttackWindow.GetTickLimit(ResolvedSeconds, blockSeconds)];
 
+    protected override void Start(in Tick tick, int i) => LenderOffers.Start();
+
     protected override void BeginTick(in Tick tick) =>
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
 
@@ -243,7 +246,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Success[i] = Profit[i] > 0;
         if ((Held[i] > 0).None)
         {
-            Borrow(tick, i, inflow: 0);
+            LenderOffers.Renew(i);
             Sales.Send(i, 0);
             Sold[i] = 0;
             Proceeds[i] = 0;
@@ -278,41 +281,29 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Pledges to each lender the tokens for which neither the venue nor another lender pays more.</summary>
     private void Borrow(in Tick tick, int i, Vec inflow)
     {
-        Span<Vec> yields = stackalloc Vec[LenderOffers.Count];
-        Span<Vec> capacities = stackalloc Vec[LenderOffers.Count];
         var available = Available(i);
-        for (var lender = 0; lender < yields.Length; lender++)
+        var offers = (available > 0).Any ? LenderOffers.List(MarketPrice[i] * (1 - p.MaxLoanDiscount), i) : [];
+        LenderOffers.Renew(i);
+        foreach (ref readonly var offer in offers)
         {
-            yields[lender] = LenderOffers.GetLoanPerToken(lender, i);
-            var isWanted = (available > 0) & (yields[lender] >= MarketPrice[i] * (1 - p.MaxLoanDiscount));
-            capacities[lender] = Vec.Where(isWanted, LenderOffers.GetCapacity(lender, i));
-        }
-
-        for (var lender = 0; lender < yields.Length; lender++)
-        {
-            var tokens = Vec.Zero;
-            if ((capacities[lender] > 0) is { Any: true } lends)
-            {
-                // Only one block's sale, and the sales that keep up with a continuing theft, come before a loan.
-                var (firstBlock, wholeTick) = GetSaleLimits(tick, i, yields[lender]);
-                var unsold = available - Vec.Clamp(inflow, firstBlock, wholeTick);
-                var share = GetUsedShare(unsold, yields[lender], yields, capacities);
-                tokens = Vec.Where(lends, Vec.Min(share * capacities[lender], Available(i)));
-            }
-
-            LenderOffers.Post(lender, i, tokens);
+            // Only one block's sale, and the sales that keep up with a continuing theft, come before a loan.
+            var (firstBlock, wholeTick) = GetSaleLimits(tick, i, offer.Yield);
+            var unsold = available - Vec.Clamp(inflow, firstBlock, wholeTick);
+            var share = GetUsedShare(unsold, offer.Yield, offers);
+            var tokens = Vec.Where(offer.Capacity > 0, Vec.Min(share * offer.Capacity, Available(i)));
+            LenderOffers.Accept(offer, tokens, GetParPrice(i), i);
             Held[i] -= tokens;
         }
     }
 
     /// <summary>Returns the share of the capacity at one yield that is used after all better offers.</summary>
-    private static Vec GetUsedShare(Vec tokens, Vec level, ReadOnlySpan<Vec> yields, ReadOnlySpan<Vec> capacities)
+    private static Vec GetUsedShare(Vec tokens, Vec level, ReadOnlySpan<LenderOffers.Offer> offers)
     {
         var capacity = Vec.Zero;
-        for (var lender = 0; lender < yields.Length; lender++)
+        foreach (ref readonly var offer in offers)
         {
-            tokens -= Vec.Where(yields[lender] > level, capacities[lender]);
-            capacity += Vec.Where(Vec.Equal(yields[lender], level), capacities[lender]);
+            tokens -= Vec.Where(offer.Yield > level, offer.Capacity);
+            capacity += Vec.Where(Vec.Equal(offer.Yield, level), offer.Capacity);
         }
 
         return Vec.Clamp(tokens / capacity, 0, 1);
@@ -335,18 +326,21 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void AttributeLosses(int i)
     {
         TotalProceeds[i] += Proceeds[i];
-        TotalSold[i] += Sold[i];
-        var fairPrice = Vec.Select(IsWrapped(i), FairPrice[i], MarketPrice[i]);
-        LenderLoss[i] = LenderOffers.GetShortfall(fairPrice, i);
-        LiquidityLoss[i] = Vec.Max(TotalProceeds[i] - TotalSold[i] * fairPrice, 0);
+        SoldValue[i] += Sold[i] * GetParPrice(i);
 
-        // At the present price, a crash would make the theft look smaller.
+        // At present prices, a later move of the underlying would make the theft look smaller or larger.
+        var backing = Vec.Select(IsWrapped(i), FairPrice[i] / ParPrice[i], 1);
+        LenderLoss[i] = LenderOffers.GetShortfall(backing, i);
+        LiquidityLoss[i] = Vec.Max(TotalProceeds[i] - SoldValue[i] * backing, 0);
         HolderLoss[i] = TotalStolen[i] * (1 - Dilution[i]);
         VictimLoss[i] = LenderLoss[i] + LiquidityLoss[i] + HolderLoss[i];
     }
 
     /// <summary>Returns the paths on which the stolen tokens are claims on the bridge itself.</summary>
     private Mask IsWrapped(int i) => (BackingStolen[i] > 0) & (ParPrice[i] > 0);
+
+    /// <summary>Returns the value of a fully backed token.</summary>
+    private Vec GetParPrice(int i) => Vec.Select(IsWrapped(i), ParPrice[i], MarketPrice[i]);
 
     /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
     private Mask IsUnfinished(in Tick tick, int i) =>

@@ -2,6 +2,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Testing;
+using ScenarioGrid.Tests.Models.Lending;
 
 namespace ScenarioGrid.Tests.Testing;
 
@@ -41,7 +42,9 @@ public class ComponentPropertyTests
     [Fact]
     public void Every_route_leads_to_a_port_that_some_component_has()
     {
-        var ports = Catalog.Components.Values.SelectMany(k => k.Ports).ToLookup(p => p.Name, p => p.Kind);
+        // A lender with several assets has further ports.
+        var kinds = Catalog.Components.Values.Append(MultiAssetRig.Specialise("cdp-lending", SyntheticBook.Create(50)));
+        var ports = kinds.SelectMany(k => k.Ports).ToLookup(p => p.Name, p => p.Kind);
         bool HasCounterpart(PortInfo port) => ports[port.Route!.Port].Any(found => port.Kind == LaneKind.Push
             ? found is LaneKind.Inbox or LaneKind.StressInput
             : found is LaneKind.Output or LaneKind.Push);

@@ -35,8 +35,9 @@ public sealed record ResponderParameters : PartParameters
 /// <para>
 /// Decisions are repeated while alarms continue. The working day starts at 8:00, and scenarios start at 0:00. A
 /// governance vote continues outside working hours. The guard is the component that owns this part, and its targets are
-/// the protocols that it pauses. The lenders under <c>freezes</c> are frozen for the same time. They accept no new
-/// supply and make no loans, but liquidations, repayments and withdrawals continue.
+/// the protocols that it pauses. The lenders under <c>freezes</c> are frozen for the same time, and stay frozen while a
+/// further alarm awaits its decision. They accept no new supply and make no loans, but liquidations, repayments and
+/// withdrawals continue.
 /// </para>
 /// </remarks>
 public sealed class Responders(ResponderParameters p) : Part
@@ -122,7 +123,7 @@ public sealed class Responders(ResponderParameters p) : Part
 
         for (var lender = 0; lender < Frozen.Count; lender++)
         {
-            Frozen[lender][i] = isPaused;
+            Frozen[lender][i] = isPaused | (Frozen[lender][i] & IsDeciding[i]);
         }
     }
 

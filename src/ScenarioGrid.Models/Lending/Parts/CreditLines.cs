@@ -1,3 +1,6 @@
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Parts.Credit;
+
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>New loans to attackers and to locked-in depositors, within each reserve's cash and cap.</summary>
@@ -8,22 +11,36 @@ internal sealed class CreditLines(MultiAssetLoans loans)
     private readonly AssetReserves _reserves = loans.AssetReserves;
     private readonly PriceFactors _factors = loans.PriceFactors;
 
-    /// <summary>Returns the LTV of attackers' next loan, and the dollars that they can borrow in all.</summary>
-    public (Vec LoanToValue, Vec Dollars) GetAttackTerms(CreditLine line, int i)
+    /// <summary>The tier of each offer to attackers, or -1 if it has none.</summary>
+    private readonly int[] _tiers = FindTiers(loans.Book);
+
+    /// <summary>What each reserve can lend after the better offers, for the vector that is being advanced.</summary>
+    private readonly Vec[] _lendable = new Vec[loans.Book.Terms.Length];
+
+    /// <summary>The amount that is available under each offer to attackers, for the same vector.</summary>
+    private readonly Vec[] _available = new Vec[loans.Book.AttackLine?.Offers.Length ?? 0];
+
+    /// <summary>Publishes the tiers, and returns the LTV of attackers' next loan and all that they can borrow.</summary>
+    public (Vec LoanToValue, Vec Dollars) PublishAttackTerms(CreditLine line, LoanTiers tiers, int i)
     {
-        var room = GetAttackerRoom(line, i);
+        FindAvailable(line, i);
         var dollars = Vec.Zero;
         var next = Vec.Zero;
         var last = Vec.Zero;
-        foreach (var offer in line.Offers)
+        for (var index = 0; index < line.Offers.Length; index++)
         {
-            var reserve = _reserves.All[offer.Asset];
-            var isAccepted = _factors.IsAccepted(reserve.Factor, i);
-            var amount = Vec.Where(isAccepted, Vec.Min(_reserves.GetLendable(reserve, i), room));
-            room -= amount;
-            dollars += amount * _factors.MarketRatio[reserve.Factor, i];
-            next = Vec.Select(next > 0, next, Vec.Where(amount > RowPosition.MinDebt, offer.LoanToValue));
-            last = Vec.Select(isAccepted, offer.LoanToValue, last);
+            var offer = line.Offers[index];
+            var factor = _book.GetFactor(offer.Asset);
+            var value = _available[index] * _factors.MarketRatio[factor, i];
+            dollars += value;
+            next = Vec.Select(next > 0, next, Vec.Where(_available[index] > RowPosition.MinDebt, offer.LoanToValue));
+            last = Vec.Select(_factors.IsAccepted(factor, i), offer.LoanToValue, last);
+            if (_tiers[index] is >= 0 and var tier)
+            {
+                var isFirst = index == 0 || _tiers[index - 1] != tier;
+                tiers.TierLimits[tier, i] = isFirst ? offer.LoanToValue : tiers.TierLimits[tier, i];
+                tiers.TierLoans[tier, i] = isFirst ? value : tiers.TierLoans[tier, i] + value;
+            }
         }
 
         var isOpen = _factors.IsAccepted(_book.GetFactor(line.Collateral), i);
@@ -47,15 +64,14 @@ internal sealed class CreditLines(MultiAssetLoans loans)
         loans.AssetCaps.RecordChange(line.Collateral, pledged, i);
         Pledge(line, pledged, i);
 
-        var room = Vec.Where(IsOpen(line, i), GetAttackerRoom(line, i));
+        FindAvailable(line, i);
         for (var index = 0; index < line.Offers.Length; index++)
         {
             var offer = line.Offers[index];
             var price = _factors.MarketRatio[_book.GetFactor(offer.Asset), i];
             var wanted = (loans.AttackDebt[i] - loans.AttackBorrowed[i]) / price;
-            var allowed = Vec.Min(unusedValue / GetCover(offer, i), Vec.Min(GetLendable(offer, i), room));
+            var allowed = Vec.Min(unusedValue / GetCover(offer, i), Vec.Where(IsOpen(line, i), _available[index]));
             var lent = Vec.Max(Vec.Min(wanted, allowed), 0);
-            room -= lent;
             unusedValue -= lent * GetCover(offer, i);
             loans.AttackBorrowed[i] += Lend(line, index, lent, i);
             if (_reserves.FindMeasures(offer.Asset) is { } measures)
@@ -104,10 +120,52 @@ internal sealed class CreditLines(MultiAssetLoans loans)
     private Vec GetLendable(LoanOffer offer, int i) => Vec.Where(
         _factors.IsAccepted(_book.GetFactor(offer.Asset), i), _reserves.GetLendable(_reserves.All[offer.Asset], i));
 
-    /// <summary>Returns what the lender's own cap and the debt caps of their modes let attackers borrow.</summary>
-    private Vec GetAttackerRoom(CreditLine line, int i) => _book.AttackDebtCap < Quantity.None
-        ? Vec.Clamp(_book.AttackDebtCap - PathLeg.SumDebt(loans.RowHoldings.GetLegs(line.Row, i)), 0, loans.GetRoom(i))
-        : loans.GetRoom(i);
+    /// <summary>Divides the reserves and the room under all caps among the offers to attackers, best first.</summary>
+    private void FindAvailable(CreditLine line, int i)
+    {
+        foreach (var offer in line.Offers)
+        {
+            _lendable[offer.Asset] = GetLendable(offer, i);
+        }
+
+        var room = loans.GetRoom(i);
+        for (var index = 0; index < line.Offers.Length; index++)
+        {
+            ref var lendable = ref _lendable[line.Offers[index].Asset];
+            _available[index] = Vec.Min(Vec.Min(lendable, room), GetModeRoom(line, index, i));
+            lendable -= _available[index];
+            room -= _available[index];
+        }
+    }
+
+    /// <summary>Returns the room that earlier loans and better offers leave under an offer's debt cap.</summary>
+    private Vec GetModeRoom(CreditLine line, int offer, int i)
+    {
+        if (line.Offers[offer].CappedMode is not { } mode)
+        {
+            return double.PositiveInfinity;
+        }
+
+        Vec room = BookReserves.GetDebtRoom(mode);
+        for (var other = 0; other < line.Offers.Length; other++)
+        {
+            if (ReferenceEquals(line.Offers[other].CappedMode, mode))
+            {
+                room -= loans.RowHoldings.GetBorrowed(line.Row, other + 1, i) + (other < offer ? _available[other] : 0);
+            }
+        }
+
+        return Vec.Max(room, 0);
+    }
+
+    private static int[] FindTiers(FactorBook book)
+    {
+        bool CanLose(LoanOffer offer) => book.GetFactor(offer.Asset) != book.GetFactor(book.AttackAsset);
+        var offers = book.AttackLine?.Offers ?? [];
+        var levels = offers.Where(CanLose).Select(offer => offer.LoanToValue).Distinct().ToList();
+        return Array.ConvertAll(
+            offers, offer => CanLose(offer) ? Math.Min(levels.IndexOf(offer.LoanToValue), LoanTiers.Count - 1) : -1);
+    }
 
     private void Pledge(CreditLine line, Vec amount, int i)
     {

@@ -48,7 +48,6 @@ internal sealed class FactorBook
         allRows.AddRange(rows);
         ExitLines = reserves.ExitLoanShare > 0 ? AddExitLines(allRows) : [];
         Rows = [.. allRows];
-        AttackDebtCap = AttackAsset < 0 ? 0 : ComputeAttackDebtCap();
         LiquidatableDebt = accounts.Where(row => row.Total.Limit < row.Total.Debt)
             .Aggregate(0.0, (sum, row) => sum + row.Total.Debt);
         CapitalEfficiency = ComputeCapitalEfficiency(isFrozen: false);
@@ -87,9 +86,6 @@ internal sealed class FactorBook
 
     /// <summary>The index of the asset that attackers pledge, or -1.</summary>
     public int AttackAsset { get; }
-
-    /// <summary>The room under the debt caps of all modes that are open to attackers. It may be infinite.</summary>
-    public double AttackDebtCap { get; }
 
     /// <summary>The index of the asset with the most debt.</summary>
     public int MainDebtAsset { get; }
@@ -204,16 +200,25 @@ internal sealed class FactorBook
         var inModes =
             from mode in Reserves.Configured.GetOpenModes(AttackAsset)
             where mode.Name != BookReserves.OwnTerms && BookReserves.GetDebtRoom(mode) > 0
+                      let capped = BookReserves.GetDebtRoom(mode) < Quantity.None ? mode : null
             let terms = own with { Threshold = mode.Threshold, Bonus = mode.Bonus }
             from offer in ListOffers(terms, mode)
-            select (Terms: terms, Offer: offer);
+            select (Terms: terms, Offer: offer with { CappedMode = capped });
         var all = ListOffers(own, mode: null).Select(offer => (Terms: own, Offer: offer)).Concat(inModes);
 
         // A loan that follows the price of its collateral gains nothing from a wrong price, so it comes last.
         var ranked = all.OrderBy(loan => GetFactor(loan.Offer.Asset) == GetFactor(AttackAsset))
             .ThenByDescending(loan => loan.Offer.LoanToValue)
             .ThenByDescending(loan => Sum.Assets[loan.Offer.Asset].Borrowed);
-        var best = ranked.DistinctBy(loan => loan.Offer.Asset).ToList();
+        var best = new List<(Holding Terms, LoanOffer Offer)>();
+        foreach (var loan in ranked)
+        {
+            if (!best.Exists(better => better.Offer.Asset == loan.Offer.Asset && better.Offer.CappedMode is null))
+            {
+                best.Add(loan);
+            }
+        }
+
         var highest = best.Count > 0 ? best.MaxBy(loan => loan.Offer.LoanToValue).Terms : own;
         return AddLine(rows, highest, [.. best.Select(loan => loan.Offer)]);
     }
@@ -241,14 +246,6 @@ internal sealed class FactorBook
         return assets.Where(asset => limit > 0 && asset != pledge.Asset && Reserves.IsOffered(asset))
             .Select(asset => new LoanOffer(asset, limit));
     }
-
-    private IEnumerable<BookMode> GetAttackerModes() => Terms[AttackAsset].Modes
-        .Where(mode => mode is { LoanToValue: > 0, Borrowable.Count: > 0 } && BookReserves.GetDebtRoom(mode) > 0);
-
-    private double ComputeAttackDebtCap() =>
-        _book.Modes.Count == 0 || Terms[AttackAsset].GetLoanToValue(own: null, _borrowGap) > 0
-            ? double.PositiveInfinity
-            : GetAttackerModes().Sum(BookReserves.GetDebtRoom);
 
     /// <summary>Computes the mean loan-to-value limit of the collateral.</summary>
     private double ComputeCapitalEfficiency(bool isFrozen)

@@ -25,6 +25,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Utilisation at or above which withdrawals count as blocked.</summary>
     internal const double BlockedUtilisation = 0.995;
 
+    /// <summary>Largest share of the deposits that accumulated rounding errors can explain.</summary>
+    private const double RoundingShare = 1e-9;
+
     public sealed record Parameters : PartParameters
     {
         /// <summary>Initial balance of the insurance fund (assumed).</summary>
@@ -211,9 +214,15 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         UsdIn[i] += amount;
     }
 
+    /// <summary>Returns a payment, or the cash if the payment exceeds it only by rounding errors.</summary>
+    /// <remarks>The total cash drifts from the sum of the reserves, which shows when all of them are empty.</remarks>
+    internal Vec RoundToCash(Vec payment, Vec cash) =>
+        Vec.Select(payment < cash + RoundingShare * InitialDeposits, Vec.Min(payment, cash), payment);
+
     /// <summary>Records a payment to the pool, or from it if the amount is negative.</summary>
     internal void AddCash(Vec amount, int i)
     {
+        amount = -RoundToCash(-amount, Cash[i]);
         Cash[i] = Vec.Max(Cash[i] + amount, 0);
         UsdIn[i] += Vec.Max(amount, 0);
         UsdOut[i] += Vec.Max(-amount, 0);

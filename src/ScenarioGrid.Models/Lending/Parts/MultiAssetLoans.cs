@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </para>
 /// <para>
 /// An account is frozen while the contract rejects the price of any of its assets.
-/// Attackers pledge the asset under attackAsset. They borrow each asset at the highest LTV of any mode that lends it.
+/// Attackers pledge the asset under attackAsset. They borrow in all modes, best LTV first, within their debt caps.
 /// </para>
 /// </remarks>
 internal sealed class MultiAssetLoans : LoanMarket
@@ -91,6 +91,8 @@ internal sealed class MultiAssetLoans : LoanMarket
     public ReserveLosses Losses { get; }
 
     public CreditLines CreditLines { get; }
+
+    public LoanTiers LoanTiers { get; } = new();
 
     public RowHoldings RowHoldings { get; }
 
@@ -470,7 +472,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         if (Book.AttackLine is { } line)
         {
             var tokensPerUnit = factors.Markets[Book.GetFactor(line.Collateral)].TokensPerUnit[i];
-            var (loanToValue, dollars) = CreditLines.GetAttackTerms(line, i);
+            var (loanToValue, dollars) = CreditLines.PublishAttackTerms(line, LoanTiers, i);
             BorrowLimit[i] = Vec.Where(isOpen, loanToValue);
             Caps.SupplyRoom[i] = GetMaxDeposit(Book.Rows[line.Row], i) * tokensPerUnit;
             Caps.Lendable[i] = dollars;

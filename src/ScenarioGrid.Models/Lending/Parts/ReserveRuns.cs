@@ -87,7 +87,9 @@ internal sealed class ReserveRuns : Part
             ProcessFlows(tick, reserve, _openLosses[reserve.Asset] * uninsuredShare, i);
         }
 
-        pool.Cash[i] = Vec.Max(pool.Cash[i] + Depositors.Deposited[i] - Depositors.Withdrawn[i], 0);
+        var cash = pool.Cash[i] + Depositors.Deposited[i];
+        Depositors.Withdrawn[i] = pool.RoundToCash(Depositors.Withdrawn[i], cash);
+        pool.Cash[i] = Vec.Max(cash - Depositors.Withdrawn[i], 0);
         foreach (var line in _loans.Book.ExitLines)
         {
             LendToLockedIn(line, i);

@@ -97,6 +97,42 @@ public sealed class StolenTokenScenarioTests : IDisposable
     }
 
     [Fact]
+    public void A_small_loan_at_a_high_LTV_does_not_draw_the_tokens_away_from_other_lenders()
+    {
+        Write("low.csv", Assets.Replace("2000,0.9,", "2000,0.05,", StringComparison.Ordinal));
+        Write("modes.csv", "mode,collateral,borrowable,ltv,threshold,bonus,debtCap\nx,WRAPPED,USDC,0.93,0.96,0.01,9300");
+        var text = Text.Replace("assets: assets.csv", "assets: low.csv, modes: modes.csv", StringComparison.Ordinal);
+
+        var mean = CampaignRun.Means(Load(text, "bridge.bucketCapacity=20M USD", "thief.pace=0 USD/s"));
+
+        AssertNear(9300, mean("multi.attackBorrowed"));
+        AssertNear(0.8 * (20e6 - 10_000), mean("pair.attackBorrowed"));
+    }
+
+    [Theory]
+    [InlineData("-30 %")]
+    [InlineData("15 %")]
+    public void A_later_move_of_the_underlying_does_not_change_the_division_of_the_loss(string size)
+    {
+        string[] settings = ["wrapped.underlying=other", "other.volatility=0 %/yr", "thief.pace=1M USD/s"];
+        var move = $"\n    - {{at: 110m, shock: price-jump, market: other, size: {size}}}";
+
+        var moved = CampaignRun.Means(Load(Text + move, settings));
+        var level = Run(settings);
+
+        Assert.All(["thief.lenderLoss", "thief.liquidityLoss"], loss => AssertNear(level(loss), moved(loss), 1e-3));
+    }
+
+    [Fact]
+    public void A_freeze_does_not_lapse_while_the_alarm_continues()
+    {
+        double GetLoans(string hold) =>
+            Run([.. SlowTheft, "guard.reaction=20m", $"guard.hold={hold}"])("multi.attackBorrowed");
+
+        Assert.Equal(GetLoans("1d"), GetLoans("10m"));
+    }
+
+    [Fact]
     public void The_three_losses_add_up_to_the_attackers_gain_and_agree_with_the_victims_books()
     {
         var mean = Run();
@@ -213,15 +249,15 @@ public sealed class StolenTokenScenarioTests : IDisposable
 
     private Campaign Load(string text, params string[] settings)
     {
-        string Write(string name, string content)
-        {
-            var path = Path.Combine(_folder.FullName, name);
-            File.WriteAllText(path, content);
-            return path;
-        }
-
         Write("assets.csv", Assets);
         Write("positions.csv", Positions);
         return CampaignLoader.Load(Write("campaign.yaml", text), BuiltInComponents.Catalog, settings);
+    }
+
+    private string Write(string name, string content)
+    {
+        var path = Path.Combine(_folder.FullName, name);
+        File.WriteAllText(path, content);
+        return path;
     }
 }

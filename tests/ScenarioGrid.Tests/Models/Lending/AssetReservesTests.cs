@@ -153,6 +153,23 @@ public class AssetReservesTests
         Assert.Equal(6.75e6 - 0.5 * 9e6, rig["reserveLoss.USDC"], 0.01);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void Cash_is_conserved_when_a_rounding_error_meets_empty_reserves(double lockInLoss)
+    {
+        var rig = new MultiAssetRig(Book, ticks: 49, (RunSpeed, 4380), ("lockInLoss", lockInLoss));
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Loans.LoanPool.Cash[0] -= 1e-4;
+        for (var tick = 0; tick < 48; tick++)
+        {
+            var before = rig["cash"];
+            rig.Step();
+            Assert.Equal(before + rig["usdIn"] - rig["usdOut"] - rig["withdrawn"], rig["cash"], 1e-8);
+        }
+
+        Assert.Equal(0, rig["cash"]);
+    }
+
     [Fact]
     public void Ordinary_turnover_leaves_collateral_alone()
     {
@@ -213,6 +230,24 @@ public class AssetReservesTests
         Assert.Equal(1e6, rig["attackBorrowed.WETH"], 1e-6);
         Assert.Equal(dollars, rig["attackBorrowed.USDC"], 1e-6);
         Assert.Equal(ownLimit > 0 ? 960_000 - dollars : 0, rig["lendable"], 1e-6);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1000)]
+    [InlineData(465_000)]
+    public void The_debt_cap_of_a_mode_limits_only_the_loans_on_its_terms(double room)
+    {
+        var book = Book with
+        {
+            Assets = [Ether with { IsBorrowable = true }, Staked with { LoanToValue = 0.5 }, Dollar],
+            Modes = [Book.Modes[0] with { DebtCap = 9e6 + room }],
+        };
+
+        var rig = Attack(book, 1e6);
+
+        Assert.Equal(room + 0.5 * (1e6 - room / 0.93), rig["attackBorrowed.WETH"], 1e-6);
+        Assert.Equal(1.96e6 - rig["attackBorrowed"], rig["lendable"], 1e-6);
     }
 
     /// <summary>Aave on Arbitrum, 18 April 2026. The attacker took 29,796 WETH and 821.25 wstETH.</summary>
