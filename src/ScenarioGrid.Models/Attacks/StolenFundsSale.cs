@@ -30,8 +30,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>
 /// The choice of market determines what was stolen. The locked asset keeps its price, so F is P. The wrapped token (a
 /// <c>peg-market</c> with this <c>bridge</c>) is released without backing and dilutes the other tokens. A is then its
-/// par value, and F the value of its backing even while the theft is undetected. F uses the present backing, but the par
-/// value at the time of each sale or loan.
+/// par value, and F the value of its backing even while the theft is undetected. F uses the present backing, but the
+/// par value at the time of each sale or loan.
 /// </para>
 /// <para>
 /// An order is filled in the tick of the theft at the earliest. The attacker is assumed to trade ahead of other sellers
@@ -224,10 +224,11 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [AttackWindow.GetTickLimit(ResolvedSeconds, blockSeconds)];
 
-    protected override void Start(in Tick tick, int i) => LenderOffers.Start();
-
-    protected override void BeginTick(in Tick tick) =>
+    protected override void BeginTick(in Tick tick)
+    {
+        LenderOffers.Prepare();
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
+    }
 
     protected override void Step(in Tick tick, int i)
     {

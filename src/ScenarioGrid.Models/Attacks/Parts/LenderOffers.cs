@@ -79,8 +79,8 @@ public sealed class LenderOffers : Part
     /// <summary>Number of lenders.</summary>
     public int Count => BorrowLimit.Count;
 
-    /// <summary>Reserves space for the offers, once the lenders are connected.</summary>
-    public void Start() => Array.Resize(ref _offers, Count * LoanTiers.Count);
+    /// <summary>Reserves space for the offers of the connected lenders. Only the first call allocates.</summary>
+    internal void Prepare() => Array.Resize(ref _offers, Count * LoanTiers.Count);
 
     /// <summary>Returns the offers that pay at least an amount per token, in the order of the lenders.</summary>
     /// <remarks>A lender's published terms do not include the previous tick's pledge and its loan yet.</remarks>

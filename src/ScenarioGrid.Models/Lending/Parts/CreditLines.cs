@@ -20,7 +20,7 @@ internal sealed class CreditLines(MultiAssetLoans loans)
     /// <summary>The amount that is available under each offer to attackers, for the same vector.</summary>
     private readonly Vec[] _available = new Vec[loans.Book.AttackLine?.Offers.Length ?? 0];
 
-    /// <summary>Publishes the tiers, and returns the LTV of attackers' next loan and all that they can borrow.</summary>
+    /// <summary>Publishes the tiers, and returns the LTV of attackers' next loan and what they can borrow.</summary>
     public (Vec LoanToValue, Vec Dollars) PublishAttackTerms(CreditLine line, LoanTiers tiers, int i)
     {
         FindAvailable(line, i);

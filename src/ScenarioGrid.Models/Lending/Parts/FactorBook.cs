@@ -200,10 +200,9 @@ internal sealed class FactorBook
         var inModes =
             from mode in Reserves.Configured.GetOpenModes(AttackAsset)
             where mode.Name != BookReserves.OwnTerms && BookReserves.GetDebtRoom(mode) > 0
-                      let capped = BookReserves.GetDebtRoom(mode) < Quantity.None ? mode : null
             let terms = own with { Threshold = mode.Threshold, Bonus = mode.Bonus }
             from offer in ListOffers(terms, mode)
-            select (Terms: terms, Offer: offer with { CappedMode = capped });
+            select (Terms: terms, Offer: offer);
         var all = ListOffers(own, mode: null).Select(offer => (Terms: own, Offer: offer)).Concat(inModes);
 
         // A loan that follows the price of its collateral gains nothing from a wrong price, so it comes last.
@@ -243,8 +242,9 @@ internal sealed class FactorBook
     {
         var limit = Math.Min(Terms[pledge.Asset].GetLoanToValue(pledge.Threshold, _borrowGap), mode?.LoanToValue ?? 1);
         var assets = mode?.Borrowable ?? Reserves.Configured.All.Where(r => r.IsBorrowable).Select(r => r.Index);
+        var capped = mode is not null && BookReserves.GetDebtRoom(mode) < Quantity.None ? mode : null;
         return assets.Where(asset => limit > 0 && asset != pledge.Asset && Reserves.IsOffered(asset))
-            .Select(asset => new LoanOffer(asset, limit));
+            .Select(asset => new LoanOffer(asset, limit) { CappedMode = capped });
     }
 
     /// <summary>Computes the mean loan-to-value limit of the collateral.</summary>

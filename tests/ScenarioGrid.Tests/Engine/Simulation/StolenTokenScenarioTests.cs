@@ -100,7 +100,8 @@ public sealed class StolenTokenScenarioTests : IDisposable
     public void A_small_loan_at_a_high_LTV_does_not_draw_the_tokens_away_from_other_lenders()
     {
         Write("low.csv", Assets.Replace("2000,0.9,", "2000,0.05,", StringComparison.Ordinal));
-        Write("modes.csv", "mode,collateral,borrowable,ltv,threshold,bonus,debtCap\nx,WRAPPED,USDC,0.93,0.96,0.01,9300");
+        const string Header = "mode,collateral,borrowable,ltv,threshold,bonus,debtCap";
+        Write("modes.csv", $"{Header}\ntiny,WRAPPED,USDC,0.93,0.96,0.01,9300");
         var text = Text.Replace("assets: assets.csv", "assets: low.csv, modes: modes.csv", StringComparison.Ordinal);
 
         var mean = CampaignRun.Means(Load(text, "bridge.bucketCapacity=20M USD", "thief.pace=0 USD/s"));
