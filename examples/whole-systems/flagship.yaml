@@ -3,8 +3,9 @@ version: 1
 campaign: flagship
 description: >-
   Which mix of signer threshold, outflow limit, supply caps and guardian delay contains a bridge exploit at the lowest
-  cost? One bridged token is collateral at ten lenders and trades at twenty venues on five chains. An attacker obtains
-  unbacked tokens, and sells or pledges them wherever they yield most. All sizes and prices are invented.
+  cost? All figures are invented. Costs are per year, and weight the losses by 5 %. One bridged token is collateral at
+  ten lenders and trades at twenty venues on five chains. An attacker obtains unbacked tokens, and sells or pledges them
+  wherever they yield most.
 seed: 20260418
 paths: 256
 scenario:
@@ -12,6 +13,7 @@ scenario:
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
     nodes: {kind: shared-host}
+    # The outflow limit refills by 36M USD an hour, so stolen keys take more than the limit until the guardian acts.
     bridge: {kind: multisig-bridge, chain: main, market: eth, host: nodes, tvl: 400M USD, signers: 9, threshold: 3,
              limit: token-bucket, bucketRate: 10k USD/s, launchRate: 1M /yr, detectionTime: 3h}
     token: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 200k token,
@@ -105,15 +107,17 @@ measures:
   guardian-delay: guard.reaction
 # Costs per year. The attack is assumed to occur once in twenty years, and tighter limits to cost income.
 costs:
-  lenders: 5 % * theft.lenderLoss
-  liquidity-providers: 5 % * theft.liquidityLoss
-  holders: 5 % * theft.holderLoss
+  expected-lender-loss: 5 % * theft.lenderLoss
+  expected-liquidity-loss: 5 % * theft.liquidityLoss
+  expected-holder-loss: 5 % * theft.holderLoss
   signatures: 200k USD * bridge.threshold
   lost-transfers: 3M USD + -2 % * bridge.bucketCapacity
   lost-loans: 1.75M USD + -0.5 % * lend-*.supplyCap
 objectives:
   cost: minimise totalCost.mean
   delay: {maximise: guardian-delay.mean, worth: 200k USD per 1h}
+  holders: {report: theft.holderLoss.mean}
+  liquidity-providers: {report: theft.liquidityLoss.mean}
 limits:
   # A fifth of the value locked, and 2 % of it.
   - theft.victimLoss.p95 < 80M USD

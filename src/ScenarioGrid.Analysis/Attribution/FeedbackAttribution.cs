@@ -26,7 +26,9 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     public bool AddsLiquidations => Liquidated.AddedLowerBound > MinMaterialShare * Liquidated.WithoutImpact;
 
     /// <summary>True if the loop adds a material amount of liquidations or bad debt, at 95 % confidence.</summary>
-    public bool IsMaterial => AddsLiquidations || BadDebt.AddedLowerBound > MinMaterialShare * Liquidated.WithoutImpact;
+    /// <remarks>An instance that liquidates nothing has no loop, although the sales of others can harm it.</remarks>
+    public bool IsMaterial => AddsLiquidations
+        || (Liquidated.WithImpact > 0 && BadDebt.AddedLowerBound > MinMaterialShare * Liquidated.WithoutImpact);
 
     /// <summary>Returns true if an instance of the campaign makes forced sales.</summary>
     public static bool HasFeedbackLoop(Campaign campaign)

@@ -95,7 +95,7 @@ public sealed class PathRecording
     public bool IsMeasured(int measure, int instance, PortInfo port) =>
         _campaign.Measures[measure] is { Terms.Count: 0 } spec
         && spec.Port.Name == port.Name
-        && Plan.WiringVariants.ResolveMeasure(spec, Plan.Cells.Settings(Cell)).Instance == instance;
+        && Plan.WiringVariants.ResolveMeasure(spec, Plan.GetTracedSettings(Cell)).Instance == instance;
 
     /// <summary>Returns true if an objective or a limit depends on a port of an instance in this cell.</summary>
     public bool IsAssessed(int instance, PortInfo port) => GetAssessedMeasures(_campaign)

@@ -28,7 +28,7 @@ public static class PathTrace
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(path, plan.Campaign.Paths);
         var replayPlan = new ScenarioPlan(plan.WithoutSplitting.Campaign, BlockPaths);
         var instances = ScenarioFactory.CreateInstances(replayPlan);
-        var settings = replayPlan.Cells.Settings(cell);
+        var settings = plan.GetTracedSettings(cell);
         var block = ScenarioFactory.StartBlock(replayPlan, settings, instances, path / BlockPaths, last: null);
         var position = path % BlockPaths;
         block.AfterTick = tick => after(instances, position, tick);
@@ -45,11 +45,11 @@ public static class PathTrace
     /// <exception cref="ScenarioFaultException">A path violates an invariant.</exception>
     public static double[][] ComputeValues(ScenarioPlan plan, long cell, int maxPaths = int.MaxValue)
     {
+        var settings = plan.GetTracedSettings(cell);
         plan = plan.WithoutSplitting;
         var paths = Math.Min(plan.Campaign.Paths, maxPaths);
         var values = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var instances = ScenarioFactory.CreateInstances(plan);
-        var settings = plan.Cells.Settings(cell);
         ScenarioBlock? block = null;
         for (var index = 0; index * plan.BlockPaths < paths; index++)
         {

@@ -102,6 +102,9 @@ public sealed class ScenarioPlan
     /// <summary>True if results include <see cref="CellResult.PathValues"/>.</summary>
     public bool KeepsPathValues { get; init; }
 
+    /// <summary>The stress case in which <see cref="PathTrace"/> replays paths, or null for the base case.</summary>
+    public StressCase? TracedCase { get; init; }
+
     /// <summary>The block whose values are the result of the only cell, or null to compute statistics.</summary>
     internal BlockRequest? Block { get; init; }
 
@@ -121,6 +124,9 @@ public sealed class ScenarioPlan
         used.UnionWith([.. campaign.Measures.Where((_, m) => used.Contains(m)).SelectMany(sum => sum.Terms)]);
         return [.. campaign.Measures.Select((_, measure) => used.Contains(measure))];
     }
+
+    /// <summary>Returns the settings of a cell in <see cref="TracedCase"/>.</summary>
+    public double[] GetTracedSettings(long cell) => [.. Cells.Settings(cell), .. TracedCase?.Settings ?? []];
 
     /// <summary>Returns the Cholesky factor of a cell's correlation matrix.</summary>
     public double[][] GetCholeskyFactor(double[] settings)

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// price by sellImpact in every block, and phi is the venue's fee.
 /// </para>
 /// <code>
-/// taken         = value stolen in the tick / A
+/// taken         = value stolen in the tick / A                   at the onset, all value stolen so far
 /// posted        = min(lender's capacity, available - tokens for which the venue or other lenders pay more now)
 /// sold          = min(available - posted, pace * h / P, Q / (1 - phi) - unfilled orders)
 /// frozen        = available * (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
@@ -129,7 +129,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Loans taken against stolen tokens.</summary>
     public LenderOffers LenderOffers { get; } = new();
 
-    /// <summary>Value stolen up to the last tick.</summary>
+    /// <summary>Value stolen up to the last tick, or 0 before the onset.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens stolen in the previous tick.</summary>
@@ -224,11 +224,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [AttackWindow.GetTickLimit(ResolvedSeconds, blockSeconds)];
 
-    protected override void BeginTick(in Tick tick)
-    {
-        LenderOffers.Prepare();
+    protected override void BeginTick(in Tick tick) =>
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
-    }
 
     protected override void Step(in Tick tick, int i)
     {
@@ -283,7 +280,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void Borrow(in Tick tick, int i, Vec inflow)
     {
         var available = Available(i);
-        var offers = (available > 0).Any ? LenderOffers.List(MarketPrice[i] * (1 - p.MaxLoanDiscount), i) : [];
+        Span<LenderOffers.Offer> buffer = stackalloc LenderOffers.Offer[LenderOffers.MaxOffers];
+        var offers = LenderOffers.List(buffer, MarketPrice[i] * (1 - p.MaxLoanDiscount), i);
         LenderOffers.Renew(i);
         foreach (ref readonly var offer in offers)
         {
@@ -360,7 +358,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Held[i] += Taken[i];
         TotalStolen[i] += Vec.Where(Taken[i] > 0, stolen);
         DilutingShare[i] = Vec.Where(IsWrapped(i), Vec.Min(TotalStolen[i] / BackingStolen[i], 1));
-        StolenBefore[i] = TargetStolen[i];
+        StolenBefore[i] = tick.Start >= Onset ? TargetStolen[i] : 0;
         FirstTheftTick[i] = Vec.Select(Attempted[i], FirstTheftTick[i], tick.Index);
         Attempted[i] |= Taken[i] > 0;
         var blocker = Vec.Select(isWilling, (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Cost);

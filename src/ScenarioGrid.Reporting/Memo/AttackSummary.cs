@@ -120,7 +120,8 @@ internal sealed class AttackSummary
             }
             else if (attack.PinnedTactics.Count > 0)
             {
-                yield return $"Other values of {Prose.List(attack.PinnedTactics)} in {response.Name} (pinned).";
+                var pinned = attack.PinnedTactics.Select(name => name == WellKnownNames.Onset ? "the onset" : name);
+                yield return $"Other values of {Prose.List([.. pinned])} in {response.Name} (pinned).";
             }
 
             if (response.Searches.Sum(search => search.TacticsFailed) is > 0 and var failed)

@@ -13,7 +13,7 @@ internal sealed class LossesBlock
 
     /// <summary>The measures in which an attack divides a theft between its victims, without overlap.</summary>
     private static readonly (string Port, string Party)[] Victims =
-        [("lenderLoss", "Lenders to the attacker"), ("liquidityLoss", "Liquidity providers"),
+        [("lenderLoss", "Lenders to the attacker"), ("liquidityLoss", "Liquidity providers and arbitrageurs"),
             ("holderLoss", "Holders")];
 
     private readonly MemoContext _context;

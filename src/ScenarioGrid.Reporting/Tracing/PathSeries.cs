@@ -25,7 +25,7 @@ public sealed class PathSeries
         Choice = choice;
         Timeline = timeline.Entries;
         Fault = timeline.Fault?.Message;
-        var settings = plan.Cells.Settings(Cell);
+        var settings = plan.GetTracedSettings(Cell);
         System = plan.WiringVariants.ResolveSlots(settings);
         Horizon = plan.Campaign.Grid.Horizon;
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)

@@ -16,7 +16,7 @@ internal static class PathStress
     public static IEnumerable<(double Onset, string Text)> Describe(ScenarioPlan plan, long cell, int path)
     {
         var campaign = plan.Campaign;
-        var settings = plan.Cells.Settings(cell);
+        var settings = plan.GetTracedSettings(cell);
         var times = plan.GetSchedule(settings);
         ScheduledStress DescribeShock(ShockSpec shock)
         {

@@ -20,11 +20,14 @@ internal static class PathRoutes
         var caller = http.Caller();
         var configurations = await cache.GetOrComputeAsync(
             run, "grid", caller, TraceableCells.Read, http.RequestAborted);
-        var cell = ParseCell(http.Request.Query["cell"]) ?? configurations.DefaultCell;
+        var cell = ParseNumber(http.Request.Query["cell"]) ?? configurations.DefaultCell;
         var path = (string?)http.Request.Query["path"] is { Length: > 0 } requested
             ? requested
             : configurations.DefaultPath;
-        var selection = new PathSelection(run.Summary.Id, page, configurations, cell, path);
+        var selection = new PathSelection(run.Summary.Id, page, configurations, cell, path)
+        {
+            Case = ParseNumber(http.Request.Query["case"]) ?? 0,
+        };
         if (selection.Error is not null)
         {
             return http.Page<MissingPathPage, MissingPathView>(new MissingPathView(selection));
@@ -32,20 +35,21 @@ internal static class PathRoutes
 
         // The path is replayed once for both pages and all users.
         var series = await cache.GetOrComputeAsync(
-            run, $"path {cell} {path}", caller, folder => PathReplay.Run(folder, cell, path), http.RequestAborted);
+            run, $"path {cell} {path} {selection.Case}", caller,
+            folder => PathReplay.Run(folder, cell, path, selection.StressCase), http.RequestAborted);
         return page == PageUrls.Path
             ? http.Page<PathPage, PathView>(new PathView(selection, series))
             : http.Page<SystemMapPage, SystemMapView>(new SystemMapView(selection, series));
     }
 
-    /// <summary>Returns the cell number, null if the text is empty, or -1 if it is not a number.</summary>
-    private static long? ParseCell(string? text)
+    /// <summary>Returns a number, null if the text is empty, or -1 if it is not a number.</summary>
+    private static long? ParseNumber(string? text)
     {
         if (string.IsNullOrEmpty(text))
         {
             return null;
         }
 
-        return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var cell) ? cell : -1;
+        return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
     }
 }

@@ -39,7 +39,8 @@ internal static class PageUrls
         $"{Compare}?a={Uri.EscapeDataString(baseline)}&b={Uri.EscapeDataString(candidate)}";
 
     /// <summary>Returns the query string that selects a path of a cell.</summary>
-    public static string CreatePathQuery(long cell, string path) => $"?cell={cell}&path={Uri.EscapeDataString(path)}";
+    public static string CreatePathQuery(long cell, string path, long stressCase) =>
+        $"?cell={cell}&path={Uri.EscapeDataString(path)}" + (stressCase == 0 ? "" : $"&case={stressCase}");
 
     /// <summary>Returns the element id of the section with the given title.</summary>
     public static string CreateAnchor(string title) => title.ToLowerInvariant().Replace(' ', '-');

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;
@@ -21,11 +22,20 @@ public sealed class PathSelection(string run, string page, TraceableCells config
 
     public string Path => path;
 
+    /// <summary>The requested case, which may not exist. It is an index into <see cref="CaseNames"/>.</summary>
+    public long Case { get; init; }
+
+    /// <summary>The names of the base case and of the stress cases.</summary>
+    public IReadOnlyList<string> CaseNames { get; } = ["base case", .. configurations.StressCases.Select(c => c.Name)];
+
+    /// <summary>The selected stress case, or null for the base case.</summary>
+    internal StressCase? StressCase => Case > 0 ? configurations.StressCases[(int)Case - 1] : null;
+
     public long MaxCell => configurations.Grid.Count - 1;
 
     public long MaxPath => configurations.Campaign.Paths - 1;
 
-    /// <summary>The error message if the cell or path does not exist, otherwise null.</summary>
+    /// <summary>The error message if the cell, case or path does not exist, otherwise null.</summary>
     public string? Error
     {
         get
@@ -33,6 +43,11 @@ public sealed class PathSelection(string run, string page, TraceableCells config
             if (cell < 0 || cell > MaxCell)
             {
                 return $"There is no configuration {cell}. Choose 0 to {MaxCell}.";
+            }
+
+            if (Case < 0 || Case >= CaseNames.Count)
+            {
+                return $"There is no case {Case}. Choose 0 to {CaseNames.Count - 1}.";
             }
 
             var names = RankedPaths.Length > 0 ? ", worst or median" : "";
@@ -86,7 +101,7 @@ public sealed class PathSelection(string run, string page, TraceableCells config
         PathChoice.CanRank(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
 
     internal PageFrame CreateFrame(params string[] scripts) =>
-        PageFrame.ForRun(run, page, PageUrls.CreatePathQuery(cell, path)) with { Scripts = scripts };
+        PageFrame.ForRun(run, page, PageUrls.CreatePathQuery(cell, path, Case)) with { Scripts = scripts };
 
     /// <summary>Returns a title such as "Configuration 12 (current), path 3: the worst of 64 by bad debt".</summary>
     internal string CreateTitle(PathSeries series)
@@ -99,9 +114,10 @@ public sealed class PathSelection(string run, string page, TraceableCells config
         ];
         var name = string.Join(", ", names.OfType<string>());
         var suffix = name.Length > 0 ? $" ({name})" : "";
-        return $"Configuration {cell}{suffix}, path {series.Choice.Path}{series.Choice.Reason}";
+        var inCase = StressCase is { } stressCase ? $" with {stressCase.Name}" : "";
+        return $"Configuration {cell}{suffix}{inCase}, path {series.Choice.Path}{series.Choice.Reason}";
     }
 
     private LinkView CreateLink(string text, long toCell, string toPath) =>
-        new(text, PageUrl + PageUrls.CreatePathQuery(toCell, toPath), toCell == cell && toPath == path);
+        new(text, PageUrl + PageUrls.CreatePathQuery(toCell, toPath, Case), toCell == cell && toPath == path);
 }

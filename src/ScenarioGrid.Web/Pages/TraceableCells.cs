@@ -14,6 +14,10 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     /// <summary>The cell that is shown by default.</summary>
     public long DefaultCell => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
 
+    /// <summary>The stress cases that can be replayed. A combined case has no fixed values, and is left out.</summary>
+    public IReadOnlyList<StressCase> StressCases { get; } =
+        [.. Campaign.StressCases.All.Where(stressCase => stressCase.Settings is not null)];
+
     /// <summary>The path that is shown by default.</summary>
     public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
 

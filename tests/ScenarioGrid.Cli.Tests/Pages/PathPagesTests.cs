@@ -34,6 +34,7 @@ public sealed partial class PathPagesTests : IAsyncLifetime
 
     [Theory]
     [InlineData("path?cell=2", "There is no configuration 2. Choose 0 to 1.")]
+    [InlineData("map?case=1", "There is no case 1. Choose 0 to 0.")]
     [InlineData("map?cell=0&path=16", "There is no path &#39;16&#39;. Choose 0 to 15, worst or median.")]
     [InlineData("path?path=%3Cimg%3E", "There is no path &#39;&lt;img&gt;&#39;. Choose 0 to 15, worst or median.")]
     public async Task An_unknown_cell_or_path_is_reported_with_the_valid_range(string page, string sentence)
@@ -42,6 +43,26 @@ public sealed partial class PathPagesTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         Assert.Contains(sentence, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_stress_case_has_the_losses_of_a_scenario_with_its_values()
+    {
+        async Task<string> GetLossesAsync(string id, string setting, string query)
+        {
+            var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml");
+            var run = await ConsoleRun.RunAsync("run", file, "--runs", _site.Root, "--id", id, "--set", setting);
+            run.Expect(ExitCode.Ok);
+            return await ReadLossesAsync($"runs/{id}/map?cell=1{query}");
+        }
+
+        var inCase = await GetLossesAsync("case", "uncertainties={pool.liquidity: [4M USD]}", "&case=1");
+
+        Assert.Equal(await GetLossesAsync("stated", "pool.liquidity=4M USD", ""), inCase);
+        Assert.NotEqual(await ReadLossesAsync("runs/case/map?cell=1"), inCase);
+    }
+
+    private async Task<string> ReadLossesAsync(string address) =>
+        (await _site.Client.GetStringAsync(address)).Split("id=\"totals\">")[1].Split('<')[0];
 
     private static string Address(string page) => $"runs/{Uri.EscapeDataString(Hostile)}/{page}";
 }

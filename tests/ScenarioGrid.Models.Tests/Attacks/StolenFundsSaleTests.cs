@@ -164,14 +164,14 @@ public class StolenFundsSaleTests
     }
 
     [Fact]
-    public void Thefts_before_the_onset_are_ignored()
+    public void Thefts_before_the_onset_are_taken_at_the_onset()
     {
         var scene = new Scene(Fast, onset: 2 * Seconds);
         scene.Step(stolen: 1e6);
         scene.Step(stolen: 1e6);
         Assert.Equal(0, Value(scene.Attack.Held));
         scene.Step(stolen: 2e5);
-        Assert.Equal(100, Value(scene.Attack.Taken), 1e-9);
+        Assert.Equal(1100, Value(scene.Attack.Taken), 1e-9);
     }
 
     [Fact]

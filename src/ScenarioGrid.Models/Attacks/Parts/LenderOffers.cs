@@ -19,9 +19,6 @@ public sealed class LenderOffers : Part
     /// <summary>Maximum number of lenders.</summary>
     public const int MaxLenders = 256;
 
-    /// <summary>The offers that are open on any path of the vector that is being advanced.</summary>
-    private Offer[] _offers = [];
-
     /// <summary>Loan-to-value ratio of each lender, or 0 while it is closed or frozen.</summary>
     public LaneList<Fraction> BorrowLimit { get; } = Lane.Inputs<Fraction>("lenders.borrowLimit", fallback: 0);
 
@@ -79,12 +76,12 @@ public sealed class LenderOffers : Part
     /// <summary>Number of lenders.</summary>
     public int Count => BorrowLimit.Count;
 
-    /// <summary>Reserves space for the offers of the connected lenders. Only the first call allocates.</summary>
-    internal void Prepare() => Array.Resize(ref _offers, Count * LoanTiers.Count);
+    /// <summary>The largest possible number of offers.</summary>
+    internal int MaxOffers => Count * LoanTiers.Count;
 
     /// <summary>Returns the offers that pay at least an amount per token, in the order of the lenders.</summary>
     /// <remarks>A lender's published terms do not include the previous tick's pledge and its loan yet.</remarks>
-    internal ReadOnlySpan<Offer> List(Vec minYield, int i)
+    internal ReadOnlySpan<Offer> List(Span<Offer> buffer, Vec minYield, int i)
     {
         var count = 0;
         for (var lender = 0; lender < Count; lender++)
@@ -103,12 +100,12 @@ public sealed class LenderOffers : Part
                 room -= capacity;
                 if ((capacity > 0).Any)
                 {
-                    _offers[count++] = new Offer(lender, perToken, capacity);
+                    buffer[count++] = new Offer(lender, perToken, capacity);
                 }
             }
         }
 
-        return _offers.AsSpan(0, count);
+        return buffer[..count];
     }
 
     /// <summary>Receives the loans that the lenders have granted, and returns their sum.</summary>

@@ -157,6 +157,10 @@ public sealed class StolenTokenScenarioTests : IDisposable
     }
 
     [Fact]
+    public void A_sale_that_starts_after_the_theft_still_has_the_tokens() =>
+        AssertNear(100e6 / Par, Run("thief.at=30m")("thief.taken"));
+
+    [Fact]
     public void A_later_crash_does_not_reduce_the_loss_of_holders()
     {
         const string Crash = "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %}";
