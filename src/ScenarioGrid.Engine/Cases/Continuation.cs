@@ -2,6 +2,7 @@ using System.Reflection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.TimeSteps;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
@@ -14,7 +15,7 @@ namespace ScenarioGrid.Engine.Cases;
 /// </remarks>
 /// <param name="Horizon">The new horizon in seconds. It is a whole number of base ticks.</param>
 /// <param name="Losses">The indices of the measures of interest. Sums that contain one omit their other terms.</param>
-/// <param name="HasUnfinishedShock">True if a shock, or the response to it, outlasts the campaign's horizon.</param>
+/// <param name="HasUnfinishedShock">True if a shock, a theft or the response to it outlasts the horizon.</param>
 public sealed record Continuation(double Horizon, int[] Losses, bool HasUnfinishedShock)
 {
     /// <summary>The largest number of base ticks that are added (assumed).</summary>
@@ -43,7 +44,7 @@ public sealed record Continuation(double Horizon, int[] Losses, bool HasUnfinish
             .Sum(kind => kind.Max(instance => GetDelay(instance, campaign.BlockSeconds)));
         var lastChange = plan.GetShocks(settings).Where(shock => shock.Timing.Severity > 0)
             .Select(shock => GetLastChange(shock, grid.Horizon))
-            .Append(double.NegativeInfinity).Max();
+            .Append(GetEndOfThefts(plan, settings)).Max();
 
         var end = Math.Max(grid.Horizon, lastChange) + delay;
         var wholeHours = Math.Ceiling(end / TimeSpan.SecondsPerHour) * TimeSpan.SecondsPerHour;
@@ -83,12 +84,35 @@ public sealed record Continuation(double Horizon, int[] Losses, bool HasUnfinish
             : measure with { Terms = [.. kept.Select(t => t.First)], Factors = [.. kept.Select(t => t.Second)] };
     }
 
-    private static double GetDelay(Instance instance, double blockSeconds)
+    /// <summary>Returns the time by which the thefts of a case's attacks have ended, or negative infinity.</summary>
+    internal static double GetEndOfThefts(ScenarioPlan plan, double[] settings)
     {
-        var declared = instance.Kind.Parameters.Zip(instance.ParameterValues, (parameter, value) =>
-            value * (parameter.Property?.GetCustomAttribute<DelaysLossesAttribute>()?.Multiple ?? 0));
-        return declared.Append(instance.Component.GetResponseTime(blockSeconds)).Where(double.IsFinite).Sum();
+        var instances = plan.WiringVariants.ResolveSlots(settings).ToList();
+        var times = plan.GetSchedule(settings);
+        var end = double.NegativeInfinity;
+        foreach (var attack in instances.Where(spec => spec.Kind.IsAttack && times.Of(spec.Name).Severity > 0))
+        {
+            var names = attack.Slots.GetValueOrDefault(WellKnownNames.Slots.Target, []);
+            foreach (var (index, target) in instances.Index().Where(spec => names.Contains(spec.Item.Name)))
+            {
+                var values = plan.GetParameterValues(index, settings);
+                var length = ListDelays(target.Kind, values, followsAttack: true).Sum();
+                end = length > 0 ? Math.Max(end, times.Of(attack.Name).Onset + length) : end;
+            }
+        }
+
+        return end;
     }
+
+    private static double GetDelay(Instance instance, double blockSeconds) =>
+        ListDelays(instance.Kind, instance.ParameterValues, followsAttack: false)
+            .Append(instance.Component.GetResponseTime(blockSeconds)).Where(double.IsFinite).Sum();
+
+    private static IEnumerable<double> ListDelays(ComponentKind kind, IEnumerable<double> values, bool followsAttack) =>
+        from pair in kind.Parameters.Zip(values)
+        let delay = pair.First.Property?.GetCustomAttribute<DelaysLossesAttribute>()
+        where delay is not null && delay.FollowsAttack == followsAttack
+        select pair.Second * delay.Multiple;
 
     /// <summary>Returns the time of a shock's last breakpoint, on the path on which it starts latest.</summary>
     private static double GetLastChange(ShockSchedule.Entry shock, double horizon)

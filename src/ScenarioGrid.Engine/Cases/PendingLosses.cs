@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -21,9 +22,14 @@ public static class PendingLosses
         "shortsClosed", "funds", "paid", "paidTo", "unpaid", "isRuined",
     ];
 
+    /// <summary>The ports that grow while a theft continues.</summary>
+    private static readonly string[] TheftLosses =
+        ["stolen", "expectedLoss", "victimLoss", "lenderLoss", "liquidityLoss", "holderLoss"];
+
     /// <summary>
     /// Returns the indices of the losses of lenders, margin systems and their insurers. If the base case of the result
-    /// ends during a pause, the losses of all other components are included.
+    /// ends during a pause, the losses of all other components are included. So are those of a scheduled theft that can
+    /// outlast the horizon.
     /// </summary>
     public static int[] Find(Campaign campaign, CellResult result)
     {
@@ -34,8 +40,9 @@ public static class PendingLosses
         bool IsCreditLoss(MeasureSpec measure) => hasCredit
             && campaign.Instances[measure.Instance].Kind.Family is Family.Lending or Family.Margin or Family.Defences
             && (measure.Port.IsLossOrForcedTransfer || Consequences.Contains(measure.Port.Name.Split('.')[0]));
-        bool IsPending(MeasureSpec measure) =>
-            !measure.IsSum && (IsCreditLoss(measure) || (endsInPause && measure.Port.IsLoss));
+        var ofThefts = CanEndDuringTheft(campaign, result.Cell) ? TheftLosses : [];
+        bool IsPending(MeasureSpec measure) => !measure.IsSum
+            && (IsCreditLoss(measure) || (endsInPause && measure.Port.IsLoss) || ofThefts.Contains(measure.Port.Name));
         return [.. Enumerable.Range(0, campaign.Measures.Count).Where(index => IsPending(campaign.Measures[index]))];
     }
 
@@ -45,4 +52,17 @@ public static class PendingLosses
         && Continuation.Create(campaign, request.Settings, losses) is { HasUnfinishedShock: true } continuation
             ? request with { Continuation = continuation }
             : null;
+
+    private static bool CanEndDuringTheft(Campaign campaign, long cell)
+    {
+        if (!campaign.Instances.Any(instance => instance.Kind.IsAttack))
+        {
+            return false;
+        }
+
+        var plan = new ScenarioPlan(campaign);
+        var settings = plan.Cells.Settings(cell);
+        return campaign.StressCases.All.Select(stressCase => stressCase.Settings ?? []).Prepend([])
+            .Any(values => Continuation.GetEndOfThefts(plan, [.. settings, .. values]) > campaign.Grid.Horizon);
+    }
 }

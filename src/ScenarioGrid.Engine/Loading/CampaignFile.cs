@@ -164,7 +164,7 @@ public static class CampaignFile
         Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys)
     {
         var problems = keys.Problems;
-        PathCountChecks.Warn(campaign, keys.OptionalList(map, "limits"), problems);
+        PathCountChecks.Warn(campaign, system, keys.OptionalList(map, "limits"), problems);
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };

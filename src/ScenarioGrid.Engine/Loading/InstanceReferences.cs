@@ -297,8 +297,8 @@ public sealed class InstanceReferences
             instance.TryGet(FromKey, out var name);
             problems.Add(name!, Code, _errors.GetValueOrDefault(reference)
                 ?? $"{Diagnostic.Quote(reference.Name)} names a registered instance, but no registry is available "
-                + "here; register it with 'scenariogrid instance push' and use run or submit, with --cluster if it "
-                + "is on a cluster");
+                + "here; if it is registered, use --cluster or the folder of that registry, and otherwise register it "
+                + "with 'scenariogrid instance push'");
         }
 
         return snapshot;

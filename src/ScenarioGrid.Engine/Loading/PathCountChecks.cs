@@ -14,13 +14,18 @@ public static class PathCountChecks
     public static double GetFewestPaths(Campaign campaign, LimitSpec limit) =>
         GetFewestPaths(campaign, limit, FindWorstPath(campaign, limit));
 
-    internal static void Warn(Campaign campaign, SpecList? nodes, DiagnosticBag problems)
+    internal static void Warn(Campaign campaign, BoundScenario system, SpecList? nodes, DiagnosticBag problems)
     {
-        foreach (var (index, limit) in campaign.Limits.Index().Where(_ => campaign.RareEvent is null))
+        // A line with a pattern stands for several limits, and gets at most one warning.
+        var lines = (nodes?.Items ?? []).OfType<SpecScalar>()
+            .SelectMany(line => system.Groups.Expand(line, system.AttackNames), (line, _) => line);
+        SpecScalar? warned = null;
+        foreach (var (line, limit) in lines.Zip(campaign.Limits).Where(_ => campaign.RareEvent is null))
         {
-            if (FindProblem(campaign, limit) is { } problem)
+            if (line != warned && FindProblem(campaign, limit) is { } problem)
             {
-                problems.Warn(nodes!.Items[index], "PATHS", $"{limit.Text} {problem}");
+                problems.Warn(line, "PATHS", $"{limit.Text} {problem}");
+                warned = line;
             }
         }
     }

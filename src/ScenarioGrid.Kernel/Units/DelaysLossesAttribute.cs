@@ -9,4 +9,10 @@ public sealed class DelaysLossesAttribute : Attribute
 {
     /// <summary>The delay as a multiple of the parameter. It exceeds 1 for a half-life or a mean duration.</summary>
     public double Multiple { get; init; } = 1;
+
+    /// <summary>
+    /// True if the time counts from the onset of an attack on the instance, as for a theft that lasts until it is
+    /// noticed. Without an attack, it then delays nothing.
+    /// </summary>
+    public bool FollowsAttack { get; init; }
 }

@@ -12,6 +12,9 @@ public sealed class SystemCampaign
     /// <summary>The included file that defines the members which are not registered.</summary>
     public const string InstancesFile = "system.yaml";
 
+    /// <summary>The share of a loss limit that further claims on a stolen token may add to it (assumed).</summary>
+    private const double UnsimulatedShare = 0.1;
+
     private readonly CoupledSystem _system;
     private readonly StarterFactor[] _factors;
     private readonly StarterQuestion _question;
@@ -66,7 +69,8 @@ public sealed class SystemCampaign
     private IEnumerable<string> FormatCreditLimits(SystemLender lender)
     {
         var stale = FindAttacks(lender).Select(attack => attack.Asset).Where(a => a != FindPledged(lender));
-        return lender.Bridged.Skip(1).Select(asset => FormatCreditLimit(lender, asset, 1))
+        var perClaim = UnsimulatedShare * lender.LossLimit / Math.Max(lender.Bridged.Length - 1, 1);
+        return lender.Bridged.Skip(1).Select(asset => FormatCreditLimit(lender, asset, perClaim))
             .Concat(stale.Except(lender.Bridged).Select(asset => FormatCreditLimit(lender, asset, lender.LossLimit)));
     }
 

@@ -22,9 +22,11 @@ public sealed record TheftParameters : PartParameters
     [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
 
     /// <summary>Mean time until a theft is noticed (unverified; six days at Ronin).</summary>
+    [DelaysLosses(Multiple = 5, FollowsAttack = true)]
     [Bounds(0, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(1800);
 
     /// <summary>Time from detection until the pause (unverified).</summary>
+    [DelaysLosses(FollowsAttack = true)]
     [Bounds(0, 31_536_000)] public Quantity<Second> ResponseTime { get; init; } = new(600);
 }
 

@@ -70,6 +70,31 @@ public sealed class HorizonStepTests
         Assert.Equal(RunStatus.NotTested, Assess(state).Status);
     }
 
+    [Theory]
+    [InlineData("bridge.stolen", "2d", RunStatus.NotTested)]
+    [InlineData("keys.victimLoss", "2d", RunStatus.NotTested)]
+    [InlineData("bridge.stolen", "2h", RunStatus.Pass)]
+    public void A_theft_is_continued_until_it_is_noticed(string measure, string detectionTime, RunStatus expected)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            version: 1
+            campaign: slow-theft
+            paths: 40
+            scenario:
+              horizon: 4h
+              tick: 10m
+              instances:
+                bridge: {kind: multisig-bridge, detectionTime: {{detectionTime}}, tvl: 300M USD, launchRate: 1M /yr,
+                         limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 500 USD/s}
+              stress:
+                - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr,
+                   rational: false, for: 1h, fixed: all}
+            limits: [{{measure}}.p75 < 30M USD]
+            """);
+
+        Assert.Equal(expected, Assess(Apply(campaign)).Status);
+    }
+
     [Fact]
     public void A_continued_sum_contains_only_its_losses()
     {

@@ -106,6 +106,14 @@ public class GroupTests
     }
 
     [Fact]
+    public void A_limit_on_a_group_that_needs_more_paths_gets_one_warning()
+    {
+        var campaign = Bind("limits=[lend-*.badDebt.p99 < 1M USD, lend-b.liquidated.p99 < 1M USD]");
+
+        Assert.Equal(2, campaign.Warnings.Count(warning => warning.Code == "PATHS"));
+    }
+
+    [Fact]
     public void A_current_threshold_of_a_group_fixes_the_positions_of_each_member()
     {
         var members = Bind("current={lend-a.liquidationThreshold: 70 %, lend-b.liquidationThreshold: 70 %}");
