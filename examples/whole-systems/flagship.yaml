@@ -116,8 +116,8 @@ costs:
 objectives:
   cost: minimise totalCost.mean
   delay: {maximise: guardian-delay.mean, worth: 200k USD per 1h}
-  holders: {report: theft.holderLoss.mean}
-  liquidity-providers: {report: theft.liquidityLoss.mean}
+  holders: minimise theft.holderLoss.mean
+  liquidity-providers: minimise theft.liquidityLoss.mean
 limits:
   # A fifth of the value locked, and 2 % of it.
   - theft.victimLoss.p95 < 80M USD

@@ -95,13 +95,30 @@ public sealed record Continuation(double Horizon, int[] Losses, bool HasUnfinish
             var names = attack.Slots.GetValueOrDefault(WellKnownNames.Slots.Target, []);
             foreach (var (index, target) in instances.Index().Where(spec => names.Contains(spec.Item.Name)))
             {
-                var values = plan.GetParameterValues(index, settings);
+                var values = RaiseToAssumptions(plan, target, [.. plan.GetParameterValues(index, settings)], settings);
                 var length = ListDelays(target.Kind, values, followsAttack: true).Sum();
                 end = length > 0 ? Math.Max(end, times.Of(attack.Name).Onset + length) : end;
             }
         }
 
         return end;
+    }
+
+    /// <summary>Raises values to the highest listed assumptions, whose check uses the same horizon.</summary>
+    private static double[] RaiseToAssumptions(ScenarioPlan plan, InstanceSpec spec, double[] values, double[] settings)
+    {
+        foreach (var axis in plan.Campaign.Assumptions)
+        {
+            foreach (var member in axis.Members)
+            {
+                if (plan.FindParameter(member, spec, settings) is >= 0 and var index)
+                {
+                    values[index] = Math.Max(values[index], member.Factor * axis.Bounds.High);
+                }
+            }
+        }
+
+        return values;
     }
 
     private static double GetDelay(Instance instance, double blockSeconds) =>

@@ -22,9 +22,13 @@ public static class PendingLosses
         "shortsClosed", "funds", "paid", "paidTo", "unpaid", "isRuined",
     ];
 
-    /// <summary>The ports that grow while a theft continues.</summary>
+    /// <summary>The ports that worsen while a theft continues.</summary>
     private static readonly string[] TheftLosses =
-        ["stolen", "expectedLoss", "victimLoss", "lenderLoss", "liquidityLoss", "holderLoss"];
+    [
+        "stolen", "expectedLoss", "lossRate", "backing", "knownBacking", "locked", "funds", "runway", "unpaid", "paid",
+        "isRuined", "pegRatio", "drawdown", "profit", "victimLoss", "lenderLoss", "liquidityLoss", "holderLoss",
+        "taken", "proceeds", "posted", "borrowed", "attackBorrowed",
+    ];
 
     /// <summary>
     /// Returns the indices of the losses of lenders, margin systems and their insurers. If the base case of the result

@@ -177,7 +177,7 @@ public sealed class ScenarioPlan
     }
 
     /// <summary>Returns the index of the instance's parameter that an axis sets, or -1 if it sets none.</summary>
-    private int FindParameter(Axis axis, InstanceSpec spec, double[] settings) => axis.Target switch
+    internal int FindParameter(Axis axis, InstanceSpec spec, double[] settings) => axis.Target switch
     {
         AxisTarget.Instance when axis.Owner == spec.Name => axis.Parameter,
         AxisTarget.SlotParameter when WiringVariants.ResolveInstance(axis.Owner, settings) == spec.Name =>

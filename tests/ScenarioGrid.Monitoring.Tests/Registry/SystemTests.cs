@@ -116,7 +116,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
 
         Assert.True((await _system.BindAsync(before)).IsDraft);
         Assert.False((await _system.BindAsync(after)).IsDraft);
-        Assert.Contains("aave.openCredit.wrsETH < 1 USD", after);
+        Assert.Contains("aave.openCredit.wrsETH < 4400 USD", after);
     }
 
     [Theory]

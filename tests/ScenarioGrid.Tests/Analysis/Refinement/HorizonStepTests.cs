@@ -71,28 +71,22 @@ public sealed class HorizonStepTests
     }
 
     [Theory]
-    [InlineData("bridge.stolen", "2d", RunStatus.NotTested)]
-    [InlineData("keys.victimLoss", "2d", RunStatus.NotTested)]
-    [InlineData("bridge.stolen", "2h", RunStatus.Pass)]
-    public void A_theft_is_continued_until_it_is_noticed(string measure, string detectionTime, RunStatus expected)
-    {
-        var campaign = TestCampaigns.Parse($$"""
-            version: 1
-            campaign: slow-theft
-            paths: 40
-            scenario:
-              horizon: 4h
-              tick: 10m
-              instances:
-                bridge: {kind: multisig-bridge, detectionTime: {{detectionTime}}, tvl: 300M USD, launchRate: 1M /yr,
-                         limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 500 USD/s}
-              stress:
-                - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr,
-                   rational: false, for: 1h, fixed: all}
-            limits: [{{measure}}.p75 < 30M USD]
-            """);
+    [InlineData("bridge.stolen.p75 < 30M USD", "2d", RunStatus.NotTested)]
+    [InlineData("keys.victimLoss.p75 < 30M USD", "2d", RunStatus.NotTested)]
+    [InlineData("bridge.backing.p25 > 90 %", "2d", RunStatus.NotTested)]
+    [InlineData("bridge.stolen.p75 < 30M USD", "2h", RunStatus.Pass)]
+    public void A_theft_is_continued_until_it_is_noticed(string limit, string detectionTime, RunStatus expected) =>
+        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, $"limits: [{limit}]"))).Status);
 
-        Assert.Equal(expected, Assess(Apply(campaign)).Status);
+    [Fact]
+    public void A_theft_is_continued_for_the_longest_listed_detection_time()
+    {
+        const string Rest = "limits: [bridge.stolen.p75 < 30M USD]\nassumptions: {bridge.detectionTime: [2d]}";
+        var rig = new StepRig(CreateTheft("10m", Rest));
+
+        rig.Apply(new HorizonStep());
+
+        Assert.InRange(rig.Requests[^1].Continuation!.Horizon / 86_400, 10, 11);
     }
 
     [Fact]
@@ -126,6 +120,23 @@ public sealed class HorizonStepTests
                 feed: {kind: push-feed, market: eth, chain: l1{{feed}}}
                 book: {kind: {{book}}, oracle: feed, router: pool, chain: l1}
               stress: [{{stress}}]
+            {{rest}}
+            """);
+
+    private static Campaign CreateTheft(string detectionTime, string rest) =>
+        TestCampaigns.Parse($$"""
+            version: 1
+            campaign: slow-theft
+            paths: 40
+            scenario:
+              horizon: 4h
+              tick: 10m
+              instances:
+                bridge: {kind: multisig-bridge, detectionTime: {{detectionTime}}, tvl: 300M USD, launchRate: 1M /yr,
+                         limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 500 USD/s}
+              stress:
+                - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr,
+                   rational: false, for: 1h, fixed: all}
             {{rest}}
             """);
 }

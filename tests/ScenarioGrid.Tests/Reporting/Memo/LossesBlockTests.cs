@@ -37,7 +37,7 @@ public class LossesBlockTests
         ];
         Assert.Equal(expected, GetRows(losses));
         Assert.Matches(" 100M USD.* 65M USD", losses.Notes[0].Text);
-        Assert.Matches("attacker: 60M USD.*providers: 10M USD.*Holders: 30M USD", losses.Notes[1].Text);
+        Assert.Matches("attacker: 60M USD.*arbitrageurs: 10M USD.*Holders: 30M USD", losses.Notes[1].Text);
     }
 
     [Theory]
