@@ -54,7 +54,7 @@ internal static class BlockedAttackText
             + FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)
             + ".arbitrageTiming: next-tick to test it",
         FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
-        FindingCode.AttackWithoutOpportunity => "the opportunity that it waits for did not arise",
+        FindingCode.AttackWithoutOpportunity => "it had no opportunity in the base case",
         _ => null,
     };
 
