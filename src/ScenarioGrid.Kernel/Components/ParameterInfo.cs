@@ -61,6 +61,12 @@ public sealed record ParameterInfo(
     /// </summary>
     public UncertainAttribute? Uncertainty { get; init; }
 
+    /// <summary>The declared effect on risk, or null if there is no declaration.</summary>
+    public RiskTerm? RiskTerm { get; init; }
+
+    /// <summary>The way in which a duration postpones losses, or null if it postpones none.</summary>
+    public DelaysLossesAttribute? LossDelay => Property?.GetCustomAttribute<DelaysLossesAttribute>();
+
     private ClassDefaultAttribute? ClassDefault { get; init; }
 
     /// <summary>Returns the parameter with its default for an asset class, or itself if it declares none.</summary>

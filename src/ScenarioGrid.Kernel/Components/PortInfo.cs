@@ -76,6 +76,31 @@ public sealed record PortInfo(
     /// </summary>
     public bool IsReserve { get; } = PropertyChain[^1].IsDefined(typeof(ReserveAttribute));
 
+    /// <summary>True if the port has a <see cref="CreditLossAttribute"/>.</summary>
+    public bool IsCreditLoss { get; } = PropertyChain[^1].IsDefined(typeof(CreditLossAttribute));
+
+    /// <summary>True if the port has a <see cref="MarketConditionAttribute"/>.</summary>
+    public bool IsMarketCondition => Property.IsDefined(typeof(MarketConditionAttribute));
+
+    /// <summary>The buffer whose exhaustion bounds the port, or null.</summary>
+    public PaidFromAttribute? PaidFrom => Property.GetCustomAttribute<PaidFromAttribute>();
+
+    /// <summary>The peak of a loss that can shrink, or null for any other port.</summary>
+    public PortPeak? Peak
+    {
+        get
+        {
+            if (Property.GetCustomAttribute<PeakAttribute>() is not { } peak)
+            {
+                return null;
+            }
+
+            var suffix = Key is null ? "" : $".{Key}";
+            var port = peak.Port is null ? Name : GetSiblingName(PropertyChain, peak.Port) + suffix;
+            return new PortPeak(port, peak.IsLowest ? Aggregation.Min : Aggregation.Max);
+        }
+    }
+
     /// <summary>
     /// True if the state can be redrawn when a path is cloned. See <see cref="MemorylessAttribute"/>.
     /// </summary>
