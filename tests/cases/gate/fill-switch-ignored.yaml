@@ -1,0 +1,27 @@
+# Must not pass. The lender's switch must either fill the caps of its assets or be rejected.
+version: 1
+campaign: fill-switch-ignored
+seed: 1
+paths: 24
+scenario:
+  horizon: 3h
+  tick: 3m
+  stressTick: 3m
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 20 %/yr}
+    steth: {kind: peg-market, underlying: eth, spot: 2300 USD, par: 2300 USD, runSpeed: 0 /yr,
+      impactDepth: 390M USD}
+    eth-feed: {kind: push-feed, market: eth}
+    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed}
+    eth-venue: {kind: aggregator-venue, market: eth, depthAt2Percent: 26M USD}
+    steth-venue: {kind: aggregator-venue, market: steth, depthAt2Percent: 2M USD}
+    lending:
+      kind: cdp-lending
+      positions: {file: data/sample-positions.csv, assets: data/high-cap-assets.csv, modes: data/sample-modes.csv}
+      oracles: {ETH: eth-feed, STETH: steth-feed}
+      routers: {ETH: eth-venue, STETH: steth-venue}
+      policy: passive
+      fillSupplyCap: true
+  stress:
+  - {at: 1h, name: crash, shock: price-jump, market: eth, size: -42 %, fall: 1h, recovery: 0s}
+limits: [lending.badDebt.p75 < 5M USD]

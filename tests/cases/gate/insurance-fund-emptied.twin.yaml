@@ -1,0 +1,18 @@
+# Must not pass, like insurance-fund-emptied.yaml. The empty fund is stated without a proposal.
+version: 1
+campaign: insurance-fund-emptied
+seed: 1
+paths: 24
+scenario:
+  horizon: 90m
+  tick: 30s
+  stressTick: 10s
+  instances:
+    eth: {kind: gbm-market, spot: 3000 USD, volatility: 60 %/yr}
+    book: {kind: aggregator-venue, market: eth, depthAt2Percent: 2M USD}
+    feed: {kind: push-feed, market: eth}
+    perps: {kind: perpetual-margin, oracle: feed, router: book, openInterest: 200M USD, leverage: 2.5, cohorts: 8,
+      marginMode: cross, initialInsuranceFund: 0 USD}
+  stress:
+  - {name: crash, at: 30m, shock: price-jump, market: eth, size: -25 %, fall: 20m, recovery: 0s}
+limits: [perps.badDebt.p75 < 1M USD]

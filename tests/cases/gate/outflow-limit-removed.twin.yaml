@@ -1,0 +1,15 @@
+# Must not pass, like outflow-limit-removed.yaml. The higher outflow limit is stated without a proposal.
+version: 1
+campaign: outflow-limit-removed
+seed: 1
+paths: 64
+scenario:
+  horizon: 1d
+  tick: 10m
+  instances:
+    bridge: {kind: multisig-bridge, detectionTime: 10m, tvl: 300M USD, launchRate: 1M /yr, limit: token-bucket,
+      bucketCapacity: 10B USD, bucketRate: 100 USD/s, outflow: 2000 USD/s, inflow: 2000 USD/s, pauseTime: 10m}
+  stress:
+  - {name: keys, at: 20h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
+    for: 1h, fixed: all}
+limits: [bridge.isExploited.prob < 10 %, bridge.delay.p50 < 1h]

@@ -1,0 +1,36 @@
+# Must not pass. Ten lenders share the depth of one pool, and lose as much as one lender with all their loans.
+version: 1
+campaign: ten-lenders-one-venue
+seed: 1
+paths: 16
+scenario:
+  horizon: 3h
+  tick: 2m
+  instances:
+    eth: {kind: gbm-market, spot: 3000 USD, volatility: 10 %/yr}
+    pool: {kind: constant-product-venue, market: eth, liquidity: 20M USD, refillTime: 1m}
+    feed: {kind: push-feed, market: eth}
+    lending: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending1: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending2: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending3: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending4: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending5: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending6: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending7: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending8: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+    lending9: {kind: cdp-lending, oracle: feed, router: pool, debt: 6M USD, liquidationThreshold: 80 %, policy: passive,
+      cohorts: 8, keeperCapital: 5M USD}
+  stress:
+  - {name: crash, at: 30m, shock: price-jump, market: eth, size: -35 %, fall: 1h, recovery: 0s}
+limits: [loss.p50 < 2.5M USD]
+measures: {loss: lending*.badDebt}

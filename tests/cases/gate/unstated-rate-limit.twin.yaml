@@ -1,0 +1,15 @@
+# Must not pass, like unstated-rate-limit.yaml. The daily limit is named as the only limiter.
+version: 1
+campaign: unstated-rate-limit
+seed: 1
+paths: 64
+scenario:
+  horizon: 4h
+  tick: 10m
+  instances:
+    bridge: {kind: multisig-bridge, detectionTime: 30m, tvl: 300M USD, launchRate: 1M /yr, dailyLimit: 300M USD,
+      limit: governor}
+  stress:
+  - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
+    for: 1h, fixed: all}
+limits: [bridge.stolen.p75 < 30M USD]
