@@ -32,39 +32,42 @@ scenario:
     constant2: {kind: constant-product-venue, market: merton, chain: chain}
     router6: {kind: optimal-router, venues: [constant, constant2, weighted, concentrated, book, hybrid]}
     users: {kind: order-flow, market: merton, router: router6}
-    perpetual: {kind: perpetual-margin, chain: chain, oracle: feed, router: hybrid}
+    perpetual: {kind: perpetual-margin, chain: chain, oracle: feed, router: hybrid, initialInsuranceFund: 5M USD}
     mover: {kind: liquidity-rebalancer, venues: [constant, constant2]}
     twap: {kind: twap-oracle, venue: constant}
     ema: {kind: ema-oracle, venue: constant}
     feed: {kind: push-feed, market: merton, chain: chain}
     asserted: {kind: optimistic-oracle, market: merton, chain: chain, lenders: aave}
     both: {kind: composite-oracle, sources: [feed, twap]}
-    aave: {kind: cdp-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
-    comet: {kind: compound-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
-    maker: {kind: maker-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
+    aave: {kind: cdp-lending, oracle: both, router: router2, chain: chain, cohorts: 64, initialInsuranceFund: 1M USD}
+    comet: {kind: compound-lending, oracle: both, router: router2, chain: chain, cohorts: 64,
+            initialInsuranceFund: 1M USD}
+    maker: {kind: maker-lending, oracle: both, router: router2, chain: chain, cohorts: 64,
+            initialInsuranceFund: 500k USD, mintCapacity: 300M USD}
     liquity: {kind: liquity-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
     deposits: {kind: exchange-deposits, chain: miners}
-    council: {kind: security-council}
+    council: {kind: security-council, upgradeDelay: 3d}
     prover: {kind: prover-fleet, chain: chain}
-    optimistic: {kind: optimistic-rollup, chain: chain, prover: prover, council: council}
-    validity: {kind: validity-rollup, chain: chain, prover: prover, council: council}
+    optimistic: {kind: optimistic-rollup, chain: chain, prover: prover, council: council, airgap: 3.5d}
+    validity: {kind: validity-rollup, chain: chain, prover: prover, council: council, executionDelay: 21h}
     stakers: {kind: validator-stake, market: merton, restaking: services}
     services: {kind: restaking-network, stake: stakers}
-    dao: {kind: token-governance}
-    treasury: {kind: council-treasury, market: merton}
+    dao: {kind: token-governance, timelock: 2d, guardians: 8, votingDelay: 43.8h}
+    treasury: {kind: council-treasury, market: merton, limit: both}
     guard: {kind: pause-guard, market: merton, governance: dao, targets: aave}
     steward: {kind: risk-steward, venue: constant, lenders: aave}
     watch: {kind: outflow-guard, watched: treasury, targets: treasury}
-    signers: {kind: multisig-bridge, chain: chain, host: region}
-    messages: {kind: optimistic-bridge, chain: chain}
-    client: {kind: light-client-bridge, chain: chain, stake: stakers, prover: prover, council: council}
+    signers: {kind: multisig-bridge, chain: chain, host: region, limit: both}
+    messages: {kind: optimistic-bridge, chain: chain, limit: both}
+    client: {kind: light-client-bridge, chain: chain, stake: stakers, prover: prover, council: council, limit: both}
     region: {kind: shared-host}
-    fund: {kind: insurance-fund, covered: [signers, aave], market: merton}
+    fund: {kind: insurance-fund, covered: [signers, aave], market: merton, capital: 20M USD}
     providers: {kind: liquidity-network-bridge, chain: chain}
     custodian: {kind: custodian, market: merton}
     surface: {kind: volatility-surface, market: merton}
-    options: {kind: portfolio-margin, chain: chain, oracle: feed, surface: surface, router: constant}
-    pool: {kind: pool-perpetuals, chain: chain, oracle: feed, market: merton}
+    options: {kind: portfolio-margin, chain: chain, oracle: feed, surface: surface, router: constant,
+              initialInsuranceFund: 5M USD}
+    pool: {kind: pool-perpetuals, chain: chain, oracle: feed, market: merton, openInterestCap: 30M USD}
     vault: {kind: option-vault, oracle: feed, surface: surface}
     hedger: {kind: delta-hedger, book: vault, chain: chain, router: constant}
     makers: {kind: option-market-maker, market: merton, surface: surface}

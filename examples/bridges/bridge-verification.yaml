@@ -16,7 +16,7 @@ scenario:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators, accidentRate: 0.3 /yr}
     validators: {kind: validator-stake, market: eth, attackRate: 0.2 /yr}
-    council: {kind: security-council}
+    council: {kind: security-council, upgradeDelay: 3d}
     prover: {kind: prover-fleet, chain: ethereum, provers: 20}
     multisig: {kind: multisig-bridge, chain: ethereum, market: eth, limit: none, signers: 19, threshold: 13}
     optimistic: {kind: optimistic-bridge, chain: ethereum, market: eth, limit: none, window: 12h}
@@ -30,7 +30,8 @@ scenario:
     wrapped: {kind: peg-market, underlying: eth, bridge: multisig, par: 2500 USD, spot: 2500 USD, supply: 120k token}
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 80M USD}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 80M USD,
+             initialInsuranceFund: 1M USD}
   stress:
     - {name: thieves, at: 10d, attack: bridge-key-compromise, target: multisig, addedBreachRate: 4 /yr, for: 40d, budget: 2M USD}
     - {name: censors, at: 10d, attack: challenge-censorship, target: optimistic, budget: 20M USD, claim: 300M USD}

@@ -24,7 +24,8 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
     # A question about the long run: borrowers keep their health factors under every threshold.
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, borrowersAdapt: true}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, borrowersAdapt: true,
+             initialInsuranceFund: 1M USD}
   correlations:
     - {between: [btc, own-token], correlation: 0.6}
   stress:

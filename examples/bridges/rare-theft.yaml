@@ -21,6 +21,7 @@ scenario:
       commonCause: 0 /yr
       availability: 90 %
       outageTime: 1d
+      limit: both
 sweep:
   bridge.threshold: [8, 9, 10, 11, 12]
 current: {bridge.threshold: 8}

@@ -23,7 +23,8 @@ scenario:
     both-proofs: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, window: 7d, airgap: 0s}
     pool: {kind: constant-product-venue, chain: vaults.chain, market: eth, liquidity: 50M USD}
     twap: {kind: twap-oracle, venue: pool}
-    vaults: {kind: cdp-lending, chain: fraud-proofs, oracle: twap, router: pool, debt: 50M USD}
+    vaults: {kind: cdp-lending, chain: fraud-proofs, oracle: twap, router: pool, debt: 50M USD,
+             initialInsuranceFund: 1M USD}
   stress:
     - {name: key-thieves, at: 1d, attack: bridge-key-compromise, target: council, for: 29d}
 measures:

@@ -17,7 +17,7 @@ scenario:
            arbitrageTiming: next-tick}
     twap: {kind: twap-oracle, chain: shards, venue: pool, window: 10m}
     vaults: {kind: cdp-lending, chain: shards, oracle: twap, router: pool, debt: 80M USD, positionSize: 10k USD,
-             cohorts: 32, policy: passive}
+             cohorts: 32, policy: passive, initialInsuranceFund: 1M USD}
   stress:
     - {at: 2h, shock: price-jump, market: eth, size: -30 %, fall: 3h, recovery: 24h}
     - {name: rush, at: 2h, shock: hot-app, chain: shards, multiple: 25, for: 5h}

@@ -16,7 +16,7 @@ scenario:
     east: {kind: shared-host}
     west: {kind: shared-host}
     north: {kind: shared-host}
-    rollup: {kind: optimistic-rollup, chain: ethereum, host: east}
+    rollup: {kind: optimistic-rollup, chain: ethereum, host: east, airgap: 3.5d}
     pool: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 80M USD}
     feed: {kind: push-feed, chain: rollup, market: eth, host: east}
     second-feed: {kind: push-feed, chain: rollup, market: eth, host: east}
@@ -24,7 +24,7 @@ scenario:
     two-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed], rule: liquity}
     three-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed, third-feed],
                   rule: median}
-    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD}
+    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD, initialInsuranceFund: 1M USD}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, host: east, secondHost: east, tvl: 100M USD,
              limit: token-bucket, bucketCapacity: 20M USD}
   stress:

@@ -16,7 +16,7 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
-    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 800M USD}
+    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 800M USD, airgap: 3.5d}
     validators: {kind: validator-stake, market: eth, rollup: rollup, restaking: services, securedValue: 700M USD,
                  slashedShare: 100 %, exitLimit: 0.1 /d}
     services: {kind: restaking-network, stake: validators, value: 300M USD, restakedShare: 5 %}

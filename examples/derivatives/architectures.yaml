@@ -13,13 +13,13 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 3000 USD, volatility: 90 %/yr}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum}
+    rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     own-chain: {kind: proof-of-stake-chain, market: eth, slot: 1s, gasLimit: 3M gas}
     contracts: {kind: constant-product-venue, chain: perps.chain, market: eth, liquidity: 600M USD, fee: 5 bps}
     feed: {kind: push-feed, chain: perps.chain, market: eth}
     # A question about the long run: traders open their positions under each initial margin.
     perps: {kind: perpetual-margin, chain: ethereum, oracle: feed, router: contracts, openInterest: 200M USD,
-            marginMode: cross, leverage: 6, tradersAdapt: true}
+            marginMode: cross, leverage: 6, tradersAdapt: true, initialInsuranceFund: 5M USD}
   stress:
     - {name: fall, at: 2h, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 1d}
     - {at: 2h, shock: liquidity-flight, venue: contracts, fraction: 70 %, halfLife: 10m, for: 2h, recovery: 6h}

@@ -13,7 +13,7 @@ scenario:
   instances:
     eth: {kind: heston-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum}
+    rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     # One pool represents all venues that trade ether. A trade of 50M USD moves its price by 1 %.
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}

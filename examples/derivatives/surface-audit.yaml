@@ -12,7 +12,7 @@ scenario:
   instances:
     eth: {kind: bates-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum}
+    rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     # There is no volatility risk premium, so the arbitrageur's profit comes from pricing errors alone.
     # The skew and decay match this price process. Their defaults are fitted to real quotes, and would misprice it.
     quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %, skew: -0.37, decay: 0.09}

@@ -21,9 +21,11 @@ scenario:
     pool: {kind: constant-product-venue, chain: chain, market: luna, liquidity: 500M USD, fee: 25 bps}
     feed: {kind: push-feed, chain: chain, market: luna, minAnswer: 0.107 USD/token}
     vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %,
-             liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0}
-    dao: {kind: token-governance, votingDelay: 1h, meanVotingTime: 1d, detectionTime: 12h, noticeStages: 3, treasury: 24M USD}
-    council: {kind: security-council, signers: 8, threshold: 4, reactionTime: 5h}
+             liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0,
+             initialInsuranceFund: 1M USD}
+    dao: {kind: token-governance, votingDelay: 1h, meanVotingTime: 1d, detectionTime: 12h, noticeStages: 3, treasury: 24M USD,
+          guardians: 8}
+    council: {kind: security-council, signers: 8, threshold: 4, reactionTime: 5h, upgradeDelay: 3d}
     guard: {kind: pause-guard, oracle: feed, governance: dao, fall: 100 %, reaction: 1h, hold: 30d, targets: vaults}
   stress:
     - {name: buyer, at: 1d, attack: vote-buying, governance: dao, market: gov, venue: exchange, budget: 60M USD}

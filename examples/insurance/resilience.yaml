@@ -14,10 +14,11 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum}
+    rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     pool: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 60M USD}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 60M USD, cohorts: 8}
+    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 60M USD, cohorts: 8,
+             initialInsuranceFund: 1M USD}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, tvl: 200M USD, signers: 9, threshold: 5,
              largestOrganisation: 4, limit: token-bucket, bucketRate: 200 USD/s, detectionTime: 6h, pauseTime: 12h}
     fund: {kind: insurance-fund, covered: [bridge, vaults], claimRate: 0.5 /yr, meanClaim: 10M USD}

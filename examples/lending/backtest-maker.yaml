@@ -25,6 +25,8 @@ scenario:
       kind: maker-lending
       oracle: osm
       router: venues
+      initialInsuranceFund: 500k USD
+      mintCapacity: 300M USD
 
       # The rules of ETH-B. Five days of fees add about 0.1 % to a debt, and are left out.
       liquidationRatio: 1.3

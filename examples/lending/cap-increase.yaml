@@ -15,7 +15,7 @@ scenario:
             impactDepth: 390M USD}  # 170k tokens, as on Curve in 2022
     ethereum: {kind: proof-of-stake-chain, market: eth}
     eth-feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
-    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed}
+    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed, maxRateGrowth: 9.68 %/yr}
     eth-venue: {kind: aggregator-venue, chain: ethereum, market: eth, depthAt2Percent: 26M USD}
     steth-venue: {kind: aggregator-venue, chain: ethereum, market: steth, depthAt2Percent: 5M USD}
     lending:
@@ -25,6 +25,7 @@ scenario:
       oracles: {ETH: eth-feed, STETH: steth-feed}
       routers: {ETH: eth-venue, STETH: steth-venue}
       policy: passive
+      initialInsuranceFund: 1M USD
   stress:
     - {at: 6h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 12h, recovery: 0s}
     - {at: 6h, shock: liquidity-flight, venue: steth-venue, fraction: 50 %, halfLife: 2h}

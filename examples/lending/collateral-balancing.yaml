@@ -22,7 +22,8 @@ scenario:
     # A question about the long run: borrowers keep their health factors under every ratio.
     vaults: {kind: maker-lending, chain: ethereum, oracle: feed, router: pool, debt: 100M USD, positionSize: 30k USD,
              cohorts: 32, ratioDecay: 0.4, responsiveShare: 70 %, borrowerCash: 60 %, reactionDelay: 30m,
-             keeperCapital: 20M USD, hole: 1000M USD, staticBid: 3.1, policy: passive, borrowersAdapt: true}
+             keeperCapital: 20M USD, hole: 1000M USD, staticBid: 3.1, policy: passive, borrowersAdapt: true,
+             initialInsuranceFund: 500k USD, mintCapacity: 300M USD}
   stress:
     - {at: 4h, shock: price-path, market: eth, shape: black-thursday-2020}
     - {name: rush, at: 4h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 48h}

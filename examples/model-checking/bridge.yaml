@@ -50,5 +50,5 @@ replay:
       instances:
         eth: {kind: gbm-market}
         ethereum: {kind: proof-of-stake-chain, market: eth}
-        rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 1000M USD, window: 5d, watchers: 3}
+        rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 1000M USD, window: 5d, watchers: 3, airgap: 3.5d}
     limits: [rollup.stolen.p90 < 1M USD]

@@ -60,5 +60,6 @@ replay:
         token: {kind: gbm-market, spot: 48 USD, volatility: 80 %/yr}
         chain: {kind: proof-of-stake-chain}
         exchange: {kind: constant-product-venue, chain: chain, market: token, liquidity: 60M USD, liquiditySpeed: 0 /yr}
-        dao: {kind: token-governance, votingDelay: 0s, votingPeriod: 1h, timelock: 0s, meanVotingTime: 1d, treasury: 24M USD}
+        dao: {kind: token-governance, votingDelay: 0s, votingPeriod: 1h, timelock: 0s, meanVotingTime: 1d, treasury: 24M USD,
+              guardians: 8}
     limits: [dao.stolen.p90 < 1M USD]

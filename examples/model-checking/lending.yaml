@@ -41,5 +41,6 @@ replay:
         ethereum: {kind: proof-of-stake-chain, market: eth}
         pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 100M USD}
         feed: {kind: push-feed, chain: ethereum, market: eth, deviation: 10 %}
-        vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 50M USD, liquidationThreshold: 75 %}
+        vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 50M USD, liquidationThreshold: 75 %,
+                 initialInsuranceFund: 1M USD}
     limits: [vaults.badDebt.p90 < 1M USD]

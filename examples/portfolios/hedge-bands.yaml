@@ -13,7 +13,7 @@ scenario:
   instances:
     eth: {kind: heston-market, spot: 2900 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum}
+    rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     mainnet: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 1B USD, fee: 5 bps,
               liquiditySpeed: 0 /yr}
     layer2: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 100M USD, fee: 30 bps,

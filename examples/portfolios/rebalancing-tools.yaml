@@ -12,7 +12,7 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum}
+    rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     mainnet: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 1B USD, fee: 5 bps,
               liquiditySpeed: 0 /yr,
              arbitrageTiming: next-tick}

@@ -11,7 +11,11 @@ scenario:
   horizon: 3h
   tick: 30s
   instances:
-    underlying: {kind: merton-jump-market, spot: 3000 USD, volatility: 90 %/yr}
+    underlying:
+      kind: merton-jump-market
+      spot: 3000 USD
+      volatility: 90 %/yr
+      assetClass: major               # REPLACE: major is for ETH and BTC; use long-tail for other volatile tokens
     book:
       kind: aggregator-venue
       market: underlying

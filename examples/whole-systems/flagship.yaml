@@ -24,12 +24,12 @@ scenario:
     # Each chain has four venues and two lenders, which share a router. One lender values the token at its exchange
     # rate to ETH and so ignores a depeg. The other follows the market price and liquidates.
     eth-feed: {kind: push-feed, market: eth}
-    rate: {kind: exchange-rate-oracle, market: token, underlying: eth-feed}
+    rate: {kind: exchange-rate-oracle, market: token, underlying: eth-feed, maxRateGrowth: 9.68 %/yr}
     feed: {kind: push-feed, market: token}
     pool-*: {kind: constant-product-venue, market: token, refillTime: 5m}
     router-*: {kind: optimal-router, market: token}
     lend-*: {kind: cdp-lending, borrowed: eth, initialUtilisation: 40 %, supplyCap: 35M USD, cohorts: 8,
-             ratioDecay: 2, ratioHigh: 3, depositRunSpeed: 1000 /yr}
+             ratioDecay: 2, ratioHigh: 3, depositRunSpeed: 1000 /yr, initialInsuranceFund: 1M USD}
     lend-*-rate: {oracle: rate, liquidationThreshold: 93 %, liquidationBonus: 2 %}
     lend-*-feed: {oracle: feed, liquidationThreshold: 80 %, liquidationBonus: 7 %}
 

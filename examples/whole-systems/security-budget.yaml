@@ -14,14 +14,16 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 2700 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 500M USD, fraudRate: 0.03 /yr, availability: 75 %}
+    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 500M USD, fraudRate: 0.03 /yr, availability: 75 %,
+             airgap: 3.5d}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, tvl: 200M USD, signers: 9, threshold: 6,
              largestOrganisation: 3, limit: governor, keyCompromise: 0.1 /yr, detectionTime: 6h, outflow: 60 USD/s,
              inflow: 60 USD/s}
     wrapped: {kind: peg-market, underlying: eth, bridge: bridge, par: 2700 USD, spot: 2700 USD, supply: 74k token}
     pool: {kind: constant-product-venue, chain: rollup, market: wrapped, liquidity: 200M USD, liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: wrapped}
-    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 40M USD, cohorts: 16}
+    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 40M USD, cohorts: 16,
+             initialInsuranceFund: 1M USD}
   stress:
     - {name: fall, at: 30d, shock: price-jump, market: eth, size: -35 %, fall: 2d, recovery: 30d}
     - {at: 30d, shock: liquidity-flight, venue: pool, fraction: 60 %, for: 3d}

@@ -34,6 +34,25 @@ internal static class ParameterWarnings
             }
 
             ReportOverridden(instance, groups, chosen, map, problems);
+            RejectInactive(instance, extremes, chosen, map, problems);
+        }
+    }
+
+    /// <summary>Rejects the first chosen parameter whose mechanism is off throughout the campaign.</summary>
+    private static void RejectInactive(
+        InstanceSpec instance, List<double[]> extremes, HashSet<string> chosen, SpecMap map, DiagnosticBag problems)
+    {
+        bool IsAlwaysInactive(string parameter) =>
+            extremes.TrueForAll(values => instance.Kind.GetInactive(values).Any(entry => entry.Parameter == parameter));
+
+        foreach (var (parameter, remedy) in instance.Kind.GetInactive(extremes[0]))
+        {
+            if (chosen.Contains(parameter) && IsAlwaysInactive(parameter))
+            {
+                problems.Add(Locate(map, parameter), "NO_EFFECT", $"{instance.Name}.{parameter} has no effect, "
+                    + $"because its mechanism is off in every configuration; {remedy}, or remove {parameter}");
+                return;
+            }
         }
     }
 

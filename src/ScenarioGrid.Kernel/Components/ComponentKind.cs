@@ -133,6 +133,10 @@ public sealed class ComponentKind
     public IEnumerable<(string Parameter, string Reason)> GetOverridden(double[] values) =>
         Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetOverridden());
 
+    /// <summary>Returns the parameters of mechanisms that are off, each with the way to turn it on.</summary>
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive(double[] values) =>
+        Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetInactive());
+
     /// <summary>
     /// Returns a copy of the kind for one instance. Its components receive the data, and its parameters are adapted to
     /// the data as described by <see cref="IDataDependentParameters"/>.

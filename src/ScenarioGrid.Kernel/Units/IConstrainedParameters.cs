@@ -25,4 +25,10 @@ public interface IConstrainedParameters
     /// campaign must not set them to these values. The reason ends the sentence "NAME has no effect here, because ...".
     /// </summary>
     IEnumerable<(string Parameter, string Reason)> GetOverridden() => [];
+
+    /// <summary>
+    /// Returns the parameters of mechanisms that are off, such as the size of a limiter. A campaign may set them only
+    /// if one of its configurations or stress cases turns the mechanism on. The remedy states how, as in "set limit".
+    /// </summary>
+    IEnumerable<(string Parameter, string Remedy)> GetInactive() => [];
 }

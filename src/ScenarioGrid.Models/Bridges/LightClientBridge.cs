@@ -48,7 +48,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         public EscrowParameters Escrow { get; init; } = new();
 
         /// <summary>Forged proofs, and the delay during which they can be frozen.</summary>
-        public ForgeryParameters Forgeries { get; init; } = new() { ExecutionDelay = new(0) };
+        public ForgeryParameters Forgeries { get; init; } = new();
 
         /// <summary>Time between headers (assumed, not calibrated).</summary>
         [Bounds(1, 604_800)] public Quantity<Second> HeaderInterval { get; init; } = new(1200);

@@ -55,7 +55,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Initial capital. With 0 there is no cover.</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> Capital { get; init; } = new(20e6);
+        [Bounds(0, 1e12)] public Quantity<Usd> Capital { get; init; } = new(0);
 
         /// <summary>Maximum total payout per protocol.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Limit { get; init; } = new(1e12);

@@ -52,7 +52,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         public KeyParameters Keys { get; init; } = new() { Signers = new(12), Threshold = new(9) };
 
         /// <summary>Delay until an upgrade takes effect. With 0, upgrades are immediate.</summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> UpgradeDelay { get; init; } = new(259_200);
+        [Bounds(0, 31_536_000)] public Quantity<Second> UpgradeDelay { get; init; } = new(0);
 
         /// <summary>Mean time to detect an incident and freeze the contracts (ZKsync: 5 h on a holiday).</summary>
         [Sourced("ZKsync", IsEstimate = true)]

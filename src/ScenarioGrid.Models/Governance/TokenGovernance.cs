@@ -76,16 +76,14 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         /// Time from a proposal until the snapshot of voting power (Compound: 44 h). With 0, flash-loaned tokens can
         /// vote.
         /// </summary>
-        [Sourced("Compound")]
-        [Bounds(0, 31_536_000)] public Quantity<Second> VotingDelay { get; init; } = new(157_680);
+        [Bounds(0, 31_536_000)] public Quantity<Second> VotingDelay { get; init; } = new(0);
 
         /// <summary>Duration of the vote (Compound: 66 h).</summary>
         [Sourced("Compound")]
         [Bounds(0, 31_536_000)] public Quantity<Second> VotingPeriod { get; init; } = new(236_520);
 
         /// <summary>Time from the end of a vote until execution (Compound: 2 days).</summary>
-        [Sourced("Compound")]
-        [Bounds(0, 31_536_000)] public Quantity<Second> Timelock { get; init; } = new(172_800);
+        [Bounds(0, 31_536_000)] public Quantity<Second> Timelock { get; init; } = new(0);
 
         /// <summary>Minimum number of votes in favour of a proposal (Compound: 400,000).</summary>
         [Sourced("Compound")]
@@ -127,8 +125,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> ExitLimit { get; init; } = new(0);
 
         /// <summary>Number of guardians who can veto (Compound: 8). With 0, there is no veto.</summary>
-        [Sourced("Compound")]
-        [Bounds(0, 64, IsInteger = true)] public Quantity<Count> Guardians { get; init; } = new(8);
+        [Bounds(0, 64, IsInteger = true)] public Quantity<Count> Guardians { get; init; } = new(0);
 
         /// <summary>Number of guardians needed for a veto (Compound: 4).</summary>
         [Sourced("Compound")]

@@ -157,7 +157,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         /// </summary>
         public Loans.Parameters Loans { get; init; } = new()
         {
-            LoanPool = new() { InitialInsuranceFund = new(0), InitialUtilisation = new(0.05) }, ExternalRate = new(0),
+            LoanPool = new() { InitialUtilisation = new(0.05) }, ExternalRate = new(0),
         };
 
         internal LoanRules Rules => new(1 / MinimumRatio, 1 / MinimumRatio, MinimumRatio - 1, RateCurve.Flat(0))

@@ -96,10 +96,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         {
             Borrowers = new() { RatioHigh = new(8) },
             Liquidators = new() { GasPolicy = KeeperGasPolicy.Static },
-            LoanPool = new()
-            {
-                InitialInsuranceFund = new(500_000), InitialUtilisation = new(0.8), MintCapacity = new(300e6),
-            },
+            LoanPool = new() { InitialUtilisation = new(0.8) },
         };
 
         internal LoanRules Rules => new(

@@ -192,8 +192,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         [Sourced("dYdX")]
         [Bounds(0.05, 10)] public Quantity<Number> FillSpread { get; init; } = new(1.5);
 
-        /// <summary>Initial balance of the insurance fund (assumed: 1 % of the open interest).</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(5e6);
+        /// <summary>Initial balance of the insurance fund.</summary>
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(0);
 
         /// <summary>The vault that takes over positions which the venue cannot absorb.</summary>
         public BackstopVaultParameters Backstop { get; init; } = new();

@@ -93,9 +93,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
         /// <summary>
         /// Maximum open interest on each side. Positions count at their entry value, as in GMX v2, so a change in the
-        /// oracle price does not use up the cap.
+        /// oracle price does not use up the cap. With none, only reserveFactor limits the positions.
         /// </summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> OpenInterestCap { get; init; } = new(30e6);
+        [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> OpenInterestCap { get; init; } = new(Quantity.None);
 
         /// <summary>Maximum value of each side as a share of the pool.</summary>
         [Bounds(0, 5)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.95);
@@ -382,11 +382,13 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     private Vec TotalSize(int i, int side) => Size[side, i] + PoolPositions.HeldSize[side, i];
 
-    private Vec MaxOpenInterest(int i) => Vec.Min(p.OpenInterestCap * CapMultiple[i], p.ReserveFactor * Pool[i]);
+    private Vec GetCap(int i) => p.OpenInterestCap.IsNone ? Quantity.None : p.OpenInterestCap * CapMultiple[i];
+
+    private Vec MaxOpenInterest(int i) => Vec.Min(GetCap(i), p.ReserveFactor * Pool[i]);
 
     private Vec RemainingCapacity(int i, int side)
     {
-        var underCap = p.OpenInterestCap * CapMultiple[i] - Entry[side, i] - PoolPositions.HeldEntry[side, i];
+        var underCap = GetCap(i) - Entry[side, i] - PoolPositions.HeldEntry[side, i];
         var underReserve = p.ReserveFactor * Pool[i] - TotalSize(i, side) * OraclePrice[i];
         return Vec.Max(Vec.Min(underCap, underReserve), 0);
     }

@@ -50,7 +50,7 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
     private double _growth;
     private double _capGrowth;
 
-    public sealed record Parameters
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Rate limit of the price, and the distance from the market at which it counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
@@ -69,11 +69,10 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
         [Bounds(-1, 1)] public Quantity<PerYear> RateGrowth { get; init; } = new(0);
 
         /// <summary>
-        /// Largest growth of the exchange rate since the snapshot, without compounding. The default is Aave's value for
-        /// wstETH in 2024. Use none for no cap.
+        /// Largest growth of the exchange rate since the snapshot, without compounding. Aave used 9.68 %/yr for wstETH
+        /// in 2024. With none, there is no cap.
         /// </summary>
-        [Sourced("Aave")]
-        [Bounds(0, 100, AllowsNone = true)] public Quantity<PerYear> MaxRateGrowth { get; init; } = new(0.0968);
+        [Bounds(0, 100, AllowsNone = true)] public Quantity<PerYear> MaxRateGrowth { get; init; } = new(Quantity.None);
 
         /// <summary>
         /// Age of the cap's snapshot at the start. The default is the minimum that Aave requires for wstETH.
@@ -84,6 +83,14 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
         /// <summary>Exchange rate in the cap's snapshot. Use none for the true rate at that time.</summary>
         [Bounds(1e-9, 1e9, AllowsNone = true)]
         public Quantity<Number> SnapshotRate { get; init; } = new(Quantity.None);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Remedy)> GetInactive() => MaxRateGrowth.IsNone
+            ? [("snapshotAge", "set maxRateGrowth"), ("snapshotRate", "set maxRateGrowth")]
+            : [];
     }
 
     /// <summary>Published price and its status.</summary>

@@ -14,7 +14,7 @@ scenario:
     rseth: {kind: peg-market, underlying: eth, spot: 2472 USD, par: 2472 USD, runSpeed: 0 /yr}
     eth-feed: {kind: push-feed, market: eth}
     link-feed: {kind: push-feed, market: link}
-    rate: {kind: exchange-rate-oracle, market: rseth, underlying: eth-feed}
+    rate: {kind: exchange-rate-oracle, market: rseth, underlying: eth-feed, maxRateGrowth: 9.68 %/yr}
     eth-venue: {kind: aggregator-venue, market: eth, depthAt2Percent: 28M USD}
     link-venue: {kind: aggregator-venue, market: link, depthAt2Percent: 2M USD}
     rseth-venue: {kind: aggregator-venue, market: rseth, depthAt2Percent: 12M USD, depthScale: 0.5}

@@ -12,7 +12,7 @@ scenario:
     eth: {kind: gbm-market, spot: 2309 USD, volatility: 60 %/yr}
     rseth: {kind: peg-market, underlying: eth, spot: 2472 USD, par: 2472 USD, runSpeed: 0 /yr}
     eth-feed: {kind: push-feed, market: eth}
-    rate: {kind: exchange-rate-oracle, market: rseth, underlying: eth-feed}
+    rate: {kind: exchange-rate-oracle, market: rseth, underlying: eth-feed, maxRateGrowth: 9.68 %/yr}
     eth-venue: {kind: aggregator-venue, market: eth, depthAt2Percent: 28M USD}
     rseth-venue: {kind: aggregator-venue, market: rseth, depthAt2Percent: 12M USD}
     lending:

@@ -11,7 +11,7 @@ scenario:
     chain: {kind: proof-of-stake-chain, market: eth}
 
     steth: {kind: peg-market, underlying: eth, spot: 1941.42 USD, par: 1941.42 USD, runSpeed: 0 /yr}
-    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed}
+    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed, maxRateGrowth: 9.68 %/yr}
     steth-venue: {kind: aggregator-venue, chain: chain, market: steth, depthAt2Percent: 4.8M USD}
     eth: {kind: merton-jump-market, spot: 1719.9 USD, volatility: 80 %/yr}
     eth-feed: {kind: push-feed, chain: chain, market: eth, heartbeat: 1h, deviation: 0.5 %}

@@ -29,7 +29,8 @@ internal static class ReferenceSimulation
             pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 60M USD}
             router: {kind: optimal-router, chain: chain, venues: [pool]}
             twap: {kind: twap-oracle, chain: chain, venue: pool, window: 30m}
-            lending: {kind: cdp-lending, chain: chain, oracle: twap, router: router, debt: 100M USD}
+            lending: {kind: cdp-lending, chain: chain, oracle: twap, router: router, debt: 100M USD,
+                      initialInsuranceFund: 1M USD}
           stress:
             - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 30m}
         objectives:

@@ -30,8 +30,8 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
 
     public sealed record Parameters : PartParameters
     {
-        /// <summary>Initial balance of the insurance fund (assumed).</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(1e6);
+        /// <summary>Initial balance of the insurance fund.</summary>
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(0);
 
         /// <summary>
         /// Bad debt that was realised before the start and is not covered yet, such as Aave's deficits. It counts in

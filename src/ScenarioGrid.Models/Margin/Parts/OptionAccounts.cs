@@ -18,7 +18,7 @@ public enum ShortfallRule
 public sealed record OptionAccountParameters : PartParameters
 {
     /// <summary>Initial value of the insurance fund.</summary>
-    [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(5e6);
+    [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(0);
 
     /// <summary>
     /// Share of traders' collateral and of the insurance fund that is held in the underlying token and moves with its

@@ -19,10 +19,10 @@ public enum Limiter
 }
 
 /// <summary>Parameters of <see cref="OutflowLimit"/>.</summary>
-public sealed record OutflowLimitParameters : PartParameters
+public sealed record OutflowLimitParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Type of rate limit on outgoing value.</summary>
-    public Limiter Limit { get; init; } = Limiter.Both;
+    public Limiter Limit { get; init; } = Limiter.None;
 
     /// <summary>Capacity of the token bucket (unverified).</summary>
     [Bounds(0, 1e12)] public Quantity<Usd> BucketCapacity { get; init; } = new(5_000_000);
@@ -33,6 +33,29 @@ public sealed record OutflowLimitParameters : PartParameters
     /// <summary>Maximum value that the governor releases in 24 hours: 10M USD for Ethereum at Wormhole.</summary>
     [Sourced("Wormhole")]
     [Bounds(0, 1e12)] public Quantity<Usd> DailyLimit { get; init; } = new(10_000_000);
+
+    internal bool HasBucket => Limit is Limiter.TokenBucket or Limiter.Both;
+
+    internal bool HasGovernor => Limit is Limiter.Governor or Limiter.Both;
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive()
+    {
+        if (!HasBucket)
+        {
+            const string Remedy = "set limit to token-bucket or both";
+            yield return ("bucketCapacity", Remedy);
+            yield return ("bucketRate", Remedy);
+        }
+
+        if (!HasGovernor)
+        {
+            yield return ("dailyLimit", "set limit to governor or both");
+        }
+    }
 }
 
 /// <summary>Rate limits on outgoing value: a token bucket and a limit per 24 hours.</summary>
@@ -70,9 +93,9 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     public Lane<Usd> Expiring { get; } = Lane.State<Usd>();
 
     /// <summary>True if a limit per 24 hours applies.</summary>
-    public bool HasGovernor { get; } = p.Limit is Limiter.Governor or Limiter.Both;
+    public bool HasGovernor { get; } = p.HasGovernor;
 
-    private bool HasBucket { get; } = p.Limit is Limiter.TokenBucket or Limiter.Both;
+    private bool HasBucket { get; } = p.HasBucket;
 
     /// <summary>Computes the tick's refill and advances the 24-hour window.</summary>
     public void Begin(in Tick tick)

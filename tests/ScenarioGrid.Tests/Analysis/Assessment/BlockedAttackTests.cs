@@ -75,7 +75,7 @@ public class BlockedAttackTests
               instances:
                 gov: {kind: gbm-market, spot: 48 USD}
                 pool: {kind: constant-product-venue, market: gov}
-                dao: {kind: token-governance}
+                dao: {kind: token-governance, timelock: 2d, guardians: 8, votingDelay: 43.8h}
               stress:
                 - {name: attacker, at: 1h, attack: vote-buying, governance: dao, venue: pool, market: gov,
                    source: borrowed}

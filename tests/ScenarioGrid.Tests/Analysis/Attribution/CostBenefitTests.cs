@@ -18,7 +18,7 @@ public class CostBenefitTests
           instances:
             eth: {kind: merton-jump-market}
             ethereum: {kind: proof-of-stake-chain, market: eth}
-            bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5}
+            bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, limit: both}
         measures: {upkeep: bridge.runningCost + 10k USD/yr * bridge.signers}
         costs:
           thefts: bridge.expectedLoss

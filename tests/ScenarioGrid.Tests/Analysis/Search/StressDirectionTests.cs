@@ -14,7 +14,7 @@ public class StressDirectionTests
           instances:
             eth: {kind: gbm-market}
             ethereum: {kind: proof-of-stake-chain, market: eth}
-            bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr}
+            bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr, limit: both}
           stress:
             - {name: fall, at: 1h, shock: price-jump, market: eth, size: -25 %}
         limits:

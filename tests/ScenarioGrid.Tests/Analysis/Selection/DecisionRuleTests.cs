@@ -18,7 +18,7 @@ public class DecisionRuleTests
         version: 1
         campaign: rule
         paths: 8
-        scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge}}}
+        scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge, limit: both}}}
         sweep:
           bridge.dailyLimit: {from: 0 USD, to: 4 USD, steps: 5}
           bridge.bucketCapacity: {from: 0 USD, to: 4 USD, steps: 5}

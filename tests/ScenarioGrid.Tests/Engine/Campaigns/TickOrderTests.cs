@@ -14,7 +14,7 @@ public class TickOrderTests
                      yieldVolatility: 0 %/yr, jumpIntensity: 0 /yr, slashIntensity: 0 /yr}
             z-feed: {kind: push-feed, market: eth, nodes: 1, nodeBias: 0, nodeNoise: 0, nodeDelay: 0s,
                      nodeAvailability: 1, deviation: 0, latency: 0s}
-            y-rate: {kind: exchange-rate-oracle, market: c-peg, underlying: z-feed}
+            y-rate: {kind: exchange-rate-oracle, market: c-peg, underlying: z-feed, maxRateGrowth: 9.68 %/yr}
             x-median: {kind: composite-oracle, sources: [y-rate], minSources: 1}
         """;
 

@@ -118,8 +118,8 @@ public class AttackConventionTests
         scenario:
           horizon: 30d
           instances:
-            bridge: {kind: multisig-bridge}
-            other: {kind: multisig-bridge}
+            bridge: {kind: multisig-bridge, limit: both}
+            other: {kind: multisig-bridge, limit: both}
             wrapped: {kind: peg-market, bridge: bridge}
           stress: [{{stress}}]
         {{section}}

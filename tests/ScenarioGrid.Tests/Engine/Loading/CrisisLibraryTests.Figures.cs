@@ -86,7 +86,7 @@ public partial class CrisisLibraryTests
                 book: {kind: order-book-venue, market: eth, chain: ethereum}
                 twap: {kind: twap-oracle, venue: pool}
                 vaults: {kind: cdp-lending, oracle: twap, router: pool, chain: ethereum}
-                bridge: {kind: multisig-bridge, chain: ethereum}
+                bridge: {kind: multisig-bridge, chain: ethereum, limit: both}
               stress:
                 - {crisis: {{crisis.Name}}, severity: {{severity}}, {{string.Join(", ", roles)}}}
             """);

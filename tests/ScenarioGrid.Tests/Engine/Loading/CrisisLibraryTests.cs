@@ -171,7 +171,7 @@ public partial class CrisisLibraryTests
                 book: {kind: constant-product-venue, market: eth, chain: ethereum}
                 twap: {kind: twap-oracle, venue: pool}
                 vaults: {kind: cdp-lending, oracle: twap, router: pool, chain: ethereum}
-                bridge: {kind: multisig-bridge, chain: ethereum}
+                bridge: {kind: multisig-bridge, chain: ethereum, limit: both}
             {{(stress.Length > 0 ? "  stress:" : "")}}
             {{stress}}
             """);

@@ -28,9 +28,9 @@ public class AttackHorizonScenarioTests
         new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "retainedShare: 0"),
         new("vote-buying", $"{Votes}, dailyVolume: 20M token", $"{Pool}, {Dao}", "retainedShare: 0"),
         new("bridge-key-compromise", Keys,
-            "victim: {kind: multisig-bridge, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
+            "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
         new("bridge-key-compromise", Keys,
-            "victim: {kind: council-treasury, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
+            "victim: {kind: council-treasury, limit: both, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
         new("bridge-key-compromise", Keys,
             $"{Chain}, victim: {{kind: security-council, upgradeDelay: 6h, missProbability: 1}}, "
             + "rollup: {kind: optimistic-rollup, chain: chain, council: victim}", "budget: 0 USD"),
@@ -155,7 +155,8 @@ public class AttackHorizonScenarioTests
               instances:
                 token: {kind: gbm-market, spot: 10 USD}
                 {{Pool}}
-                dao: {kind: token-governance, treasury: 5B USD, detectionTime: 60h}
+                dao: {kind: token-governance, treasury: 5B USD, detectionTime: 60h, timelock: 2d, guardians: 8,
+                      votingDelay: 43.8h}
               stress:
                 - {name: it, at: 2h, attack: vote-buying, {{Votes}}, source: bribed}
             uncertainties: {}

@@ -84,9 +84,9 @@ public sealed class CaseExposureTests
           horizon: 2h
           tick: 1h
           instances:
-            a: {kind: multisig-bridge, tvl: 100M USD}
-            b: {kind: multisig-bridge, tvl: 50M USD}
-            fund: {kind: insurance-fund, covered: [a, b]}
+            a: {kind: multisig-bridge, tvl: 100M USD, limit: both}
+            b: {kind: multisig-bridge, tvl: 50M USD, limit: both}
+            fund: {kind: insurance-fund, covered: [a, b], capital: 20M USD}
         measures:
           thefts: a.stolen + 2 * b.stolen
           total: a.runningCost + a.stolen

@@ -50,7 +50,7 @@ public class OracleChoiceScenarioTests
               instances:
                 eth: {kind: gbm-market, spot: 3000 USD}
                 l1: {kind: proof-of-stake-chain, market: eth}
-                arb: {kind: optimistic-rollup, chain: l1, window: 1h}
+                arb: {kind: optimistic-rollup, chain: l1, window: 1h, airgap: 3.5d}
                 pool: {kind: constant-product-venue, chain: arb, market: eth}
                 twap: {kind: twap-oracle, venue: pool, window: 10m}
               stress:

@@ -85,7 +85,8 @@ public sealed class RealVenueScenarioTests : IDisposable
     {
         _folder.Bind(Pool, """
                 feed: {kind: push-feed, market: eth}
-                perps: {kind: perpetual-margin, oracle: feed, router: subject, backstopMaxLeverage: 2}
+                perps: {kind: perpetual-margin, oracle: feed, router: subject, backstopMaxLeverage: 2,
+                        initialInsuranceFund: 5M USD}
             """);
 
         Assert.Single(_folder.Problems.Warnings);

@@ -78,7 +78,7 @@ public class RollupScenarioTests
               instances:
                 ethereum: {kind: proof-of-stake-chain}
                 council: {kind: security-council, upgradeDelay: 0s}
-                rollup: {kind: optimistic-rollup, chain: ethereum, council: council}
+                rollup: {kind: optimistic-rollup, chain: ethereum, council: council, airgap: 3.5d}
               stress:
                 - {name: thieves, at: {{at}}, attack: bridge-key-compromise, target: council, for: 4d,
                    addedBreachRate: 10000 /yr}
@@ -108,7 +108,7 @@ public class RollupScenarioTests
             council: {kind: security-council, upgradeDelay: {{upgradeDelay}}}
             rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council,
                      executionDelay: {{executionDelay}}{{(rollup.Length > 0 ? ", " + rollup : "")}}}
-            both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council}
+            both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, airgap: 3.5d}
         objectives:
           robustness: minimise rollup.expectedLoss.mean
           scalability: minimise rollup.withdrawalDelay.mean

@@ -48,7 +48,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
             router: {kind: optimal-router, venues: [north-pool, south-pool]}
             other: {kind: gbm-market}
             other-pool: {kind: constant-product-venue, market: other}
-            rate: {kind: exchange-rate-oracle, market: wrapped}
+            rate: {kind: exchange-rate-oracle, market: wrapped, maxRateGrowth: 9.68 %/yr}
             pair: {kind: cdp-lending, oracle: rate, router: north-pool, debt: 20M USD, initialUtilisation: 50 %,
                    liquidationThreshold: 85 %, borrowGap: 5 %, cohorts: 8, rateElasticity: 0}
             multi: {kind: cdp-lending, oracles: {WRAPPED: rate}, routers: {WRAPPED: south-pool}, attackAsset: WRAPPED,

@@ -179,7 +179,7 @@ public sealed class April2026ReplayTests : IDisposable
                 rseth: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2472 USD, par: 2472 USD,
                   supply: 630k token, runSpeed: 0 /yr, pegReversion: 24 /d}
                 feed: {kind: push-feed, market: eth}
-                rate: {kind: exchange-rate-oracle, market: rseth, underlying: feed}
+                rate: {kind: exchange-rate-oracle, market: rseth, underlying: feed, maxRateGrowth: 9.68 %/yr}
                 eth-venue: {kind: aggregator-venue, market: eth, depthAt2Percent: 28M USD}
                 rseth-venue: {kind: aggregator-venue, market: rseth, depthAt2Percent: 12M USD}
             {{string.Join('\n', networks.Select(network => WriteLender(network, behaviour)))}}

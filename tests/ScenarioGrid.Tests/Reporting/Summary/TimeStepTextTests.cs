@@ -53,7 +53,7 @@ public class TimeStepTextTests
             eth: {kind: gbm-market}
             pool: {kind: constant-product-venue, market: eth}
             feed: {kind: push-feed, market: eth}
-            perps: {kind: perpetual-margin, oracle: feed, router: pool}
+            perps: {kind: perpetual-margin, oracle: feed, router: pool, initialInsuranceFund: 5M USD}
           stress: [{at: 10m, shock: price-jump, market: eth, size: -20 %, fall: 0s, recovery: 0s}]
         objectives: {loss: minimise perps.badDebt.mean}
         """);
