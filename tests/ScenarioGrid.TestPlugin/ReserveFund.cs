@@ -21,6 +21,7 @@ public sealed class ReserveFund(ReserveFund.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Capital that absorbs the loss of a tick.</summary>
+        [RiskTerm(Looser.Lower)]
         [Bounds(0, 1e12)] public Quantity<Usd> Reserve { get; init; } = new(1e6);
 
         /// <summary>Annual cost of the capital.</summary>

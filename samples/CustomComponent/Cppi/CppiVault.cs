@@ -52,9 +52,11 @@ public sealed class CppiVault(CppiVault.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> Floor { get; init; } = new(0.8);
 
         /// <summary>Ratio of the risky position to the cushion (assumed).</summary>
+        [RiskTerm(Looser.Higher)]
         [Bounds(1, 20)] public Quantity<Number> Multiplier { get; init; } = new(3);
 
         /// <summary>Time between two rebalancing trades (assumed).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> RebalanceInterval { get; init; } = new(3600);
 
         /// <summary>Fee and slippage as a share of the value traded (assumed).</summary>
@@ -77,9 +79,11 @@ public sealed class CppiVault(CppiVault.Parameters p) : Component
     [Inflow("usd")] public Lane<Usd> Proceeds { get; } = Lane.State<Usd>();
 
     /// <summary>Value of the vault at the market price.</summary>
+    [Peak(IsLowest = true)]
     [Bounds(0)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(p.Capital, Aggregation.Final);
 
     /// <summary>Amount by which the value is below the floor.</summary>
+    [Peak]
     [Loss, Bounds(0)] public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of the risky position at the market price.</summary>

@@ -157,7 +157,8 @@ public sealed class ComponentKind
             Array.ForEach(records, record => record.Adapt(changes));
         }
 
-        copy._members = new(_members.Value with { Parameters = [.. changes.Parameters], Data = items });
+        var parameters = ParameterInfo.WithRiskTerms(changes.Parameters);
+        copy._members = new(_members.Value with { Parameters = parameters, Data = items });
         copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
             .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
         if (Type.GetCustomAttribute<MultiAssetAttribute>() is { } multiAsset

@@ -15,4 +15,7 @@ public sealed class PaidFromAttribute(string balance, params string[] remainders
 
     /// <summary>The measures of the losses that others bear once the buffer is empty.</summary>
     public IReadOnlyList<string> Remainders { get; } = remainders;
+
+    /// <summary>If the attribute is on a part that several kinds share, the lane of that part which it marks.</summary>
+    public string? Port { get; init; }
 }

@@ -65,9 +65,21 @@ public sealed record ParameterInfo(
     public RiskTerm? RiskTerm { get; init; }
 
     /// <summary>The way in which a duration postpones losses, or null if it postpones none.</summary>
-    public DelaysLossesAttribute? LossDelay => Property?.GetCustomAttribute<DelaysLossesAttribute>();
+    /// <remarks>A duration without a declaration is assumed to postpone losses by its length.</remarks>
+    public DelaysLossesAttribute? LossDelay =>
+        Property?.GetCustomAttribute<DelaysLossesAttribute>() ?? (MayDelayLosses ? new() : null);
+
+    private bool MayDelayLosses =>
+        Unit == Second.Info && !IsNumericalSetting && Property?.IsDefined(typeof(DelaysNoLossesAttribute)) != true;
 
     private ClassDefaultAttribute? ClassDefault { get; init; }
+
+    /// <summary>Returns all parameters of a kind with the risk terms that their properties declare.</summary>
+    internal static List<ParameterInfo> WithRiskTerms(IReadOnlyList<ParameterInfo> parameters)
+    {
+        var switches = parameters.Where(p => p.IsSwitch).Select(p => p.Name).ToHashSet();
+        return [.. parameters.Select(parameter => parameter with { RiskTerm = parameter.ReadRiskTerm(switches) })];
+    }
 
     /// <summary>Returns the parameter with its default for an asset class, or itself if it declares none.</summary>
     internal ParameterInfo WithAssetClass(AssetClass assetClass) =>
@@ -76,4 +88,23 @@ public sealed record ParameterInfo(
             { } declared => this with { Default = declared.Value, ClassDefault = declared },
             null => this,
         };
+
+    private RiskTerm? ReadRiskTerm(HashSet<string> switches)
+    {
+        if (Property?.GetCustomAttribute<RiskTermAttribute>() is not { } declared)
+        {
+            return null;
+        }
+
+        var usedIf = declared.UsedIf is null ? null : FindSwitch(ComponentKind.ToCamelCase(declared.UsedIf), switches);
+        return new(declared.Looser) { IsBound = declared.IsBound, UsedIf = usedIf, BookTerm = declared.BookTerm };
+    }
+
+    /// <summary>Returns the switch with this parameter's prefix, such as "assets.WETH.", or else without it.</summary>
+    private string? FindSwitch(string name, HashSet<string> switches)
+    {
+        var prefix = Name[..(Name.LastIndexOf('.') + 1)];
+        string[] candidates = [prefix + name, name];
+        return Array.Find(candidates, switches.Contains);
+    }
 }

@@ -144,7 +144,7 @@ internal sealed class ParameterRecords
                 $"{type.Name} has the parameter '{duplicate.Key}' {places}; rename one");
         }
 
-        return all;
+        return ParameterInfo.WithRiskTerms(all);
     }
 
     private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults) =>

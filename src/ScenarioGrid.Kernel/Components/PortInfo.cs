@@ -83,16 +83,24 @@ public sealed record PortInfo(
     public bool IsMarketCondition => Property.IsDefined(typeof(MarketConditionAttribute));
 
     /// <summary>The buffer whose exhaustion bounds the port, or null.</summary>
-    public PaidFromAttribute? PaidFrom => Property.GetCustomAttribute<PaidFromAttribute>();
+    public PaidFromAttribute? PaidFrom => Property.GetCustomAttribute<PaidFromAttribute>()
+        ?? PropertyChain.Select(part => part.GetCustomAttribute<PaidFromAttribute>())
+            .FirstOrDefault(buffer => buffer?.Port == Property.Name);
+
+    /// <summary>True if the port has a <see cref="CumulativeAttribute"/>.</summary>
+    public bool IsCumulative => Property.IsDefined(typeof(CumulativeAttribute));
 
     /// <summary>The peak of a loss that can shrink, or null for any other port.</summary>
+    /// <remarks>A final loss without a declaration is assumed to be able to shrink.</remarks>
     public PortPeak? Peak
     {
         get
         {
             if (Property.GetCustomAttribute<PeakAttribute>() is not { } peak)
             {
-                return null;
+                var isLoss = HasExposure || Property.IsDefined(typeof(BorneByAttribute));
+                var canShrink = isLoss && Aggregation == Aggregation.Final && !IsCumulative;
+                return canShrink ? new PortPeak(Name, Aggregation.Max) : null;
             }
 
             var suffix = Key is null ? "" : $".{Key}";

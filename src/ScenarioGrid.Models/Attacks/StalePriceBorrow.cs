@@ -81,6 +81,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Budget { get; init; } = new(1e6);
 
         /// <summary>Duration of the attack from the onset (assumed, not calibrated).</summary>
+        [DelaysLosses]
         [Bounds(0, MaxDuration), Tactic] public Quantity<Second> For { get; init; } = new(604_800);
 
         /// <summary>Maximum spending per second (assumed, not calibrated).</summary>
@@ -157,6 +158,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Amount borrowed in excess of the collateral's fair value.</summary>
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>

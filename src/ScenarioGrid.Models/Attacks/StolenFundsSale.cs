@@ -88,7 +88,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         /// Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With 0 they
         /// are frozen immediately. Use none for a token that cannot be frozen, such as ether.
         /// </summary>
-        [Bounds(0, 31_536_000, AllowsNone = true), AttackFact]
+        [Bounds(0, 31_536_000, AllowsNone = true), AttackFact] [DelaysNoLosses]
         public Quantity<Second> FreezeTime { get; init; } = new(Quantity.None);
 
         /// <summary>Share of the proceeds paid for laundering (assumed, not calibrated).</summary>
@@ -184,27 +184,28 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// Loans in excess of the fair value of the stolen collateral, before interest and liquidations. The lenders' own
     /// badDebt also covers these loans, so do not add the two.
     /// </summary>
-    [DisplayName("loss of lenders")]
+    [DisplayName("loss of lenders")] [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> LenderLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Amount that liquidity providers, and the arbitrageurs who refill their venues, paid for stolen tokens in excess
     /// of their fair value.
     /// </summary>
-    [DisplayName("loss of liquidity providers")]
+    [DisplayName("loss of liquidity providers")] [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> LiquidityLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Backing that the earlier holders lost, before insurance and at the prices of the thefts. Holders
     /// who have borrowed against their tokens can pass a part of it on to lenders as bad debt.
     /// </summary>
-    [DisplayName("loss of holders")]
+    [DisplayName("loss of holders")] [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> HolderLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Sum of the losses of lenders, liquidity providers and holders. It is the same money as the value stolen from the
     /// bridge, so do not add the two.
     /// </summary>
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>

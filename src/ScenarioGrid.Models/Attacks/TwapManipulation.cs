@@ -152,6 +152,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// Maximum time after the onset for which the attacker waits for consecutive proposals or a profitable
         /// opportunity. With 0, the attack is considered only at the onset.
         /// </summary>
+        [DelaysLosses]
         [Bounds(0, 31_536_000), Tactic] public Quantity<Second> MaxWait { get; init; } = new(0);
 
         /// <summary>Value of the tokens that the attacker can post as collateral, at the start.</summary>
@@ -293,6 +294,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Loans in excess of the collateral's fair value, plus the gains paid on positions.</summary>
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Gain minus cost.</summary>

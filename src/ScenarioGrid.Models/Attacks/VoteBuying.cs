@@ -167,6 +167,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value that the attacker's proposal took from the treasury.</summary>
+    [Cumulative]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     private Trader Trader => TokenPurchase.Trader;

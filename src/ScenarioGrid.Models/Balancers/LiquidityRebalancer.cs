@@ -89,6 +89,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         /// <summary>
         /// Fraction of an equal share that a venue keeps regardless of its demand (assumed, not calibrated).
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> MinShare { get; init; } = new(0.2);
 
         /// <summary>
@@ -105,29 +106,33 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         [Bounds(0, 10)] public Quantity<Fraction> Band { get; init; } = new(0.2);
 
         /// <summary>Transfer time, in addition to the delay of the bridge.</summary>
+        [DelaysNoLosses]
         [Bounds(0, 2_592_000)] public Quantity<Second> Delay { get; init; } = new(900);
 
         /// <summary>Cap on the total transfer time, including the delay of the bridge.</summary>
+        [DelaysNoLosses] [RiskTerm(Looser.Neither)]
         [Bounds(1, 2_592_000)] public Quantity<Second> MaxDelay { get; init; } = new(14_400);
 
         /// <summary>Highest rate at which a venue's liquidity is withdrawn. Use none for no limit.</summary>
-        [Bounds(0, 1e6, AllowsNone = true)]
+        [Bounds(0, 1e6, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<PerYear> OutflowRate { get; init; } = new(Quantity.None);
 
         /// <summary>
         /// Payback period within which the saved slippage must cover the transfer cost. Use none to rebalance
         /// regardless of the cost.
         /// </summary>
-        [Bounds(0, 31_536_000, AllowsNone = true)]
+        [Bounds(0, 31_536_000, AllowsNone = true)] [DelaysNoLosses] [RiskTerm(Looser.Neither)]
         public Quantity<Second> Horizon { get; init; } = new(Quantity.None);
 
         /// <summary>Half-life of the moving average of demand.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 2_592_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(3600);
 
         /// <summary>
         /// Period over which volume is summed to measure demand. The volume of one period counts as one trade when
         /// slippage is estimated (assumed, not calibrated).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(1, 2_592_000)] public Quantity<Second> DemandInterval { get; init; } = new(60);
 
         public IEnumerable<(string Parameter, string Message)> Check()

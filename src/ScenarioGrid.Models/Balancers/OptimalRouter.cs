@@ -96,9 +96,11 @@ public sealed class OptimalRouter : QuotingComponent
         /// Slippage limit for liquidations: a leg stops when its marginal price is this far below the best quote. The
         /// default is 500 bps.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.0001, 1)] public Quantity<Fraction> SlippageLimit { get; init; } = new(0.05);
 
         /// <summary>Slippage limit for user orders. The default is 50 bps.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.0001, 1)] public Quantity<Fraction> UserSlippageLimit { get; init; } = new(0.005);
 
         /// <summary>Share of the backlog that is retried in a block.</summary>
@@ -111,7 +113,7 @@ public sealed class OptimalRouter : QuotingComponent
         /// Mean time until a user cancels a waiting order (assumed to be 30 min). Use 0 for immediate cancellation, or
         /// none if users never cancel.
         /// </summary>
-        [Bounds(0, 2_592_000, AllowsNone = true)]
+        [Bounds(0, 2_592_000, AllowsNone = true)] [DelaysNoLosses] [RiskTerm(Looser.Neither)]
         public Quantity<Second> UserPatience { get; init; } = new(1800);
     }
 

@@ -67,6 +67,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         public MarketParameters Market { get; init; } = new() { Spot = new(1) };
 
         /// <summary>Initial time to maturity.</summary>
+        [DelaysNoLosses]
         [Bounds(86_400, 315_360_000)] public Quantity<Second> Maturity { get; init; } = new(15_552_000);
 
         /// <summary>Initial and long-run yield.</summary>

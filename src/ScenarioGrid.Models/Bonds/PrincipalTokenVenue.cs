@@ -76,6 +76,7 @@ public sealed class PrincipalTokenVenue : Venue
         /// Yield at which principal tokens make up 90 % of the pool. Above it, little of the asset remains to sell them
         /// for.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 10)] public Quantity<PerYear> MaxYield { get; init; } = new(0.3);
 
         /// <summary>Share of the fee that goes to the protocol instead of the pool (Pendle).</summary>

@@ -69,6 +69,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         [Bounds(0, 1000)] public Quantity<PerYear> LossChasingRate { get; init; } = new(12);
 
         /// <summary>Time between proofs.</summary>
+        [RiskTerm(Looser.Higher)] [DelaysLosses]
         [Bounds(3600, 315_360_000)] public Quantity<Second> ProofInterval { get; init; } = new(2_592_000);
 
         /// <summary>Share of account owners who verify a proof (assumed, not calibrated).</summary>
@@ -101,7 +102,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [HasExposure] [Bounds(0)] public Lane<Usd> Misappropriated { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Liabilities minus assets, whether or not the shortfall has been detected.</summary>
-    [BorneBy("customers", "lost")]
+    [BorneBy("customers", "lost")] [Peak]
     [DisplayName("customers' money missing")]
     [HasExposure] [Bounds(0)] public Lane<Usd> ReserveShortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -114,7 +115,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public FlagLane IsDetected { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
-    [BorneBy("customers", "reserveShortfall", "isDetected")]
+    [BorneBy("customers", "reserveShortfall", "isDetected")] [Peak]
     [Loss] [DisplayName("customers' money lost")]
     [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

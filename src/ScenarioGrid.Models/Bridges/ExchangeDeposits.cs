@@ -69,9 +69,11 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Number of blocks, including the deposit's own, after which a deposit is credited.</summary>
+        [RiskTerm(Looser.Lower)] [DelaysNoLosses]
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(6);
 
         /// <summary>Maximum value credited at once. The allowance refills over one day.</summary>
+        [RiskTerm(Looser.Higher, IsBound = true)]
         [Bounds(1, 1e12)] public Quantity<Usd> DepositLimit { get; init; } = new(10e6);
 
         /// <summary>
@@ -100,9 +102,11 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         /// Mean time until the exchange detects a fork and suspends deposits (assumed; BIP 50 describes the response as
         /// very quick).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(3600);
 
         /// <summary>Duration of the pause after a theft (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>
@@ -188,7 +192,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value taken by double spends.</summary>
-    [BorneBy("the exchange", "expectedLoss", "isExploited", "linked.victimLoss")]
+    [BorneBy("the exchange", "expectedLoss", "isExploited", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -200,7 +204,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     public FlagLane IsExploited { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Value of deposits that were double spent during an accidental fork.</summary>
-    [BorneBy("the exchange", "expectedLoss")]
+    [BorneBy("the exchange", "expectedLoss")] [Cumulative]
     [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
     public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -51,6 +51,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         public ForgeryParameters Forgeries { get; init; } = new();
 
         /// <summary>Time between headers (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> HeaderInterval { get; init; } = new(1200);
 
         /// <summary>Gas needed to verify the signatures of one header (assumed, not calibrated).</summary>

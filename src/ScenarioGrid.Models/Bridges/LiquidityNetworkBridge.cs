@@ -67,9 +67,11 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [Bounds(0, 3)] public Quantity<Number> Burst { get; init; } = new(0.5);
 
         /// <summary>Time for which the level of transfer demand stays the same (assumed).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> BurstInterval { get; init; } = new(3600);
 
         /// <summary>Mean time until a provider is repaid, in addition to the source chain's finality delay.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 5_184_000)] public Quantity<Second> SettlementTime { get; init; } = new(7200);
 
         /// <summary>Share of a transfer that the providers keep.</summary>
@@ -81,6 +83,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [Bounds(0, 1000)] public Quantity<PerYear> FailureRate { get; init; } = new(0.01);
 
         /// <summary>Duration of the pause after a failure.</summary>
+        [DelaysNoLosses]
         [Bounds(0, 31_536_000)] public Quantity<Second> PauseTime { get; init; } = new(259_200);
 
         /// <summary>Annual cost of capital for the pool and for waiting transfers (assumed, not calibrated).</summary>
@@ -104,6 +107,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Liquidity available for payouts on the destination chain.</summary>
+    [PaidFrom("liquid", "queue")]
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> Liquid { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Transfers paid out for which the providers are not paid back yet.</summary>

@@ -121,6 +121,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         [Bounds(1, 100, IsInteger = true)] public Quantity<Count> FinalityEpochs { get; init; } = new(2);
 
         /// <summary>Gas limit of a block (unverified; 30M until 2025).</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(1e6, 1e10)] public Quantity<Gas> GasLimit { get; init; } = new(60e6);
 
         /// <summary>
@@ -137,6 +138,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         /// <summary>
         /// Half-life of the slow geometric average in the fixed rule. 12 hours approximates a 24-hour median.
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(12, 31_536_000)] public Quantity<Second> BidHalfLife { get; init; } = new(43_200);
 
         /// <summary>Reference gas price that the fixed rule uses.</summary>
@@ -172,7 +174,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         [Bounds(1, 128)] public Quantity<Count> BlobTarget { get; init; } = new(6);
 
         /// <summary>Maximum number of blobs per block (EIP-7691; 6 in EIP-4844).</summary>
-        [Sourced("EIP-7691")]
+        [Sourced("EIP-7691")] [RiskTerm(Looser.Neither)]
         [Bounds(2, 256)] public Quantity<Count> MaxBlobs { get; init; } = new(9);
 
         /// <summary>Excess blob gas that multiplies the blob fee by e (EIP-7691; 3 338 477 in EIP-4844).</summary>

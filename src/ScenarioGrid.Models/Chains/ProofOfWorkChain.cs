@@ -72,7 +72,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Target time between blocks.</summary>
-        [Sourced("Bitcoin")]
+        [Sourced("Bitcoin")] [DelaysNoLosses]
         [Bounds(1, 3600)] public Quantity<Second> BlockTime { get; init; } = new(600);
 
         /// <summary>Newly issued tokens per block (Bitcoin since April 2024).</summary>
@@ -96,6 +96,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         [Bounds(0, 3)] public Quantity<Number> DemandDeviation { get; init; } = new(0.46);
 
         /// <summary>Half-life of a deviation of log demand from its normal level (as on Ethereum).</summary>
+        [DelaysNoLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(978_000);
 
         /// <summary>
@@ -115,6 +116,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         public Quantity<Number> RentableHash { get; init; } = new(0.1);
 
         /// <summary>Time in which a block reaches the other miners (unverified).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 600)] public Quantity<Second> NetworkDelay { get; init; } = new(10);
 
         /// <summary>
@@ -127,10 +129,11 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         /// <summary>
         /// Mean time for miners to respond to a change in the block reward (assumed, not calibrated).
         /// </summary>
+        [DelaysLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> HashResponse { get; init; } = new(1_209_600);
 
         /// <summary>Reorg probability below which a block counts as final (Nakamoto's example).</summary>
-        [Sourced("Nakamoto, 2008")]
+        [Sourced("Nakamoto, 2008")] [RiskTerm(Looser.Neither)]
         [Bounds(1e-9, 0.5)] public Quantity<Fraction> MaxReorgProbability { get; init; } = new(0.001);
 
         /// <summary>Accidental reorgs.</summary>

@@ -128,10 +128,11 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> TimeoutBlocks { get; init; } = new(20);
 
         /// <summary>Time until a block is final (two and a half epochs of Ethereum).</summary>
-        [Sourced("Ethereum")]
+        [Sourced("Ethereum")] [DelaysNoLosses]
         [Bounds(0, 604_800)] public Quantity<Second> FinalityTime { get; init; } = new(960);
 
         /// <summary>Gas limit of one shard's block.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(1e6, 1e10)] public Quantity<Gas> GasLimit { get; init; } = new(30e6);
 
         /// <summary>
@@ -143,6 +144,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         /// Minimum base fee of a shard. Without it, demand would be unbounded as the fee approaches zero (assumed, not
         /// calibrated).
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(1e-6, 10_000)] public Quantity<Gwei> MinimumBaseFee { get; init; } = new(1);
 
         /// <summary>

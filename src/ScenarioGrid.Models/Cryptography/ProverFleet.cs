@@ -67,6 +67,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<UsdPerSecond> ProverCost { get; init; } = new(0.5 / 3600);
 
         /// <summary>Time between batches, each of which takes one proof.</summary>
+        [DelaysLosses(FollowsAttack = true)]
         [Bounds(1, 604_800)] public Quantity<Second> BatchInterval { get; init; } = new(600);
 
         /// <summary>Proof system used for blocks.</summary>
@@ -85,6 +86,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> BreakCorrelation { get; init; } = new(0.05);
 
         /// <summary>Time from a break until a fixed verifier is ready (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 31_536_000)] public Quantity<Second> RepairTime { get; init; } = new(86_400);
     }
 

@@ -55,9 +55,11 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Initial capital. With 0 there is no cover.</summary>
+        [RiskTerm(Looser.Lower)]
         [Bounds(0, 1e12)] public Quantity<Usd> Capital { get; init; } = new(0);
 
         /// <summary>Maximum total payout per protocol.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1e12)] public Quantity<Usd> Limit { get; init; } = new(1e12);
 
         /// <summary>Expected number of claims per year, used to set the premium (assumed, not calibrated).</summary>
@@ -109,19 +111,28 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     [Inflow("usd")] [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Remaining capital of the fund.</summary>
-    [Reserve] [DisplayName("capital of the fund")] [Balance("usd")] [Bounds(0)]
+    [PaidFrom("availableCover", "unpaid")]
+    [Reserve] [DisplayName("capital of the fund")] [Balance("usd")] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
+    /// <summary>Amount that the capital and the limit still allow for the protocol with the least cover left.</summary>
+    [PaidFrom("availableCover", "unpaid")]
+    [Bounds(0)] public Lane<Usd> AvailableCover { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+
     /// <summary>Claims paid.</summary>
+    [CreditLoss] [PaidFrom("availableCover", "unpaid")]
     [BorneBy("the fund's capital providers", "funds", "isRuined", "linked.badDebt", "linked.stolen")]
     [DisplayName("claims paid")] [Outflow("usd")] [Bounds(0)]
     [HasExposure] public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Claims paid so far to users of each protocol.</summary>
+    [CreditLoss] [PaidFrom("availableCover", "unpaid")]
     [Bounds(0)] public LaneList<Usd> PaidTo { get; } = Lane.Outputs<Usd>("covered", Aggregation.Final);
 
     /// <summary>Users' remaining shortfall after the fund has paid.</summary>
-    [DisplayName("loss that users bear")] [Bounds(0)]
+    [BorneBy("the insured users", "linked.badDebt", "linked.peakBadDebt", "linked.shortfallShare", "linked.haircut",
+        "linked.stolen", "linked.lossRate", "linked.expectedLoss")]
+    [DisplayName("loss that users bear")] [Bounds(0)] [Peak] [CreditLoss]
     [HasExposure] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Return that capital providers require on the remaining capital.</summary>
@@ -139,11 +150,12 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// Cumulative claims paid divided by the cumulative cost of cover. A mean above 1 indicates that the cover is
     /// underpriced.
     /// </summary>
+    [PaidFrom("availableCover", "unpaid")]
     [DisplayName("ratio of claims to the cost of cover")] [Bounds(0)]
     public Lane<Fraction> ClaimRatio { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>True once the fund has been unable to pay a claim in full.</summary>
-    [DisplayName("ruin of the fund", IsEvent = true)]
+    [DisplayName("ruin of the fund", IsEvent = true)] [CreditLoss]
     public FlagLane IsRuined { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>
@@ -183,6 +195,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Funds[i] = p.Capital;
+        AvailableCover[i] = Math.Min(p.Capital, p.Limit);
         PreviousPrice[i] = Price[i];
     }
 
@@ -215,9 +228,11 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
         Paid[i] = paid;
         Funds[i] = Vec.Max(available - paid, 0);
+        AvailableCover[i] = Funds[i];
         for (var protocol = 0; protocol < RemainingCover.Count; protocol++)
         {
             RemainingCover[protocol][i] = Vec.Min(Funds[i], Vec.Max(p.Limit - PaidTo[protocol][i], 0));
+            AvailableCover[i] = Vec.Min(AvailableCover[i], RemainingCover[protocol][i]);
         }
 
         Unpaid[i] = Vec.Max(shortfall - paid, 0);

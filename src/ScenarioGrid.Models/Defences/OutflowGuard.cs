@@ -79,6 +79,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Value of the cumulative sum, in standard deviations, above which an alarm is raised.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.1, 1000)] public Quantity<Number> Threshold { get; init; } = new(5);
 
         /// <summary>
@@ -88,9 +89,11 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
         [Bounds(0, 5)] public Quantity<Number> Slack { get; init; } = new(0.5);
 
         /// <summary>Time over which the outflow is summed for one sample of the test (assumed).</summary>
+        [DelaysLosses(FollowsAttack = true)]
         [Bounds(1, 604_800)] public Quantity<Second> SampleInterval { get; init; } = new(3600);
 
         /// <summary>Period over which the normal outflow is averaged (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> AveragingPeriod { get; init; } = new(604_800);
 
         /// <summary>Guardians that respond to an alarm.</summary>

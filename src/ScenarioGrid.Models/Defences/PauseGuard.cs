@@ -39,6 +39,7 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Fall in the price below its moving average that raises the alarm.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 1)] public Quantity<Fraction> Fall { get; init; } = new(0.2);
 
         /// <summary>Half-life of past prices in the moving average.</summary>
@@ -46,6 +47,7 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
         [Bounds(1, 31_536_000)] public Quantity<Second> PriceHalfLife { get; init; } = new(3600);
 
         /// <summary>Absolute log deviation of the oracle from the market price that raises the alarm.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 10)] public Quantity<Number> Deviation { get; init; } = new(0.1);
 
         /// <summary>Guardians that respond to an alarm.</summary>

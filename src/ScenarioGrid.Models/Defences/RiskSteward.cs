@@ -48,15 +48,15 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Maximum relative change of a cap in one step (Aave 30 %).</summary>
-        [Sourced("Aave")]
+        [Sourced("Aave")] [RiskTerm(Looser.Neither)]
         [Bounds(0.01, 0.99)] public Quantity<Fraction> MaxStep { get; init; } = new(0.3);
 
         /// <summary>Minimum time between two changes (Aave 3 days).</summary>
-        [Sourced("Aave")]
+        [Sourced("Aave")] [DelaysNoLosses] [RiskTerm(Looser.Neither)]
         [Bounds(0, 31_536_000)] public Quantity<Second> MinimumDelay { get; init; } = new(259_200);
 
         /// <summary>Minimum share of its initial value to which a cap can be lowered (Aave 30 %).</summary>
-        [Sourced("Aave")]
+        [Sourced("Aave")] [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> MinShare { get; init; } = new(0.3);
     }
 

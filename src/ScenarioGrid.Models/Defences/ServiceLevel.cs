@@ -60,6 +60,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         /// Additional delay, beyond the initial one, that a transfer may have and still count as on time (assumed, not
         /// calibrated).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> ToleratedDelay { get; init; } = new(3600);
 
         /// <summary>Service level below which a part has failed.</summary>

@@ -57,6 +57,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Spending { get; init; } = new(1);
 
         /// <summary>Duration of the halt after a theft (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
     }
 
@@ -94,6 +95,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     [DisplayName("share of time paused")] public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Remaining value of the treasury.</summary>
+    [Peak(IsLowest = true)] [PaidFrom("funds", "unpaid")]
     [Balance("usd")] [Bounds(0)] public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bills that wait for signatures, limits or money.</summary>
@@ -101,6 +103,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time for which the remaining funds cover the expenses, capped at ten years.</summary>
+    [PaidFrom("funds", "unpaid")]
     [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Aggregation.Min);
 
     /// <inheritdoc/>

@@ -52,10 +52,11 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         public KeyParameters Keys { get; init; } = new() { Signers = new(12), Threshold = new(9) };
 
         /// <summary>Delay until an upgrade takes effect. With 0, upgrades are immediate.</summary>
+        [RiskTerm(Looser.Neither)] [DelaysLosses(FollowsAttack = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> UpgradeDelay { get; init; } = new(0);
 
         /// <summary>Mean time to detect an incident and freeze the contracts (ZKsync: 5 h on a holiday).</summary>
-        [Sourced("ZKsync", IsEstimate = true)]
+        [Sourced("ZKsync", IsEstimate = true)] [DelaysNoLosses]
         [Bounds(1, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
         public Quantity<Second> ReactionTime { get; init; } = new(18_000);
 
@@ -114,7 +115,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
     /// <summary>Value secured by the council at the time of each successful hostile upgrade.</summary>
-    [DisplayName("value taken by hostile upgrades")] [Bounds(0)]
+    [DisplayName("value taken by hostile upgrades")] [Bounds(0)] [Cumulative]
     [HasExposure] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Hostile upgrades that were stopped.</summary>

@@ -76,17 +76,19 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         /// Time from a proposal until the snapshot of voting power (Compound: 44 h). With 0, flash-loaned tokens can
         /// vote.
         /// </summary>
+        [RiskTerm(Looser.Neither)] [DelaysLosses(FollowsAttack = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> VotingDelay { get; init; } = new(0);
 
         /// <summary>Duration of the vote (Compound: 66 h).</summary>
-        [Sourced("Compound")]
+        [Sourced("Compound")] [RiskTerm(Looser.Neither)] [DelaysLosses(FollowsAttack = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> VotingPeriod { get; init; } = new(236_520);
 
         /// <summary>Time from the end of a vote until execution (Compound: 2 days).</summary>
+        [RiskTerm(Looser.Neither)] [DelaysLosses(FollowsAttack = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> Timelock { get; init; } = new(0);
 
         /// <summary>Minimum number of votes in favour of a proposal (Compound: 400,000).</summary>
-        [Sourced("Compound")]
+        [Sourced("Compound")] [RiskTerm(Looser.Neither)]
         [Bounds(1, 1e15)] public Quantity<Token> Quorum { get; init; } = new(400_000);
 
         /// <summary>
@@ -112,7 +114,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 3)] public Quantity<Number> DelegateSkew { get; init; } = new(0.9);
 
         /// <summary>Mean time from a proposal until a delegate votes. With 0, all delegates vote in time.</summary>
-        [DisplayName("mean voting time", Zero = "always in time")]
+        [DisplayName("mean voting time", Zero = "always in time")] [DelaysNoLosses]
         [Bounds(0, 31_536_000), Uncertain("slower delegates", AdverseDirection.Higher)]
         public Quantity<Second> MeanVotingTime { get; init; } = new(0);
 
@@ -122,16 +124,19 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         /// <summary>
         /// Value per second that owners can withdraw to safety during the timelock (assumed, not calibrated).
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> ExitLimit { get; init; } = new(0);
 
         /// <summary>Number of guardians who can veto (Compound: 8). With 0, there is no veto.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 64, IsInteger = true)] public Quantity<Count> Guardians { get; init; } = new(0);
 
         /// <summary>Number of guardians needed for a veto (Compound: 4).</summary>
-        [Sourced("Compound")]
+        [Sourced("Compound")] [RiskTerm(Looser.Neither)]
         [Bounds(1, 64, IsInteger = true)] public Quantity<Count> VetoThreshold { get; init; } = new(4);
 
         /// <summary>Mean time until the guardians recognise a malicious proposal (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
         public Quantity<Second> DetectionTime { get; init; } = new(86_400);
 
@@ -144,6 +149,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         /// <summary>
         /// Time from the start until the guardians' mandate ends (Compound: six months, unless renewed).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(0, 315_360_000)] public Quantity<Second> GuardianTerm { get; init; } = new(315_360_000);
 
         /// <summary>Availability of the guardians.</summary>
@@ -206,7 +212,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(Math.Max(p.Treasury - p.ExitLimit * p.Timelock, 0));
 
     /// <summary>Value stolen through malicious proposals.</summary>
-    [BorneBy("token holders", "isCaptured", "linked.victimLoss")]
+    [BorneBy("token holders", "isCaptured", "linked.victimLoss")] [Cumulative]
     [DisplayName("value lost to a captured vote")] [Loss] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

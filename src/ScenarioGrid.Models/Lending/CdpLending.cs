@@ -127,6 +127,7 @@ public sealed class CdpLending : Component, IPositionHolder
         /// <summary>
         /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %).
         /// </summary>
+        [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Aave v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.83);
 
@@ -141,6 +142,7 @@ public sealed class CdpLending : Component, IPositionHolder
         /// <summary>
         /// Liquidation threshold minus the maximum loan-to-value ratio (Aave v3 WETH: 83 % minus 80.5 %).
         /// </summary>
+        [RiskTerm(Looser.Lower, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Aave v3")]
         [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(DefaultBorrowGap);
 
@@ -200,6 +202,7 @@ public sealed class CdpLending : Component, IPositionHolder
         /// be neither seized nor withdrawn. With none, no collateral is lent out (assumed). With positions it defaults
         /// to the cash in the file of assets, and is scaled with the book if debt is set.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> CollateralCash { get; init; } = new(Quantity.None);
 
         /// <summary>

@@ -80,11 +80,13 @@ public sealed class CompoundLending : Component, IPositionHolder
     {
         /// <summary>Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI
         /// 75 %, LINK 79 %).</summary>
+        [RiskTerm(Looser.Higher, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Compound v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> BorrowFactor { get; init; } = new(0.825);
 
         /// <summary>Share of the collateral value that debt may reach before the account is absorbed (WETH 89.5 %, WBTC
         /// 77 %, COMP 70 %, UNI 81 %, LINK 85 %).</summary>
+        [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Compound v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.895);
 

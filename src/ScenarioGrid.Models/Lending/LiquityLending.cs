@@ -91,6 +91,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Collateral ratio below which a position is liquidated (110 %).</summary>
+        [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Liquity")]
         [Bounds(1.001, 10)] public Quantity<Number> MinimumRatio { get; init; } = new(1.1);
 
@@ -103,7 +104,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);
 
         /// <summary>Total collateral ratio below which the system is in recovery mode (150 %).</summary>
-        [Sourced("Liquity")]
+        [Sourced("Liquity")] [RiskTerm(Looser.Neither)]
         [Bounds(1.001, 10)] public Quantity<Number> CriticalRatio { get; init; } = new(1.5);
 
         /// <summary>Stablecoins paid to the liquidator per position (200).</summary>
@@ -130,7 +131,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         [Bounds(0, 0.5)] public Quantity<Fraction> FeeFloor { get; init; } = new(0.005);
 
         /// <summary>Maximum fee rate for new loans (5 %).</summary>
-        [Sourced("Liquity")]
+        [Sourced("Liquity")] [RiskTerm(Looser.Neither)]
         [Bounds(0, 0.5)] public Quantity<Fraction> MaxBorrowingFee { get; init; } = new(0.05);
 
         /// <summary>
@@ -267,6 +268,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     [Bounds(0)] public Lane<UsdPerToken> CoinPrice { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Min);
 
     /// <summary>Coins in the stability pool.</summary>
+    [PaidFrom("poolCoins", "redistributed")]
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> PoolCoins { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>
@@ -291,6 +293,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     /// <summary>
     /// Cumulative debt redistributed to other positions instead of being offset by the stability pool.
     /// </summary>
+    [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>True while the system is in recovery mode.</summary>

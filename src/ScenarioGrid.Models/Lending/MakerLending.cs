@@ -61,6 +61,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
+        [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Maker")]
         [Bounds(1.001, 10)] public Quantity<Number> LiquidationRatio { get; init; } = new(1.5);
 
@@ -83,7 +84,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         /// Maximum amount that open auctions may have to raise at one time. Maker calls it the hole (35M for ETH vault
         /// types). With positions, there is no practical limit by default.
         /// </summary>
-        [Sourced("Maker")]
+        [Sourced("Maker")] [RiskTerm(Looser.Neither)]
         [Bounds(1e3, MaxHole)] public Quantity<Usd> Hole { get; init; } = new(35e6);
 
         public Auctions.Parameters Auctions { get; init; } = new();

@@ -162,11 +162,12 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         /// Margin required to open a position, as a share of its value. Its inverse is the maximum leverage (dYdX 2 to
         /// 20 %, Hyperliquid 2.5 to 33 %).
         /// </summary>
+        [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(TradersAdapt))]
         [Bounds(0.0005, 1)] public Quantity<Fraction> InitialMargin { get; init; } = new(0.05);
 
         /// <summary>Share of the initial margin below which a position is liquidated (dYdX 60 %, small tokens 50 %;
         /// Hyperliquid 50 %).</summary>
-        [Sourced("dYdX")]
+        [Sourced("dYdX")] [RiskTerm(Looser.Neither)]
         [Bounds(0.01, 0.99)] public Quantity<Fraction> MaintenanceFraction { get; init; } = new(0.6);
 
         /// <summary>
@@ -176,7 +177,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         [Bounds(0, 0.1)] public Quantity<Fraction> LiquidationFee { get; init; } = new(0.015);
 
         /// <summary>Maximum share of a position that is closed per block (dYdX 10 %).</summary>
-        [Sourced("dYdX")]
+        [Sourced("dYdX")] [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 1)] public Quantity<Fraction> ClosePerBlock { get; init; } = new(0.1);
 
         /// <summary>
@@ -193,6 +194,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         [Bounds(0.05, 10)] public Quantity<Number> FillSpread { get; init; } = new(1.5);
 
         /// <summary>Initial balance of the insurance fund.</summary>
+        [RiskTerm(Looser.Lower)]
         [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(0);
 
         /// <summary>The vault that takes over positions which the venue cannot absorb.</summary>
@@ -204,6 +206,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         [Bounds(0, 5)] public Quantity<PerYear> FundingInterest { get; init; } = new(0.1095);
 
         /// <summary>Maximum absolute funding rate (0.4 % per hour).</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 10_000)] public Quantity<PerYear> FundingCap { get; init; } = new(35);
 
         /// <summary>
@@ -224,6 +227,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         [Bounds(0, 10)] public Quantity<Fraction> FreeCollateralShare { get; init; } = new(0.5);
 
         /// <summary>Mean time until a responsive cohort meets a margin call (assumed).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
 
         /// <summary>
@@ -355,14 +359,16 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
     /// Value of long and short positions that were liquidated on the venue, at their fill prices, or taken over by the
     /// backstop vault, at the market price.
     /// </summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
+    [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Balance of the insurance fund.</summary>
-    [Reserve] [Balance("usd")] [Bounds(0)]
+    [PaidFrom("insuranceFund", "backstopLoss", "adlLoss", "socialisedLoss", "unpaidLoss")]
+    [Reserve] [Balance("usd")] [Bounds(0)] [CreditLoss]
     public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Time during which the insurance fund holds at most 1 % of its initial balance.</summary>
@@ -486,6 +492,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
             var netPrice = Accounts.SaleValue(Sales, i) - Accounts.Funding[i];
             Backstop.RealiseDeficit(Accounts, netPrice, share: 1, ref InsuranceFund[i], i);
             Accounts.MarkToMarket(netPrice, ref InsuranceFund[i], i);
+            Accounts.PublishPeaks(InsuranceFund[i], i);
             Backstop.PublishMeasures(Accounts, netPrice, i);
         }
         else if (p.Backstop.InitialBackstop > 0)

@@ -79,7 +79,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         /// Share of a position's value below which its equity is liquidated. The default of 0 liquidates when the
         /// margin is exhausted (assumed). GMX v2 uses 0.5 to 1 % (unverified).
         /// </summary>
-        [Plausible(0, 0.01)]
+        [Plausible(0, 0.01)] [RiskTerm(Looser.Neither)]
         [Bounds(0, 0.5)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0);
 
         /// <summary>Validity check of the oracle price.</summary>
@@ -95,9 +95,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         /// Maximum open interest on each side. Positions count at their entry value, as in GMX v2, so a change in the
         /// oracle price does not use up the cap. With none, only reserveFactor limits the positions.
         /// </summary>
+        [RiskTerm(Looser.Higher, IsBound = true)]
         [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> OpenInterestCap { get; init; } = new(Quantity.None);
 
         /// <summary>Maximum value of each side as a share of the pool.</summary>
+        [RiskTerm(Looser.Higher, IsBound = true)]
         [Bounds(0, 5)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.95);
 
         /// <summary>
@@ -121,6 +123,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         [Bounds(0, 20)] public Quantity<Number> Momentum { get; init; } = new(3);
 
         /// <summary>Mean time until a position is closed.</summary>
+        [DelaysLosses(Multiple = 3)]
         [Bounds(60, 31_536_000)] public Quantity<Second> HoldingTime { get; init; } = new(43_200);
 
         /// <summary>Value of a position divided by its margin.</summary>
@@ -198,6 +201,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Capital of the liquidity pool.</summary>
+    [CreditLoss] [PaidFrom("pool", "unpaid")]
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> Pool { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Net amount that traders paid to the pool in this tick.</summary>
@@ -218,7 +222,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// Share of the pool's initial equity that is lost if all positions close at the market price. It is at most 1, and
     /// a negative value is a gain.
     /// </summary>
-    [BorneBy("liquidity providers", "pool", ShareOf = ["pool"])]
+    [PaidFrom("pool", "unpaid")]
+    [BorneBy("liquidity providers", "pool", ShareOf = ["pool"])] [Peak] [CreditLoss]
     [DisplayName("liquidity providers' loss")]
     [HasExposure] public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -233,22 +238,27 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value that the pool paid to traders who manipulated the price.</summary>
-    [BorneBy("liquidity providers", "providerLoss", "pool", "linked.victimLoss")]
+    [PaidFrom("pool", "unpaid")]
+    [BorneBy("liquidity providers", "providerLoss", "pool", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value taken by manipulation")]
     [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did.
     /// </summary>
-    [BorneBy("liquidity providers", "providerLoss", "pool")]
+    [BorneBy("liquidity providers", "providerLoss", "pool")] [PaidFrom("pool", "unpaid")]
     [Loss] [DisplayName("loss to latency arbitrage")]
     [Bounds(0)] public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>
-    [BorneBy("profitable traders", "providerLoss", "pool")]
+    [BorneBy("profitable traders")] [Peak(nameof(PeakUnpaid))] [CreditLoss]
     [Loss] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Highest sum so far of the unpaid profits and the open profits that exceed the pool.</summary>
+    public Lane<Usd> PeakUnpaid { get; } = Lane.Output<Usd>();
+
     /// <summary>Unpaid profits divided by the sum of the initial pool and the unpaid profits.</summary>
+    [CreditLoss]
     [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <inheritdoc/>
@@ -371,6 +381,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         OpenInterestLimit[i] = MaxOpenInterest(i);
         var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price)
             - PoolPositions.UnrealisedProfit(price, i);
+        PeakUnpaid[i] = Vec.Max(PeakUnpaid[i], Unpaid[i] + Vec.Max(-equity, 0));
         if (tick.IsLast && p.Positions is not null)
         {
             Unpaid[i] += Vec.Max(-equity, 0);

@@ -111,9 +111,11 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
         /// <summary>Time between recalculations of the margin requirements.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> RiskInterval { get; init; } = new(600);
 
         /// <summary>Time between market makers' delta hedges.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> MakerInterval { get; init; } = new(600);
 
         /// <summary>
@@ -125,6 +127,7 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         /// Mean time that liquidators need to take over a whole account (Derive: the auction price falls by a quarter
         /// in 15 minutes).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> AuctionTime { get; init; } = new(300);
     }
 
@@ -165,18 +168,19 @@ public sealed class PortfolioMargin : Component, IPositionHolder
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Notional value of the positions taken over by liquidators.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of the market makers' positions taken over by liquidators.</summary>
-    [DisplayName("share of makers closed")]
+    [DisplayName("share of makers closed")] [CreditLoss]
     [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of their initial equity that market makers have lost. A negative value is a profit.</summary>
-    [DisplayName("loss of makers")]
+    [DisplayName("loss of makers")] [Peak]
     [HasExposure] public Lane<Fraction> MakersLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Uninsured bad debt as a share of the initial collateral plus insurance fund.</summary>
+    [CreditLoss]
     [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Net value bought or sold as a hedge.</summary>
@@ -278,6 +282,11 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         }
 
         MakersLoss[i] = 1 - makerEquity / InitialMakerEquity[i];
+        OptionAccounts.RecordPeak(i);
+        if (tick.IsLast)
+        {
+            OptionAccounts.PublishPeaks(i);
+        }
     }
 
     /// <summary>

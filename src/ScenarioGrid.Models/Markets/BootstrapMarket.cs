@@ -70,6 +70,7 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
         /// <summary>Mean length of a block. Longer blocks preserve more volatility clustering.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Block { get; init; } = new(86_400);
 
         /// <summary>

@@ -69,6 +69,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p)
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
         /// <summary>Time from the start of the scenario to the first bar. The price is constant until then.</summary>
+        [DelaysNoLosses]
         [Bounds(0, 315_360_000)] public Quantity<Second> Begin { get; init; } = new(0);
 
         /// <summary>Bar at which the replay starts: the first one or a random one.</summary>

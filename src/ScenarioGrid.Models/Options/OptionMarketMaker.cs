@@ -56,6 +56,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : QuotingC
         [Bounds(1, 1e12)] public Quantity<Usd> QuoteSize { get; init; } = new(2e6);
 
         /// <summary>Mean time that market makers need to replenish a quote (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> RefillTime { get; init; } = new(3600);
     }
 

@@ -76,12 +76,14 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
         /// <summary>Time to expiry of the options when they are sold.</summary>
+        [DelaysNoLosses]
         [Bounds(3600, 31_536_000)] public Quantity<Second> Tenor { get; init; } = new(14 * 86_400);
 
         /// <summary>
         /// Time before expiry at which the vault buys back its options and sells new ones. With 0 it holds them to
         /// expiry.
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(0, 31_536_000)] public Quantity<Second> RollTime { get; init; } = new(2 * 86_400);
 
         /// <summary>
@@ -93,13 +95,14 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         /// Equity that the exchange requires, as a share of the notional value of the puts and calls (Derive: 9 %
         /// each).
         /// </summary>
-        [Sourced("Derive")]
+        [Sourced("Derive")] [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0.09);
 
         /// <summary>Initial capital of the vault.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Capital { get; init; } = new(40e6);
 
         /// <summary>Notional value sold of each option type, divided by the vault's equity.</summary>
+        [RiskTerm(Looser.Higher)]
         [Bounds(0, 10)] public Quantity<Number> Leverage { get; init; } = new(2);
 
         /// <summary>Cost of trading options as a share of their value.</summary>
@@ -113,12 +116,14 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> FailedAuctionPriceRatio { get; init; } = new(0.35);
 
         /// <summary>Minimum price at which the vault sells, as a share of the options' value.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> ReservePrice { get; init; } = new(0);
 
         /// <summary>
         /// Limit on the change in the vault's dollar delta per 100 % price move, divided by its equity. The vault buys
         /// back options to stay below it.
         /// </summary>
+        [RiskTerm(Looser.Higher, IsBound = true)]
         [Bounds(0.01, 1000)] public Quantity<Number> GammaLimit { get; init; } = new(1000);
 
         /// <inheritdoc/>

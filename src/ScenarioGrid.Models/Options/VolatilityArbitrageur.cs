@@ -64,9 +64,11 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
         /// <summary>Time to the nearer expiry. The second expiry is four times as long.</summary>
+        [DelaysNoLosses]
         [Bounds(3600, 7_884_000)] public Quantity<Second> Tenor { get; init; } = new(7 * 86_400);
 
         /// <summary>Time between checks of the quotes.</summary>
+        [DelaysLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(3600);
 
         /// <summary>

@@ -100,17 +100,18 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         /// <summary>
         /// Minimum number of live sources for a median. If there are fewer sources than this, all must be live.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(1, 16, IsInteger = true)] public Quantity<Count> MinSources { get; init; } = new(2);
 
         /// <summary>Price age above which a source counts as frozen. The default is Liquity's 14,400 s.</summary>
-        [Sourced("Liquity")]
+        [Sourced("Liquity")] [DelaysNoLosses]
         [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
 
         /// <summary>
         /// Change between consecutive prices of the first source above which it is no longer trusted. The default is
         /// Liquity's 50 %.
         /// </summary>
-        [Sourced("Liquity")]
+        [Sourced("Liquity")] [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 1)] public Quantity<Fraction> BreakLimit { get; init; } = new(0.5);
 
         /// <summary>Largest relative difference at which two sources agree. The default is Liquity's 5 %.</summary>
@@ -121,6 +122,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         /// Time after a chain outage or a halt during which the price cannot be used. Rollups use a sequencer grace
         /// period of 3600 s.
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> GracePeriod { get; init; } = new(0);
     }
 

@@ -71,6 +71,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
         public bool IsPegged { get; init; }
 
         /// <summary>Cap on the yield used for discounting (assumed, not calibrated).</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 10)] public Quantity<PerYear> MaxYield { get; init; } = new(0.3);
 
         /// <summary>

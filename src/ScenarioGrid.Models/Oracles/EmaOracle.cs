@@ -66,6 +66,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         public Average Mean { get; init; } = Average.Arithmetic;
 
         /// <summary>Half-life of the moving average. The default is Curve's 600 s (unverified).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 86_400)] public Quantity<Second> HalfLife { get; init; } = new(600);
     }
 

@@ -59,7 +59,7 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
         /// Initial exchange rate, in units of the underlying per token. Use none for the ratio of the initial prices,
         /// which assumes that the token starts at its peg.
         /// </summary>
-        [Bounds(1e-9, 1e9, AllowsNone = true)]
+        [Bounds(1e-9, 1e9, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Number> ExchangeRate { get; init; } = new(Quantity.None);
 
         /// <summary>
@@ -72,16 +72,17 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
         /// Largest growth of the exchange rate since the snapshot, without compounding. Aave used 9.68 %/yr for wstETH
         /// in 2024. With none, there is no cap.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 100, AllowsNone = true)] public Quantity<PerYear> MaxRateGrowth { get; init; } = new(Quantity.None);
 
         /// <summary>
         /// Age of the cap's snapshot at the start. The default is the minimum that Aave requires for wstETH.
         /// </summary>
-        [Sourced("Aave")]
+        [Sourced("Aave")] [DelaysNoLosses]
         [Bounds(0, 315_360_000)] public Quantity<Second> SnapshotAge { get; init; } = new(604_800);
 
         /// <summary>Exchange rate in the cap's snapshot. Use none for the true rate at that time.</summary>
-        [Bounds(1e-9, 1e9, AllowsNone = true)]
+        [Bounds(1e-9, 1e9, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Number> SnapshotRate { get; init; } = new(Quantity.None);
 
         /// <inheritdoc/>

@@ -27,7 +27,7 @@ public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Price that the oracle returns. Use none for the initial price of the market.</summary>
-        [Bounds(1e-9, 1e9, AllowsNone = true)]
+        [Bounds(1e-9, 1e9, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<UsdPerToken> Price { get; init; } = new(Quantity.None);
 
         /// <summary>

@@ -125,7 +125,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// Value that could be extracted from lenders when false prices were accepted. The actual loss is recorded at the
     /// lenders.
     /// </summary>
-    [DisplayName("value exposed by false prices")] [Bounds(0)]
+    [DisplayName("value exposed by false prices")] [Bounds(0)] [Cumulative]
     [HasExposure] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Number of disputed assertions.</summary>

@@ -135,7 +135,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// Share of the nodes that must be up to produce a report. The default is 2/3, as in Chainlink's offchain
         /// reporting.
         /// </summary>
-        [Sourced("Chainlink")]
+        [Sourced("Chainlink")] [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> Quorum { get; init; } = new(2.0 / 3);
 
         /// <summary>Standard deviation of a node's persistent bias, in log price (assumed, not calibrated).</summary>
@@ -145,12 +145,14 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(0, 0.5)] public Quantity<Number> NodeNoise { get; init; } = new(0.0003);
 
         /// <summary>Mean age of the price that a node has observed (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 3600)] public Quantity<Second> NodeDelay { get; init; } = new(6);
 
         /// <summary>Share of the time that a node is up (assumed, not calibrated).</summary>
         [Bounds(0.01, 1)] public Quantity<Fraction> NodeAvailability { get; init; } = new(0.99);
 
         /// <summary>Mean duration of a node outage (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 2_592_000)] public Quantity<Second> NodeOutage { get; init; } = new(3600);
 
         /// <summary>Number of nodes that an attacker controls.</summary>
@@ -172,6 +174,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(1, 604_800)] public Quantity<Second> Heartbeat { get; init; } = new(3600);
 
         /// <summary>Time from a report to its inclusion on an uncongested chain.</summary>
+        [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> Latency { get; init; } = new(40);
 
         /// <summary>
@@ -181,17 +184,18 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(0, 100)] public Quantity<Number> CongestionShare { get; init; } = new(1);
 
         /// <summary>Gas price above which nodes do not push. Use none for no limit.</summary>
-        [Bounds(0, 1e6, AllowsNone = true)]
+        [Bounds(0, 1e6, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Gwei> MaxGasPrice { get; init; } = new(Quantity.None);
 
         /// <summary>Gas used by one push (unverified).</summary>
         [Bounds(0, 1e8)] public Quantity<Gas> PushGas { get; init; } = new(300_000);
 
         /// <summary>Lowest price that the feed reports (LUNA: 0.10 USD).</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1e9)] public Quantity<UsdPerToken> MinAnswer { get; init; } = new(0);
 
         /// <summary>Highest price that the feed reports. Use none for no limit.</summary>
-        [Bounds(1e-9, 1e12, AllowsNone = true)]
+        [Bounds(1e-9, 1e12, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<UsdPerToken> MaxAnswer { get; init; } = new(Quantity.None);
 
         /// <summary>
@@ -205,13 +209,14 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// Delay of an Oracle Security Module, which reads the feed at every multiple of this interval and publishes
         /// that price one interval later. Maker uses 3600 s. Use 0 for no module.
         /// </summary>
-        [DisplayName("oracle security module delay", Zero = "none")]
+        [DisplayName("oracle security module delay", Zero = "none")] [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> OsmDelay { get; init; } = new(0);
 
         /// <summary>
         /// Time after a chain outage or a halt during which the price cannot be used. Rollups use a sequencer grace
         /// period of 3600 s.
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> GracePeriod { get; init; } = new(0);
 
         /// <inheritdoc/>

@@ -98,7 +98,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         public Average Mean { get; init; } = Average.Geometric;
 
         /// <summary>Averaging window. The default is 30 min, as in Euler.</summary>
-        [Sourced("Euler")]
+        [Sourced("Euler")] [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> Window { get; init; } = new(1800);
 
         /// <summary>
@@ -109,6 +109,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         [Bounds(1, 86_400)] public Quantity<Second> Cadence { get; init; } = new(60);
 
         /// <summary>Age of the observation buffer at the start of the scenario.</summary>
+        [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> BufferAge { get; init; } = new(86_400);
 
         /// <summary>
@@ -128,7 +129,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// Relative change of the average in one block above which the oracle reverts. Liquity's feed uses 50 %. Use
         /// none for no limit, as in Uniswap.
         /// </summary>
-        [Bounds(0.0001, 10, AllowsNone = true)]
+        [Bounds(0.0001, 10, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Fraction> BreakLimit { get; init; } = new(Quantity.None);
 
         /// <inheritdoc/>

@@ -70,6 +70,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(300);
 
         /// <summary>Mean duration that market makers expect for a volatility shock (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(86_400);
 
         /// <summary>Skew of the smile. A negative value makes puts more expensive than calls.</summary>

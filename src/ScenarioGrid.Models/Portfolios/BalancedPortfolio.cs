@@ -60,15 +60,17 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         /// Target volatility of the portfolio. With 0 it holds only dollars, and with none it does not target
         /// volatility.
         /// </summary>
-        [Bounds(0, 5, AllowsNone = true)]
+        [Bounds(0, 5, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Volatility> TargetVolatility { get; init; } = new(Quantity.None);
 
         /// <summary>Half-life of past returns in the volatility estimate.</summary>
+        [DelaysNoLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(7 * 86_400);
 
         /// <summary>
         /// Floor for the portfolio's value, as a share of its initial value. With 0 there is no floor.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 0.99)] public Quantity<Fraction> Floor { get; init; } = new(0);
 
         /// <summary>
@@ -79,6 +81,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         /// <summary>
         /// Maximum ratio of token value to portfolio value when a target volatility or a floor is set.
         /// </summary>
+        [RiskTerm(Looser.Higher, IsBound = true)]
         [Bounds(0.01, 10)] public Quantity<Number> LeverageLimit { get; init; } = new(2);
 
         /// <summary>Rebalancing rule.</summary>
@@ -91,6 +94,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         [Bounds(0, 10)] public Quantity<PerYear> BorrowRate { get; init; } = new(0.06);
 
         /// <summary>Ratio of equity to token value below which lenders liquidate the whole portfolio.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 0.99)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0.1);
     }
 

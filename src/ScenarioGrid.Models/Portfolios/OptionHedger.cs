@@ -73,9 +73,11 @@ public sealed class OptionHedger : QuotingComponent
         /// Maximum position per contract, as a multiple of the book's size. It prevents unlimited positions in options
         /// with very low gamma (assumed, not calibrated).
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.01, 1000)] public Quantity<Number> PositionLimit { get; init; } = new(3);
 
         /// <summary>Time between option trades.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> OptionInterval { get; init; } = new(86_400);
 
         /// <summary>Gas used per option trade (assumed, not calibrated).</summary>

@@ -78,10 +78,11 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         /// Maximum volatility of the portfolio, which holds dollars to stay below it. With 0 it holds only dollars, and
         /// with none it is always fully invested.
         /// </summary>
-        [Bounds(0, 5, AllowsNone = true)]
+        [Bounds(0, 5, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Volatility> TargetVolatility { get; init; } = new(0.3);
 
         /// <summary>Half-life of past returns in the covariance estimate.</summary>
+        [DelaysNoLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(30 * 86_400);
 
         /// <summary>
@@ -90,6 +91,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         [Bounds(0, 1)] public Quantity<Fraction> InitialCorrelation { get; init; } = new(0.7);
 
         /// <summary>Time between rebalancings.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(7 * 86_400);
     }
 

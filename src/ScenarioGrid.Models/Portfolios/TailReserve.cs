@@ -47,11 +47,13 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         [Bounds(0, 1e12)] public Quantity<Usd> Position { get; init; } = new(100e6);
 
         /// <summary>Holding period that the reserve must cover.</summary>
+        [DelaysLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> Period { get; init; } = new(86_400);
 
         /// <summary>
         /// Tail probability of the expected shortfall. The reserve equals the mean loss in this share of worst periods.
         /// </summary>
+        [RiskTerm(Looser.Higher)]
         [Bounds(1e-4, 0.2)] public Quantity<Fraction> TailProbability { get; init; } = new(0.01);
 
         /// <summary>

@@ -57,9 +57,11 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> SaleShare { get; init; } = new(0);
 
         /// <summary>Period over which the planned sale of native tokens is spread.</summary>
+        [DelaysNoLosses]
         [Bounds(60, 31_536_000)] public Quantity<Second> SaleTime { get; init; } = new(30 * 86_400);
 
         /// <summary>Period of expenses that the dollar holdings should cover. Ether is sold to maintain it.</summary>
+        [DelaysNoLosses]
         [Bounds(0, 315_360_000)] public Quantity<Second> Runway { get; init; } = new(0);
     }
 
@@ -76,6 +78,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Dollars held.</summary>
+    [PaidFrom("cash", "unpaid")]
     [Reserve] [Bounds(0)] public Lane<Usd> Cash { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Sale proceeds in transit.</summary>
@@ -91,7 +94,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
 
     /// <summary>Expenses that are due but unpaid.</summary>
-    [BorneBy("the treasury's payees", "isInsolvent")]
+    [BorneBy("the treasury's payees", "isInsolvent")] [Peak]
     [Loss] [DisplayName("expenses not paid")]
     [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -108,9 +111,11 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of dollars, ether and native tokens at the venues' prices.</summary>
+    [Peak(IsLowest = true)]
     [Bounds(0)] public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of dollars and ether, excluding native tokens.</summary>
+    [Peak(IsLowest = true)]
     [Bounds(0)] public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>

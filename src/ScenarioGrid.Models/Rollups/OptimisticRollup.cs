@@ -61,9 +61,11 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         /// <summary>
         /// Delay between the resolution of a claim and the release of funds (302,400 s in the OP Stack).
         /// </summary>
+        [RiskTerm(Looser.Lower)] [DelaysLosses(FollowsAttack = true)]
         [Bounds(0, 5_184_000)] public Quantity<Second> Airgap { get; init; } = new(0);
 
         /// <summary>Time between state roots.</summary>
+        [DelaysLosses(FollowsAttack = true)]
         [Bounds(1, 604_800)] public Quantity<Second> PostInterval { get; init; } = new(3600);
     }
 

@@ -70,7 +70,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         [Bounds(0, 1e7)] public Quantity<Gas> PositionGas { get; init; } = new(20_000);
 
         /// <summary>Maximum gas per transaction, which is 2^24 on Ethereum.</summary>
-        [Sourced("Ethereum")]
+        [Sourced("Ethereum")] [RiskTerm(Looser.Neither)]
         [Bounds(1e5, 1e11)] public Quantity<Gas> GasLimit { get; init; } = new(16_777_216);
 
         /// <summary>Notional value of one position (assumed, not calibrated).</summary>

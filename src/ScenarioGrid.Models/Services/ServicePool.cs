@@ -127,6 +127,7 @@ public sealed class ServicePool : Component
         /// Time constant of the moving window of requests to which the latency quantiles and the share of failed
         /// attempts in the delay refer (assumed).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(0.01, 3600)] public Quantity<Second> LatencyWindow { get; init; } = new(5);
 
         /// <summary>Method used to simulate the queues.</summary>

@@ -44,6 +44,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         public Quantity<PerYear> OutageRate { get; init; } = new(1);
 
         /// <summary>Mean length of an outage.</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> OutageTime { get; init; } = new(28_800);
 
         /// <summary>Number of times per year that an attacker compromises the host (assumed, not calibrated).</summary>
@@ -51,6 +52,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         public Quantity<PerYear> TakeoverRate { get; init; } = new(0.02);
 
         /// <summary>Mean time until a compromise is detected and ended (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(7200);
 
         /// <summary>

@@ -73,6 +73,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         public Quantity<Count> OperatorsPerService { get; init; } = new(4);
 
         /// <summary>Share of a service's stake needed to attack it.</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0.01, 1)] public Quantity<Fraction> Threshold { get; init; } = new(0.5);
 
         /// <summary>
@@ -140,7 +141,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     public Lane<Usd> NetLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value that attacks have taken after a fault.</summary>
-    [BorneBy("the services' users", "expectedLoss", "netLoss")]
+    [BorneBy("the services' users", "expectedLoss", "netLoss")] [Cumulative]
     [Loss] [DisplayName("value taken in cascades")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -101,6 +101,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// <summary>
         /// Tokens staked at the start. With none, this is the amount at which stakers earn their required yield.
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(1, 1e15, AllowsNone = true)] public Quantity<Token> InitialStake { get; init; } = new(Quantity.None);
 
         /// <summary>
@@ -118,11 +119,11 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0.001, 10)] public Quantity<PerYear> RequiredYield { get; init; } = new(DefaultRequiredYield);
 
         /// <summary>Unbonding period, excluding the exit queue (Ethereum: 27 h, Cosmos: 21 days).</summary>
-        [Sourced("Ethereum")]
+        [Sourced("Ethereum")] [DelaysLosses]
         [Bounds(0, 31_536_000)] public Quantity<Second> UnbondingTime { get; init; } = new(98_304);
 
         /// <summary>Largest share of the stake that leaves in a year (Ethereum 0.17 % a day).</summary>
-        [Sourced("Ethereum")]
+        [Sourced("Ethereum")] [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 100_000)] public Quantity<PerYear> ExitLimit { get; init; } = new(0.62);
 
         /// <summary>
@@ -147,6 +148,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> SlashedShare { get; init; } = new(1);
 
         /// <summary>Mean time until an attack is proven and slashed (assumed, not calibrated).</summary>
+        [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> EvidenceTime { get; init; } = new(86_400);
 
         /// <summary>
@@ -289,7 +291,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Leaked { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value stolen by corrupting the chain.</summary>
-    [BorneBy("the chain's users", "expectedLoss", "isCorrupted", "linked.victimLoss")]
+    [BorneBy("the chain's users", "expectedLoss", "isCorrupted", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value taken by corrupt validators")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

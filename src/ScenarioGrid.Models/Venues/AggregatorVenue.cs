@@ -104,6 +104,7 @@ public sealed class AggregatorVenue : Venue
         /// Half-life with which consumed depth is replenished. The default lets keepers sell 27.5M USD of WBTC in ten
         /// minutes, against a record of 30.8M USD on Aave. For a long-tail token, the default is 6 minutes.
         /// </summary>
+        [DelaysLosses(Multiple = 4)]
         [Sourced("Aave liquidations of WBTC", IsEstimate = true), Plausible(60, 1200)]
         [ClassDefault(AssetClass.LongTail, 360, 240, 1320, "Uniswap v2 pools, 2021")]
         [ClassDefault(AssetClass.Pegged, 600, 60, 86_400, source: null)]

@@ -136,7 +136,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         /// Log distance between the market price and the anchor at which providers recentre their ranges. Use none to
         /// disable recentring.
         /// </summary>
-        [Bounds(0.0001, 10, AllowsNone = true)]
+        [Bounds(0.0001, 10, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Number> RecentreAt { get; init; } = new(Quantity.None);
 
         /// <summary>

@@ -116,6 +116,7 @@ public sealed class HybridVenue : Venue
         /// Time between refreshes of the pool's posted orders around its current price. Use 0 to refresh after every
         /// trade (assumed, not calibrated).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> AmmRefresh { get; init; } = new(12);
 
         /// <summary>

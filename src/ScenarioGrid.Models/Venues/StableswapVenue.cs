@@ -111,6 +111,7 @@ public sealed class StableswapVenue : Venue
         /// <summary>
         /// Half-life of the pool's moving average price, which oracles can read. The default is 600 s (unverified).
         /// </summary>
+        [DelaysLosses(Multiple = 4)]
         [Bounds(1, 2_592_000)] public Quantity<Second> EmaHalfLife { get; init; } = new(600);
     }
 

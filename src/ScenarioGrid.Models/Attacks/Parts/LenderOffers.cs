@@ -70,7 +70,7 @@ public sealed class LenderOffers : Part
     [Bounds(0)] public LaneList<Token> Posted { get; } = Lane.Outputs<Token>("lenders", Aggregation.Final);
 
     /// <summary>Amount borrowed from each lender so far, excluding interest.</summary>
-    [DisplayName("loans against stolen collateral")] [HasExposure]
+    [DisplayName("loans against stolen collateral")] [HasExposure] [Cumulative]
     [Bounds(0)] public LaneList<Usd> Borrowed { get; } = Lane.Outputs<Usd>("lenders", Aggregation.Final);
 
     /// <summary>Number of lenders.</summary>

@@ -18,6 +18,7 @@ public sealed record TokenPurchaseParameters : PartParameters
     [Bounds(0.001, 1), AttackFact] public Quantity<Fraction> VolumeShare { get; init; } = new(0.2);
 
     /// <summary>Maximum time that the attacker allows for buying the tokens (assumed, not calibrated).</summary>
+    [DelaysNoLosses]
     [Bounds(0, 315_360_000), Tactic] public Quantity<Second> MaxWait { get; init; } = new(2_592_000);
 }
 

@@ -11,14 +11,14 @@ public abstract record RoutingParameters
     public SplitRule Policy { get; init; } = SplitRule.Optimal;
 
     /// <summary>Time between quote refreshes. Use 0 to refresh in every tick.</summary>
-    [DisplayName("quote interval", Zero = "one tick")]
+    [DisplayName("quote interval", Zero = "one tick")] [DelaysLosses]
     [Bounds(0, 86_400)] public Quantity<Second> QuoteInterval { get; init; } = new(0);
 
     /// <summary>
     /// Maximum value of sales, and of purchases, that a venue accepts from this router in a block. It is multiplied
     /// by the share of transactions that the venue's chain includes. Use none for no limit.
     /// </summary>
-    [Bounds(0, 1e12, AllowsNone = true)]
+    [Bounds(0, 1e12, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<Usd> CapacityPerBlock { get; init; } = new(Quantity.None);
 
     /// <summary>

@@ -9,6 +9,7 @@ public sealed record ConfirmationParameters : PartParameters
     /// Number of blocks, including the deposit's own, after which a deposit on the source chain is credited. A final
     /// deposit is credited immediately, so a large number means waiting for finality.
     /// </summary>
+    [RiskTerm(Looser.Lower)] [DelaysNoLosses]
     [Bounds(1, 100_000, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(100_000);
 
     /// <summary>
@@ -46,7 +47,7 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", fallback: 0);
 
     /// <summary>Cumulative value paid out for credited deposits that a reorg later removed.</summary>
-    [BorneBy("the bridge's depositors", "expectedLoss")]
+    [BorneBy("the bridge's depositors", "expectedLoss")] [Cumulative]
     [Loss] [DisplayName("value lost to reorgs")] [Bounds(0)]
     public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

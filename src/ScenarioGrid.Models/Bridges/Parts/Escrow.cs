@@ -25,6 +25,7 @@ public sealed record EscrowParameters : PartParameters
     public OutflowLimitParameters Limits { get; init; } = new();
 
     /// <summary>Duration of the pause after a theft (unverified).</summary>
+    [DelaysNoLosses]
     [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
     /// <summary>
@@ -157,7 +158,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     [Outflow("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
     /// <summary>Value locked.</summary>
-    [Balance("usd")]
+    [Balance("usd")] [Peak(IsLowest = true)]
     [Bounds(0)] public Lane<Usd> Locked { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of the claims minted on the other chain.</summary>
@@ -176,6 +177,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     [Bounds(0)] public Lane<Number> RunLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Stolen value divided by the value locked at the start.</summary>
+    [Cumulative]
     [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Time until a transfer requested now arrives, including finality, signing and queueing.</summary>

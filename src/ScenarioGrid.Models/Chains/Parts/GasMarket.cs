@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Chains.Parts;
 public sealed record GasMarketParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Length of a slot, which is the time allotted to one block (Ethereum: 12 s).</summary>
-    [Sourced("Ethereum")]
+    [Sourced("Ethereum")] [DelaysNoLosses]
     [Bounds(0.01, 3600)] public Quantity<Second> Slot { get; init; } = new(12);
 
     /// <summary>Gas limit divided by the gas target (EIP-1559).</summary>
@@ -33,7 +33,7 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     [Bounds(0, 3)] public Quantity<Number> DemandDeviation { get; init; } = new(0.46);
 
     /// <summary>Half-life of a deviation of log demand from its normal level. Default: 11.3 days, fitted.</summary>
-    [Sourced("Ethereum gas prices", IsEstimate = true)]
+    [Sourced("Ethereum gas prices", IsEstimate = true)] [DelaysNoLosses]
     [Bounds(60, 31_536_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(978_000);
 
     /// <summary>
@@ -49,10 +49,11 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest
     /// unexpected daily rise of 2015-2021.
     /// </summary>
-    [Sourced("Ethereum gas prices", IsEstimate = true)]
+    [Sourced("Ethereum gas prices", IsEstimate = true)] [RiskTerm(Looser.Neither)]
     [Bounds(1, 100)] public Quantity<Number> MaxVolatilityDemand { get; init; } = new(3.9);
 
     /// <summary>Mean time after which a pending transaction is abandoned.</summary>
+    [DelaysNoLosses]
     [Bounds(1, 86_400)] public Quantity<Second> BacklogLife { get; init; } = new(1800);
 
     /// <summary>Tip of a bid when blocks are not full.</summary>
@@ -121,6 +122,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public Lane<Number> MarketDemand { get; } = Lane.Input<Number>("market.demandScale", fallback: 1);
 
     /// <summary>Multiplier on the demand for gas.</summary>
+    [MarketCondition]
     public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Protocol gas that is waiting for the current slot to end.</summary>

@@ -12,7 +12,7 @@ public sealed record ReorgParameters : PartParameters
     /// <summary>
     /// Mean depth of an accidental reorg (Bitcoin, March 2013: 24 blocks; Beacon chain, May 2022: 7 blocks).
     /// </summary>
-    [Sourced("Beacon chain, May 2022", IsEstimate = true)]
+    [Sourced("Beacon chain, May 2022", IsEstimate = true)] [DelaysNoLosses]
     [Bounds(1, 100_000)] public Quantity<Block> AccidentDepth { get; init; } = new(7);
 }
 

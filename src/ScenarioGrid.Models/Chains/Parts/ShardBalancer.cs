@@ -42,6 +42,7 @@ public sealed record ShardBalancerParameters : PartParameters, IConstrainedParam
     /// <summary>
     /// Ratio of the highest shard load to the mean load above which balancing starts (assumed, not calibrated).
     /// </summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1, 64)] public Quantity<Number> Threshold { get; init; } = new(1.5);
 
     /// <summary>
@@ -52,6 +53,7 @@ public sealed record ShardBalancerParameters : PartParameters, IConstrainedParam
     /// <summary>
     /// Time needed to move or split an app (assumed to be one epoch of 32 slots). It is at least one slot.
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 604_800)] public Quantity<Second> MigrationDelay { get; init; } = new(384);
 
     /// <summary>

@@ -10,7 +10,7 @@ public sealed record ResponderParameters : PartParameters
     public Quantity<Second> Reaction { get; init; } = new(900);
 
     /// <summary>Time from the last decision to pause until operations resume.</summary>
-    [DelaysLosses]
+    [DelaysLosses] [RiskTerm(Looser.Neither)]
     [Bounds(0, 31_536_000)] public Quantity<Second> Hold { get; init; } = new(14_400);
 
     /// <summary>

@@ -11,12 +11,14 @@ internal sealed record AssetTerms
     /// threshold. The default is the value in the file of assets. With none it keeps the lender's usual distance from
     /// the threshold.
     /// </summary>
+    [RiskTerm(Looser.Higher, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
     public double Ltv { get; init; }
 
     /// <summary>
     /// Share of the asset's value that debt may reach before liquidation. It does not apply to positions that have
     /// their own threshold (e-mode). The default is the value in the file of assets.
     /// </summary>
+    [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
     public double LiquidationThreshold { get; init; }
 
     /// <summary>
@@ -28,18 +30,21 @@ internal sealed record AssetTerms
     /// <summary>
     /// Percentage points subtracted from the liquidation threshold of every position in the asset, including e-mode.
     /// </summary>
+    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
     public double ThresholdCut { get; init; }
 
     /// <summary>
     /// Maximum deposits of the asset, written in tokens or in dollars at the book's price. A cap below the present
     /// amount closes no position.
     /// </summary>
+    [RiskTerm(Looser.Higher, BookTerm.SupplyCap, IsBound = true, UsedIf = nameof(FillSupplyCap))]
     public double SupplyCap { get; init; }
 
     /// <summary>
     /// Maximum loans of the asset, written in tokens or in dollars at the book's price. A cap below the present amount
     /// closes no position.
     /// </summary>
+    [RiskTerm(Looser.Higher, BookTerm.BorrowCap, IsBound = true, UsedIf = nameof(FillBorrowCap))]
     public double BorrowCap { get; init; }
 
     /// <summary>
@@ -62,12 +67,14 @@ internal sealed record AssetTerms
     /// The rest is lent out. With none there is no limit. The default is the value in the file of assets, or else an
     /// estimate from the positions. It is scaled with the book if debt is set.
     /// </summary>
+    [RiskTerm(Looser.Neither)]
     public double Cash { get; init; }
 
     /// <summary>
     /// Share of the liquidation bonus on this collateral that goes to the treasury. The default is the value in the
     /// file of assets. With none, the lender's protocolFee applies.
     /// </summary>
+    [RiskTerm(Looser.Neither)]
     public double ProtocolFee { get; init; }
 
     /// <summary>True if the bonus of each position follows from its threshold, as in Morpho Blue.</summary>

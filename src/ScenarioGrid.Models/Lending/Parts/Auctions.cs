@@ -84,12 +84,14 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         [Bounds(0.01, 1e6)] public Quantity<Token> LotSize { get; init; } = new(50);
 
         /// <summary>Time without a higher bid after which a flip auction closes (10 minutes, unverified).</summary>
+        [DelaysNoLosses]
         [Bounds(60, 86_400)] public Quantity<Second> BidTime { get; init; } = new(600);
 
         /// <summary>
         /// Duration of a flip auction without bids before a keeper must restart it (6 h in March 2020, unverified; 2
         /// days in the contract).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(60, 2_592_000)] public Quantity<Second> AuctionTime { get; init; } = new(21_600);
 
         /// <summary>
@@ -126,13 +128,15 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         /// Duration of one price step in a clip auction (90 s). With exponential decay, the price also falls by the
         /// factor cut over this time.
         /// </summary>
-        [Sourced("Maker")]
+        [Sourced("Maker")] [DelaysNoLosses]
         [Bounds(1, 3600)] public Quantity<Second> StepTime { get; init; } = new(90);
 
         /// <summary>Time in which the price of a clip auction with linear decay reaches zero (assumed).</summary>
+        [DelaysNoLosses]
         [Bounds(60, 604_800)] public Quantity<Second> LinearDecayTime { get; init; } = new(7200);
 
         /// <summary>Time after which a clip auction must be restarted (8400 s, unverified).</summary>
+        [DelaysNoLosses]
         [Bounds(60, 604_800)] public Quantity<Second> Tail { get; init; } = new(8400);
 
         /// <summary>
@@ -270,11 +274,12 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     [Bounds(0)] public Lane<Usd> InAuction { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Share of all lots sold that went to a single bidder for a zero bid.</summary>
-    [DisplayName("share of lots sold for a zero bid")]
+    [DisplayName("share of lots sold for a zero bid")] [CreditLoss]
     [Bounds(0, 1)] [DefinedWhen(nameof(LotsSold))]
     public Lane<Fraction> ZeroBidShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Cumulative value of collateral sold for a zero bid, at the venue's spot price.</summary>
+    [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> ZeroBidCollateral { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

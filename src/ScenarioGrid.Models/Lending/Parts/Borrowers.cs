@@ -105,7 +105,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// Initial health factor of the weakest cohort. Collateral ratios range from this value divided by the
         /// liquidation threshold up to ratioHigh.
         /// </summary>
-        [DisplayName("lowest initial health factor")]
+        [DisplayName("lowest initial health factor")] [RiskTerm(Looser.Neither)]
         [Plausible(1.005, 1.1)]
         [Bounds(1.001, 2)] public Quantity<Number> MinInitialHealthFactor { get; init; } = new(1.02);
 
@@ -163,6 +163,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         public bool AnticipatesOracle { get; init; }
 
         /// <summary>Mean time until a responsive cohort acts (assumed).</summary>
+        [DelaysNoLosses]
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
 
         /// <summary>Health factor below which responsive borrowers act (assumed).</summary>

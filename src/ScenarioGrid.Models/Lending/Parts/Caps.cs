@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Positions;
+
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>Limits on the collateral that a market accepts and on the debt that it allows.</summary>
@@ -27,6 +29,7 @@ public sealed class Caps(Caps.Parameters p) : Part
         /// at the initial market price and stays fixed in tokens. With 0 the market accepts no new collateral, and with
         /// none there is no cap. Aave's contracts use 0 for no cap, so write none in that case.
         /// </summary>
+        [RiskTerm(Looser.Higher, BookTerm.SupplyCap, IsBound = true, UsedIf = nameof(FillSupplyCap))]
         [Bounds(0, 1e12, AllowsNone = true)]
         public Quantity<Usd> SupplyCap { get; init; } = new(Quantity.None);
 
@@ -35,6 +38,7 @@ public sealed class Caps(Caps.Parameters p) : Part
         /// token. With 0 the market makes no new loans, and with none there is no cap. Aave's contracts use 0 for no
         /// cap, so write none in that case.
         /// </summary>
+        [RiskTerm(Looser.Higher, BookTerm.BorrowCap, IsBound = true, UsedIf = nameof(FillBorrowCap))]
         [Bounds(0, 1e12, AllowsNone = true)]
         public Quantity<Usd> BorrowCap { get; init; } = new(Quantity.None);
 

@@ -22,11 +22,16 @@ internal sealed class FactorBalance : Part
     /// Liquidated debt that collateral of this factor backed. An account's debt is attributed to its factors in
     /// proportion to the market value of its collateral.
     /// </summary>
+    [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Bad debt of accounts that pledged collateral of this factor, attributed like the liquidated debt. That of
     /// accounts without any collateral counts under USD.
     /// </summary>
+    [Peak(nameof(PeakBadDebt))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Upper estimate of badDebt had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakBadDebt { get; } = Lane.Output<Usd>();
 }

@@ -65,6 +65,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
         /// <summary>
         /// Period over which keepers with the static policy average the gas price (assumed: one month).
         /// </summary>
+        [DelaysNoLosses]
         [Bounds(600, 31_536_000)] public Quantity<Second> GasBidLookback { get; init; } = new(2_592_000);
 
         /// <summary>Standard deviation of the logarithm of keepers' gas bids (1).</summary>

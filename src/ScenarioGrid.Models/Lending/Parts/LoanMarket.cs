@@ -34,26 +34,32 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
     /// at the end of the run.
     /// </summary>
+    [Peak(nameof(PeakUnrealisedBadDebt))] [CreditLoss]
     [BorneBy("depositors", "badDebt", "peakBadDebt", "shortfallShare", "haircut", "linked.unpaid")]
     [HasExposure] [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Value of unrealisedBadDebt had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakUnrealisedBadDebt { get; } = Lane.Output<Usd>();
 
     /// <summary>
     /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
     /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
     /// </summary>
+    [Peak(nameof(PeakAttackBadDebt))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>
-    /// Peak bad debt: the maximum over time of realised bad debt plus all debt in excess of the market value of its
-    /// collateral. Unlike badDebt, it is not erased by a later recovery of prices. It is never less than badDebt.
-    /// </summary>
-    [HasExposure] [Bounds(0)] public Lane<Usd> PeakBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    /// <summary>Upper estimate of attackBadDebt had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakAttackBadDebt { get; } = Lane.Output<Usd>();
 
     /// <summary>Bad debt as a share of the initial debt.</summary>
+    [Peak(nameof(PeakShortfallShare))] [CreditLoss]
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
+    /// <summary>Value of shortfallShare had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Fraction> PeakShortfallShare { get; } = Lane.Output<Fraction>();
+
     /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
@@ -63,15 +69,17 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
+    [Cumulative] [CreditLoss]
     [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Debt liquidated only because of an oracle error. The positions were healthy at the market price.
     /// </summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
+    [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
@@ -89,7 +97,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>
-    [BorneBy("borrowers", "liquidated")]
+    [BorneBy("borrowers", "liquidated")] [CreditLoss]
     [DisplayName("liquidation penalties")]
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -107,6 +115,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// is paused.
     /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Loans granted to attackers in earlier ticks.</summary>
+    public Lane<Usd> TotalAttackLoans { get; } = Lane.State<Usd>();
 
     /// <summary>Loan granted to attackers this tick.</summary>
     [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -142,6 +153,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Resets the measures of a single tick.</summary>
     protected void ResetMeasures(int i)
     {
+        TotalAttackLoans[i] += AttackBorrowed[i];
         AttackBorrowed[i] = 0;
         AttackRequested[i] = AttackDebt[i];
         Liquidated[i] = 0;
@@ -182,10 +194,6 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         Caps.SupplyRoom[i] = Vec.Where(isOffered, Caps.SupplyRoom[i]);
     }
 
-    /// <summary>Updates the peak bad debt with the present loss on open positions, given in dollars.</summary>
-    protected void RecordPeak(Vec openLoss, int i) =>
-        PeakBadDebt[i] = Vec.Max(PeakBadDebt[i], LoanPool.BadDebtRealised[i] + openLoss);
-
     /// <summary>
     /// Adds the loss on open positions, given in units of debt, to the bad debt at the end of the run.
     /// </summary>
@@ -193,9 +201,14 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     {
         var debtUnitPrice = DebtUnitPrice(i);
         UnrealisedBadDebt[i] = loss * debtUnitPrice;
+        LoanPool.Waterfall.RecordPeak(UnrealisedBadDebt[i], i);
         LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
-        RecordPeak(UnrealisedBadDebt[i], i);
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / _initialDebt;
         AllocateLoss(loss, i);
+
+        var erasedLoss = LoanPool.Waterfall.GetErasedLoss(i);
+        PeakShortfallShare[i] = LoanPool.Waterfall.PeakBadDebt[i] / _initialDebt;
+        PeakUnrealisedBadDebt[i] = UnrealisedBadDebt[i] + erasedLoss;
+        PeakAttackBadDebt[i] = AttackBadDebt[i] + Vec.Min(erasedLoss, TotalAttackLoans[i]);
     }
 }

@@ -31,6 +31,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public sealed record Parameters : PartParameters
     {
         /// <summary>Initial balance of the insurance fund.</summary>
+        [RiskTerm(Looser.Lower)]
         [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(0);
 
         /// <summary>
@@ -49,15 +50,18 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         /// Initial value of the safety module, a stake that absorbs losses after the insurance fund (assumed to be
         /// zero).
         /// </summary>
+        [RiskTerm(Looser.Lower)]
         [Bounds(0, 1e12)] public Quantity<Usd> SafetyStake { get; init; } = new(0);
 
         /// <summary>Share of the safety module that can be slashed (Aave: 20 to 30 %, unverified).</summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> SafetyShare { get; init; } = new(0.3);
 
         /// <summary>
         /// Value of the governance tokens that can be minted to cover losses, at their initial price (assumed to be
         /// zero).
         /// </summary>
+        [RiskTerm(Looser.Neither)]
         [Bounds(0, 1e12)] public Quantity<Usd> MintCapacity { get; init; } = new(0);
 
         /// <summary>Share of value lost to price impact when slashed or minted tokens are sold (assumed).</summary>
@@ -69,6 +73,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         [Bounds(0, 5)] public Quantity<Number> TokenBeta { get; init; } = new(1.5);
     }
 
+    [PaidFrom("insurance", "minted", "haircut", Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
 
     /// <summary>Depositors' shortfall and the external insurance that covers it.</summary>
@@ -114,21 +119,33 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     [Bounds(0)] public Lane<PerYear> SupplyRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Bad debt of liquidated positions, before reserve and insurance.</summary>
+    [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Combined balance of the reserve and the insurance fund.</summary>
+    [Peak(IsLowest = true)] [CreditLoss] [PaidFrom("insurance", "minted", "haircut")]
     [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Amount that selling the slashable stake and the mintable tokens would raise now.</summary>
+    [CreditLoss] [PaidFrom("backstop", "haircut")]
     [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Cumulative losses covered by minting governance tokens.</summary>
+    [Peak(nameof(PeakMinted))] [CreditLoss] [PaidFrom("backstop", "haircut")]
     [BorneBy("holders of the governance token", "badDebt", "peakBadDebt", "shortfallShare", "badDebtRealised",
         "backstop")]
     [HasExposure] [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Value of minted had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakMinted { get; } = Lane.Output<Usd>();
+
     /// <summary>Share of deposits lost after reserve and insurance.</summary>
+    [BorneBy("depositors", "badDebt", "peakBadDebt", "shortfallShare", "isCovered", "linked.unpaid")]
+    [Peak(nameof(PeakHaircut))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>Value of haircut had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Fraction> PeakHaircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>
     /// True until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to
@@ -288,6 +305,22 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
             Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
         }
     }
+
+    /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>
+    /// <returns>The depositors' further loss in dollars.</returns>
+    public Vec PublishPeaks(Vec debtUnitPrice, Vec priceRatio, int i)
+    {
+        var tokenPrice = HasBackstopTokens ? TokenPrice(priceRatio) : 0;
+        var loss = Waterfall.PublishPeakDraw(Insurance[i] + Stake[i] * tokenPrice, i);
+        PeakMinted[i] = Minted[i] + Waterfall.Pay(ref loss, MintLeft[i] * tokenPrice);
+        Waterfall.Pay(ref loss, Vec.Max(InsuranceCover.CoverLeft[i] - InsuranceCover.Shortfall[i], 0));
+        PeakHaircut[i] = AddToHaircut(Haircut[i], loss, Deposits[i] * debtUnitPrice);
+        return loss;
+    }
+
+    /// <summary>Returns the share of deposits that is lost after a further loss.</summary>
+    internal static Vec AddToHaircut(Vec haircut, Vec loss, Vec deposits) =>
+        haircut + Vec.Where(deposits > 0, Vec.Min(loss / deposits, Vec.Max(1 - haircut, 0)));
 
     /// <summary>Allocates the bad debt from before the start.</summary>
     private void StartWithLoss(Vec loss, int i)

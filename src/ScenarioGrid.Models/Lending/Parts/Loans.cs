@@ -493,7 +493,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
         PublishLosses(tick, debt, i);
-        RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
+        LoanPool.Waterfall.RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
         ApplyFreeze(remainingLoanToValue: 0, i);
         if (tick.IsLast)
@@ -502,6 +502,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         }
 
         LoanPool.PublishCover(debtUnitPrice, marketPrice / InitialPrice[i], i);
+        if (tick.IsLast)
+        {
+            LoanPool.PublishPeaks(debtUnitPrice, marketPrice / InitialPrice[i], i);
+        }
     }
 
     /// <summary>Values open positions and keepers' unsettled sales at the sale price at the end of the run.</summary>

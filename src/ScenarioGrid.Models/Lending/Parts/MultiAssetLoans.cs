@@ -377,7 +377,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
-        RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
+        LoanPool.Waterfall.RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
         AssetReserves.Publish(i);
         ApplyFreeze(Book.FrozenCapitalEfficiency, i);
         if (tick.IsLast)
@@ -387,6 +387,10 @@ internal sealed class MultiAssetLoans : LoanMarket
 
         LoanPool.PublishCover(DebtBasketPrice[i], CollateralBasketPrice[i], i);
         AssetReserves.PublishHaircuts(i);
+        if (tick.IsLast)
+        {
+            Losses.PublishPeaks(CollateralBasketPrice[i], i);
+        }
     }
 
     protected override void AllocateLoss(Vec loss, int i) => Losses.Allocate(loss, CollateralBasketPrice[i], i);

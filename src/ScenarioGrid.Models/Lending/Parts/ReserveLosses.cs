@@ -101,6 +101,28 @@ internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors
         }
     }
 
+    /// <summary>Publishes the losses that would remain if no recovery had erased any bad debt.</summary>
+    /// <remarks>The peak is only known for the whole book, so each reserve and factor may bear all of it.</remarks>
+    public void PublishPeaks(Vec collateralRatio, int i)
+    {
+        var erasedLoss = _pool.Waterfall.GetErasedLoss(i);
+        var depositorsLoss = _pool.PublishPeaks(market.DebtUnitPrice(i), collateralRatio, i);
+        for (var factor = 0; factor < factors.Balances.Count; factor++)
+        {
+            factors.Balances[factor].PeakBadDebt[i] = factors.Balances[factor].BadDebt[i] + erasedLoss;
+        }
+
+        foreach (var reserve in reserves.Lent)
+        {
+            if (reserves.FindMeasures(reserve.Asset) is { } measures)
+            {
+                var deposits = reserves.AssetDeposits[reserve.Asset, i] * factors.MarketRatio[reserve.Factor, i];
+                measures.PeakReserveLoss[i] = measures.ReserveLoss[i] + erasedLoss;
+                measures.PeakHaircut[i] = LoanPool.AddToHaircut(measures.Haircut[i], depositorsLoss, deposits);
+            }
+        }
+    }
+
     /// <summary>Adds a lost amount to the reserve's measure, and returns its market value.</summary>
     private Vec RecordLoss(ReserveSetup reserve, Vec amount, int i)
     {

@@ -20,10 +20,18 @@ internal sealed class ReserveMeasures : Part
     [Bounds(0, 1)] public Lane<Fraction> DepositFlight { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>The part of badDebt that was owed in the asset, before any fund pays.</summary>
+    [Peak(nameof(PeakReserveLoss))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> ReserveLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Upper estimate of reserveLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakReserveLoss { get; } = Lane.Output<Usd>();
+
     /// <summary>Share of the asset's deposits that is lost after the lender's funds have paid.</summary>
+    [Peak(nameof(PeakHaircut))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>Upper estimate of haircut had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Fraction> PeakHaircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Cumulative loans of the asset to attackers, at the book's price.</summary>
     [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Aggregation.Final);

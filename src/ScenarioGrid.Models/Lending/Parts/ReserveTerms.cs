@@ -1,12 +1,16 @@
+using ScenarioGrid.Kernel.Positions;
+
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>The descriptions of the switches and rates of an asset, which campaigns set under assets.NAME.</summary>
 internal sealed record ReserveTerms
 {
     /// <summary>True if the reserve accepts no deposits and makes no loans.</summary>
+    [RiskTerm(Looser.Lower, BookTerm.Frozen, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
     public bool Frozen { get; init; }
 
     /// <summary>True if the asset is lent outside modes.</summary>
+    [RiskTerm(Looser.Higher, BookTerm.Borrowable, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
     public bool Borrowable { get; init; }
 
     /// <summary>Borrow rate at utilisation 0.</summary>

@@ -37,6 +37,8 @@ public sealed class Accounts(int longRows, int shortRows) : Part
     public int Rows => longRows + shortRows;
 
     /// <summary>Reserve and insurance fund, which absorb losses before profitable traders do.</summary>
+    [PaidFrom("insuranceFund", "backstopLoss", "adlLoss", "socialisedLoss", "unpaidLoss",
+        Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
 
     public Valuation Valuation { get; } = new();
@@ -91,35 +93,43 @@ public sealed class Accounts(int longRows, int shortRows) : Part
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
-    [BorneBy("deleveraged traders", "badDebt", "adlNotional")]
+    [CreditLoss]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional")] [Peak(nameof(PeakAdlLoss))]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Upper estimate of adlLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakAdlLoss { get; } = Lane.Output<Usd>();
+
     /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
-    [BorneBy("profitable traders", "badDebt")]
+    [BorneBy("profitable traders", "badDebt", "peakBadDebt")] [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Upper estimate of socialisedLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakSocialisedLoss { get; } = Lane.Output<Usd>();
 
     /// <summary>
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
     /// liquidated positions.
     /// </summary>
-    [BorneBy("the counterparties of liquidations", "badDebt")]
+    [BorneBy("the counterparties of liquidations", "badDebt", "peakBadDebt")] [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>
-    [DisplayName("positions deleveraged")]
+    [DisplayName("positions deleveraged")] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of long positions closed by liquidation or auto-deleveraging.</summary>
-    [DisplayName("share of long positions closed")]
+    [DisplayName("share of long positions closed")] [CreditLoss]
     [Bounds(0, 1)] public Lane<Fraction> LongsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of short positions closed by liquidation or auto-deleveraging.</summary>
-    [DisplayName("share of short positions closed")]
+    [DisplayName("share of short positions closed")] [CreditLoss]
     [Bounds(0, 1)] public Lane<Fraction> ShortsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of traders' equity lost to uninsured bad debt.</summary>
+    [CreditLoss]
     [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Smallest relative price move that makes a position liquidatable, or 1 if there is none.</summary>
@@ -158,6 +168,7 @@ public sealed class Accounts(int longRows, int shortRows) : Part
         var inversePrice = 1 / price;
         Vec minDistance = 1;
         Vec totalEquity = 0;
+        Vec openLoss = 0;
         var marketPrice = MarketPrice(i);
         for (var side = 0; side < 2; side++)
         {
@@ -173,7 +184,9 @@ public sealed class Accounts(int longRows, int shortRows) : Part
                 var distance = Vec.Where(isSafe, Vec.Abs(liquidationPrice * inversePrice - 1));
                 minDistance = Vec.Select(held > 0, Vec.Min(distance, minDistance), minDistance);
                 openSize += held;
-                totalEquity += Vec.Max(quote + size * marketPrice, 0);
+                var equity = quote + size * marketPrice;
+                totalEquity += Vec.Max(equity, 0);
+                openLoss += Vec.Max(-equity, 0);
             }
 
             var openInterest = isLong ? longInterest : shortInterest;
@@ -183,8 +196,18 @@ public sealed class Accounts(int longRows, int shortRows) : Part
         }
 
         NearestLiquidation[i] = minDistance;
+        Waterfall.RecordPeak(openLoss, i);
         var uninsuredLoss = Vec.Max(Waterfall.BadDebt[i] - Waterfall.InsuranceDraw[i], 0);
         Haircut[i] = Vec.Where(uninsuredLoss > 0, uninsuredLoss / (uninsuredLoss + totalEquity));
+    }
+
+    /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>
+    public void PublishPeaks(Vec insuranceFund, int i)
+    {
+        Waterfall.RecordPeak(openLoss: 0, i);
+        var tradersLoss = Waterfall.PublishPeakDraw(insuranceFund + Waterfall.Fund[i], i);
+        PeakAdlLoss[i] = AdlLoss[i] + tradersLoss;
+        PeakSocialisedLoss[i] = SocialisedLoss[i] + tradersLoss;
     }
 
     /// <summary>Returns the margin plus unrealised profit of a cohort at a price net of funding.</summary>

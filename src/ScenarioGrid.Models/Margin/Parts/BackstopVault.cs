@@ -11,18 +11,20 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
     /// after the insurance fund. Count only the capital that this contract can use up. At Hyperliquid, that is its
     /// share of a liquidator vault, which holds a small part of the HLP. The default is no vault.
     /// </summary>
+    [RiskTerm(Looser.Lower)]
     [Bounds(0, 1e12)] public Quantity<Usd> InitialBackstop { get; init; } = new(0);
 
     /// <summary>
     /// Share of the maintenance margin below which the backstop vault may take a position over (Hyperliquid 2/3).
     /// </summary>
-    [Sourced("Hyperliquid")]
+    [Sourced("Hyperliquid")] [RiskTerm(Looser.Neither)]
     [Bounds(0, 1)] public Quantity<Fraction> BackstopThreshold { get; init; } = new(2.0 / 3);
 
     /// <summary>
     /// Largest value of the backstop vault's net position after a takeover, as a multiple of its equity (assumed). With
     /// 0, the vault takes no positions and only pays bad debt.
     /// </summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(0, 1000)] public Quantity<Number> BackstopMaxLeverage { get; init; } = new(5);
 
     /// <summary>Mean time for which the backstop vault holds a position if the venue has liquidity (assumed).</summary>
@@ -30,6 +32,7 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
     [Bounds(1, 31_536_000)] public Quantity<Second> BackstopUnwindTime { get; init; } = new(3600);
 
     /// <summary>Largest distance from the market price at which the backstop vault trades (assumed).</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(0, 0.9)] public Quantity<Fraction> BackstopMaxSlippage { get; init; } = new(0.02);
 
     /// <inheritdoc/>
@@ -104,23 +107,27 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
     [Bounds(0)] public Lane<Usd> Exposure { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Equity of the backstop vault at the market price, or 0 if it is negative.</summary>
+    [CreditLoss] [PaidFrom("backstopEquity", "adlLoss", "socialisedLoss", "unpaidLoss")]
     [Bounds(0)] public Lane<Usd> Equity { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>
     /// Initial equity of the backstop vault less its current equity, or 0 after a gain. The vault's depositors bear
     /// this loss. The part that results from market moves is not bad debt.
     /// </summary>
-    [BorneBy("the backstop vault's depositors", "backstopEquity", "backstopProfit")]
+    [CreditLoss] [PaidFrom("backstopEquity", "adlLoss", "socialisedLoss", "unpaidLoss")]
+    [BorneBy("the backstop vault's depositors", "backstopEquity", "backstopProfit")] [Peak]
     [Loss(CountsAsLoss = false)]
     [Bounds(0)] public Lane<Usd> Loss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Current equity of the backstop vault less its initial equity. It is negative after a loss.</summary>
+    [PaidFrom("backstopEquity", "adlLoss", "socialisedLoss", "unpaidLoss")]
+    [Peak(IsLowest = true)] [CreditLoss]
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Market value of the backstop vault's positions that were auto-deleveraged. It is part of adlNotional.
     /// </summary>
-    [DisplayName("backstop positions deleveraged")]
+    [DisplayName("backstop positions deleveraged")] [CreditLoss]
     [Bounds(0)] public Lane<Usd> Deleveraged { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Sets the initial equity.</summary>

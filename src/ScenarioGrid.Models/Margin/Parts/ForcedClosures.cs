@@ -13,11 +13,11 @@ public sealed class ForcedClosures : Part
     /// Market value of positions that were closed only because of an oracle error. They met their margin requirement at
     /// the market price.
     /// </summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Equity that traders lost to liquidations, at the market price and including fees.</summary>
-    [BorneBy("liquidated traders", "liquidated")]
+    [BorneBy("liquidated traders", "liquidated")] [CreditLoss]
     [DisplayName("equity lost to liquidations")]
     [HasExposure] [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 

@@ -18,6 +18,7 @@ public enum ShortfallRule
 public sealed record OptionAccountParameters : PartParameters
 {
     /// <summary>Initial value of the insurance fund.</summary>
+    [RiskTerm(Looser.Lower)]
     [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(0);
 
     /// <summary>
@@ -54,6 +55,7 @@ public sealed record OptionAccountParameters : PartParameters
 public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int accountsPerKind) : Part
 {
     /// <summary>Loss waterfall: the insurance fund's tokens pay first, then its cash.</summary>
+    [PaidFrom("insuranceFund", "adlLoss", "socialisedLoss", Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
 
     public Valuation Valuation { get; } = new("surface/market.price");
@@ -102,20 +104,28 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Lane<Number> OptionDelta { get; } = Lane.State<Number>(0, traders.Kinds);
 
     /// <summary>Value of the insurance fund's cash and tokens.</summary>
+    [CreditLoss] [PaidFrom("insuranceFund", "adlLoss", "socialisedLoss")]
     [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
-    [BorneBy("solvent traders", "badDebt")]
+    [BorneBy("solvent traders", "badDebt", "peakBadDebt")] [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Upper estimate of socialisedLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakSocialisedLoss { get; } = Lane.Output<Usd>();
+
     /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
-    [BorneBy("deleveraged traders", "badDebt", "adlNotional")]
+    [CreditLoss]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional")] [Peak(nameof(PeakAdlLoss))]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Upper estimate of adlLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakAdlLoss { get; } = Lane.Output<Usd>();
+
     /// <summary>Value of the profitable perpetual positions closed by auto-deleveraging.</summary>
-    [Loss(CountsAsLoss = false)] [DisplayName("positions deleveraged")]
+    [Loss(CountsAsLoss = false)] [DisplayName("positions deleveraged")] [CreditLoss]
     [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Opens all positions. The accounts are not funded yet.</summary>
@@ -190,6 +200,26 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         var kind = account / accountsPerKind;
         var positionDelta = TokensPerInitialDollar[i] * (OptionDelta[kind, i] + Perpetuals[kind, i]);
         return Share[account, i] * (positionDelta + Tokens[account, i]);
+    }
+
+    /// <summary>Updates the peak bad debt with the deficits of the accounts at market prices.</summary>
+    public void RecordPeak(int i)
+    {
+        var openLoss = Vec.Zero;
+        for (var account = 0; account < Balance.Rows; account++)
+        {
+            openLoss += Vec.Max(-MarketEquity(i, account), 0);
+        }
+
+        Waterfall.RecordPeak(openLoss, i);
+    }
+
+    /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>
+    public void PublishPeaks(int i)
+    {
+        var tradersLoss = Waterfall.PublishPeakDraw(InsuranceFund[i], i);
+        PeakAdlLoss[i] = AdlLoss[i] + tradersLoss;
+        PeakSocialisedLoss[i] = SocialisedLoss[i] + tradersLoss;
     }
 
     /// <summary>

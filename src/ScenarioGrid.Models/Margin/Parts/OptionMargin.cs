@@ -41,14 +41,14 @@ public sealed record OptionMarginParameters : PartParameters
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
     /// <summary>Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %).</summary>
-    [Sourced("Derive")]
+    [Sourced("Derive")] [RiskTerm(Looser.Neither)]
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
 
     /// <summary>
     /// Relative increase in volatility in a grid's upward scenarios, for a 30-day expiry (Deribit and Derive 50 %). The
     /// model grid-16 instead applies an absolute shift of one fifth of this value.
     /// </summary>
-    [Sourced("Derive")]
+    [Sourced("Derive")] [RiskTerm(Looser.Neither)]
     [Bounds(0, 1.5)] public Quantity<Fraction> VolatilityShock { get; init; } = new(0.5);
 
     /// <summary>

@@ -44,7 +44,7 @@ public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin,
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the positions that were liquidated, including those opened later.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Sets the initial price and the totals.</summary>

@@ -7,7 +7,8 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// Challenge window: the time on the honest party's clock, after which an undisputed claim is final (302,400 s in
     /// the OP Stack).
     /// </summary>
-    [Sourced("OP Stack")]
+    [DelaysLosses(Multiple = 2, FollowsAttack = true)]
+    [Sourced("OP Stack")] [RiskTerm(Looser.Neither)]
     [Bounds(1, 5_184_000)] public Quantity<Second> Window { get; init; } = new(302_400);
 
     /// <summary>
@@ -20,13 +21,15 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Minimum time on the honest party's clock at the start of each later turn (10,800 s in the OP Stack).
     /// </summary>
-    [Sourced("OP Stack")]
+    [Sourced("OP Stack")] [DelaysLosses(FollowsAttack = true)]
     [Bounds(0, 604_800)] public Quantity<Second> ClockExtension { get; init; } = new(10_800);
 
     /// <summary>Time that the dishonest party takes per move. The total is capped at the window (unverified).</summary>
+    [DelaysNoLosses]
     [Bounds(0, 604_800)] public Quantity<Second> StallTime { get; init; } = new(3600);
 
     /// <summary>Number of watchers that would challenge a fraudulent claim (unverified).</summary>
+    [RiskTerm(Looser.Lower)]
     [Bounds(0, 1000, IsInteger = true)] public Quantity<Count> Watchers { get; init; } = new(5);
 
     /// <summary>Share of time each watcher is online (unverified).</summary>
@@ -41,6 +44,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Mean time for one online watcher to detect a fraudulent claim and respond. 0 means immediately (unverified).
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(600);
 
     /// <summary>
@@ -86,13 +90,13 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Bond posted with a claim and lost if the claim is refuted: 3600 ETH in BoLD, valued at 2000 USD per ETH.
     /// </summary>
-    [Sourced("BoLD")]
+    [Sourced("BoLD")] [RiskTerm(Looser.Lower)]
     [Bounds(0, 1e10)] public Quantity<Usd> Bond { get; init; } = new(7_200_000);
 
     /// <summary>
     /// Bond posted with a challenge and lost if the challenge fails: 555 ETH in BoLD, valued at 2000 USD per ETH.
     /// </summary>
-    [Sourced("BoLD")]
+    [Sourced("BoLD")] [RiskTerm(Looser.Neither)]
     [Bounds(1, 1e10)] public Quantity<Usd> ChallengeBond { get; init; } = new(1_110_000);
 
     /// <summary>

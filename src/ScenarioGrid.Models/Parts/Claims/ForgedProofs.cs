@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Parts.Claims;
 public sealed record ForgeryParameters : PartParameters
 {
     /// <summary>Delay between a proof and the release of funds (ZKsync: 21 h, later 3 h).</summary>
+    [RiskTerm(Looser.Lower)] [DelaysLosses(FollowsAttack = true)]
     [Bounds(0, 5_184_000)] public Quantity<Second> ExecutionDelay { get; init; } = new(0);
 
     /// <summary>

@@ -10,7 +10,7 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
     [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Signers { get; init; } = new(19);
 
     /// <summary>Signatures needed k: 13 at Wormhole, 5 at Ronin, 2 at Harmony.</summary>
-    [Sourced("Wormhole")]
+    [Sourced("Wormhole")] [RiskTerm(Looser.Neither)]
     [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Threshold { get; init; } = new(13);
 
     /// <summary>Keys held by the largest organisation: 4 of 9 at Ronin.</summary>

@@ -25,13 +25,15 @@ public sealed record OutflowLimitParameters : PartParameters, IConstrainedParame
     public Limiter Limit { get; init; } = Limiter.None;
 
     /// <summary>Capacity of the token bucket (unverified).</summary>
+    [RiskTerm(Looser.Higher, IsBound = true)]
     [Bounds(0, 1e12)] public Quantity<Usd> BucketCapacity { get; init; } = new(5_000_000);
 
     /// <summary>Refill rate of the token bucket (unverified).</summary>
+    [RiskTerm(Looser.Higher, IsBound = true)]
     [Bounds(0, 1e9)] public Quantity<UsdPerSecond> BucketRate { get; init; } = new(200);
 
     /// <summary>Maximum value that the governor releases in 24 hours: 10M USD for Ethereum at Wormhole.</summary>
-    [Sourced("Wormhole")]
+    [Sourced("Wormhole")] [RiskTerm(Looser.Higher, IsBound = true)]
     [Bounds(0, 1e12)] public Quantity<Usd> DailyLimit { get; init; } = new(10_000_000);
 
     internal bool HasBucket => Limit is Limiter.TokenBucket or Limiter.Both;

@@ -9,9 +9,11 @@ public sealed record SignerAvailabilityParameters : PartParameters
     [Bounds(0.01, 1)] public Quantity<Fraction> Availability { get; init; } = new(0.95);
 
     /// <summary>Mean duration of a signer's outage (unverified).</summary>
+    [DelaysNoLosses]
     [Bounds(60, 31_536_000)] public Quantity<Second> OutageTime { get; init; } = new(14_400);
 
     /// <summary>Mean time that one signer takes to sign (unverified).</summary>
+    [DelaysNoLosses]
     [Bounds(0, 86_400)] public Quantity<Second> SigningTime { get; init; } = new(30);
 }
 

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Parts.Custody;
 public sealed class StolenFunds : Part
 {
     /// <summary>Value stolen so far.</summary>
+    [Cumulative]
     [BorneBy("the owners of the funds", "expectedLoss", "isExploited", "isCompromised", "lossRate", "linked.unpaid",
         "linked.victimLoss")]
     [Loss] [DisplayName("value stolen")] [Bounds(0)]

@@ -13,6 +13,7 @@ public sealed record OptionBookParameters : PartParameters, IConstrainedParamete
     [Bounds(2, 40, IsInteger = true)] public Quantity<Count> Strikes { get; init; } = new(10);
 
     /// <summary>Tenor of the shortest expiry.</summary>
+    [DelaysNoLosses]
     [Bounds(3600, 31_536_000)] public Quantity<Second> Tenor { get; init; } = new(7 * 86_400);
 
     /// <summary>Log distance between strikes for a 30-day expiry. It scales with the square root of time.</summary>
@@ -21,6 +22,7 @@ public sealed record OptionBookParameters : PartParameters, IConstrainedParamete
     /// <summary>
     /// Time before expiry at which options are bought back and relisted. With 0 they are held to expiry.
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 31_536_000)] public Quantity<Second> RollTime { get; init; } = new(0);
 
     /// <inheritdoc/>

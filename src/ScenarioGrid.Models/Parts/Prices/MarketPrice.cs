@@ -57,6 +57,7 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     [Bounds(0, 1)] public Quantity<Number> SystemicVolatility { get; init; } = new(0.08);
 
     /// <summary>Half-life of the weight of past returns in the realised volatility.</summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> VolatilityHalfLife { get; init; } = new(3600);
 
     /// <summary>
@@ -231,12 +232,15 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     public Lane<Number> LogShift { get; } = Lane.StressInput<Number>(0);
 
     /// <summary>Multiplier that shocks apply to the volatility, including jumps.</summary>
+    [MarketCondition]
     public Lane<Number> VolatilityMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Extra volatility from transient price swings, which revert within hours.</summary>
+    [MarketCondition]
     public Lane<Volatility> Whipsaw { get; } = Lane.StressInput<Volatility>(0);
 
     /// <summary>Weight that shifts the correlations between markets towards 1, clamped to [0, 1].</summary>
+    [MarketCondition]
     public Lane<Fraction> CorrelationStress { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Log of the price divided by the initial price, excluding shifts and swings.</summary>

@@ -14,7 +14,7 @@ public sealed record OracleAnswerParameters : PartParameters
     /// Rate limit of the published price. In an hour, the price can be multiplied or divided by at most 1 plus this
     /// value, and the limit compounds over shorter and longer times. Use none for no limit, as in Chainlink's feeds.
     /// </summary>
-    [Bounds(0.0001, 1e6, AllowsNone = true)]
+    [Bounds(0.0001, 1e6, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<Fraction> MaxHourlyChange { get; init; } = new(Quantity.None);
 }
 

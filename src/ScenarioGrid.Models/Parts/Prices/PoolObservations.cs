@@ -30,14 +30,14 @@ public sealed record PoolObservationParameters : PartParameters
     /// Maximum move of the recorded price per block, in price ticks of 1.0001. Uniswap v4's truncated oracle hook uses
     /// 9116. Use none for no limit.
     /// </summary>
-    [Bounds(1, 100_000, AllowsNone = true)]
+    [Bounds(1, 100_000, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<Count> Truncation { get; init; } = new(Quantity.None);
 
     /// <summary>
     /// Mean time between touches, which are transactions that update the pool's oracle. Use 0 for a touch in every
     /// block.
     /// </summary>
-    [DisplayName("time between oracle updates", Zero = "one block")]
+    [DisplayName("time between oracle updates", Zero = "one block")] [DelaysNoLosses]
     [Bounds(0, 86_400)] public Quantity<Second> TouchInterval { get; init; } = new(0);
 
     /// <summary>
@@ -49,7 +49,7 @@ public sealed record PoolObservationParameters : PartParameters
     [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
     /// <summary>Deviation |ln mean/spot| above which the price is frozen. Use none for no limit.</summary>
-    [Bounds(0.0001, 10, AllowsNone = true)]
+    [Bounds(0.0001, 10, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<Number> DeviationLimit { get; init; } = new(Quantity.None);
 }
 

@@ -9,7 +9,7 @@ public sealed record PriceCheckParameters : PartParameters
     /// reject old prices, but read feeds that are signed every few seconds. A limit below the heartbeat of the feed
     /// closes the protocol between updates.
     /// </summary>
-    [Bounds(1, 31_536_000, AllowsNone = true)]
+    [Bounds(1, 31_536_000, AllowsNone = true)] [DelaysNoLosses] [RiskTerm(Looser.Neither)]
     public Quantity<Second> MaxPriceAge { get; init; } = new(Quantity.None);
 }
 

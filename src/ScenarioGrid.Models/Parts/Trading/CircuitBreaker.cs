@@ -9,10 +9,11 @@ public sealed record CircuitBreakerParameters : PartParameters
     /// Absolute log return of the spot price over the look-back window that triggers a trading halt. Use none to
     /// disable the circuit breaker.
     /// </summary>
-    [Bounds(0.0001, 5, AllowsNone = true)]
+    [Bounds(0.0001, 5, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<Number> BreakerThreshold { get; init; } = new(Quantity.None);
 
     /// <summary>Look-back window of the circuit breaker.</summary>
+    [DelaysNoLosses]
     [Bounds(1, 604_800)] public Quantity<Second> BreakerWindow { get; init; } = new(300);
 
     /// <summary>Duration of a trading halt.</summary>

@@ -23,6 +23,7 @@ public abstract record PoolParameters : PartParameters
     [Bounds(0, 1000)] public Quantity<Number> FeeVolatilitySensitivity { get; init; } = new(0);
 
     /// <summary>Cap on the volatility-dependent fee. It never reduces the fee below the base fee.</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(0, 0.5)] public Quantity<Fraction> MaxFee { get; init; } = new(0.05);
 
     /// <summary>Whether arbitrageurs move the spot price towards the market price.</summary>
@@ -37,6 +38,7 @@ public abstract record PoolParameters : PartParameters
     /// block. The default is fitted to 25 moves of at least 1 % in one pool, where smaller moves took 4 to 6 minutes.
     /// For a long-tail token, the default is 9 minutes.
     /// </summary>
+    [DelaysNoLosses]
     [Sourced("Uniswap v3 WBTC/WETH, 2021 to 2023", IsEstimate = true), Plausible(20, 150)]
     [ClassDefault(AssetClass.LongTail, 540, 350, 1900, "Uniswap v2 pools, 2021")]
     [DisplayName("refill time", Zero = "one block")]
@@ -56,6 +58,7 @@ public abstract record PoolParameters : PartParameters
     /// <summary>
     /// Largest share of a reserve that the buy or sell orders of one block may withdraw. Use 1 for no limit.
     /// </summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(0.001, 1)] public Quantity<Fraction> OutflowLimitPerBlock { get; init; } = new(1);
 
     /// <summary>Noise traders who trade at the pool.</summary>
@@ -165,6 +168,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Loss relative to holding the initial reserves, excluding fees.</summary>
+    [Peak(IsLowest = true)]
     [Bounds(-1, 0)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Absolute log deviation |ln spot/market| at the end of each tick, averaged over time.</summary>

@@ -22,6 +22,7 @@ public sealed record ProviderParameters : PartParameters
     [Bounds(0, 3650)] public Quantity<PerYear> LiquiditySpeed { get; init; } = new(0.3 * 365);
 
     /// <summary>Half-life of the moving average of the fee yield that providers observe.</summary>
+    [DelaysNoLosses]
     [Bounds(60, 2_592_000)] public Quantity<Second> FeeYieldHalfLife { get; init; } = new(86_400);
 }
 

@@ -19,6 +19,7 @@ public sealed record NoiseTraderParameters : PartParameters
     [Bounds(0, 0.95)] public Quantity<Number> Excitation { get; init; } = new(0);
 
     /// <summary>Mean delay between a trade and the trades that it triggers (assumed, not calibrated).</summary>
+    [DelaysNoLosses]
     [Bounds(1, 86_400)] public Quantity<Second> ExcitationTime { get; init; } = new(60);
 
     /// <summary>
@@ -31,6 +32,7 @@ public sealed record NoiseTraderParameters : PartParameters
     /// Busiest time of day. Scenarios start at 0:00. The default is 16:00, when both Europe and America are active
     /// (assumed, not calibrated).
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 86_400)] public Quantity<Second> BusiestTime { get; init; } = new(57_600);
 
     /// <summary>

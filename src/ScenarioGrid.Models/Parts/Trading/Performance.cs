@@ -5,12 +5,14 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public sealed class Performance(double initialValue) : Part
 {
     /// <summary>Net asset value of the portfolio.</summary>
+    [Peak(IsLowest = true)]
     public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(1, Aggregation.Final);
 
     /// <summary>Highest net asset value so far.</summary>
     public Lane<Usd> Peak { get; } = Lane.State<Usd>(1);
 
     /// <summary>Loss as a share of the initial value. A negative value is a gain.</summary>
+    [Peak]
     [BorneBy("the portfolio's owners", "drawdown", "netAssetValue", ShareOf = ["value", "capital"])]
     [DisplayName("loss of the portfolio")]
     [HasExposure] public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -20,6 +22,7 @@ public sealed class Performance(double initialValue) : Part
     [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Amount by which the portfolio's liabilities exceed its assets.</summary>
+    [Peak]
     [BorneBy("the portfolio's creditors", "lost", "drawdown", "netAssetValue", "isRuined", "isLiquidated")]
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -63,6 +63,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     public Lane<Second> ChainBlockInterval { get; } = Lane.Input<Second>("chain.blockInterval", fallback: 0);
 
     /// <summary>Multiplier that shocks apply to the venue's liquidity, clamped to [1e-6, 1e6].</summary>
+    [MarketCondition]
     public Lane<Number> LiquidityMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Base held in the pool and behind the asks of the order book.</summary>

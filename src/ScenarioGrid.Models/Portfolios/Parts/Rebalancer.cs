@@ -27,6 +27,7 @@ public sealed record RebalancerParameters : PartParameters
     /// <summary>
     /// Time between trades under the interval rule, and between checks of the deviation under the other rules.
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(86_400);
 
     /// <summary>Tolerated deviation from the target, as a share of the portfolio or of the hedged position.</summary>

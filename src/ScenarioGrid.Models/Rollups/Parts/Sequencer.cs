@@ -21,7 +21,7 @@ public enum DataLocation
 public sealed record SequencerParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Time between blocks of the rollup (Arbitrum One: 0.25 s).</summary>
-    [Sourced("Arbitrum One")]
+    [Sourced("Arbitrum One")] [DelaysNoLosses]
     [Bounds(0.01, 60)] public Quantity<Second> BlockTime { get; init; } = new(0.25);
 
     /// <summary>Gas price on the rollup, excluding data costs (Arbitrum One: 0.01 gwei).</summary>
@@ -29,6 +29,7 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     [Bounds(0, 1000)] public Quantity<Gwei> GasFloor { get; init; } = new(0.01);
 
     /// <summary>Gas that the sequencer can execute in a second (Arbitrum One: 7 M; unverified).</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1e3, 1e10)] public Quantity<Gas> CapacityPerSecond { get; init; } = new(7e6);
 
     /// <summary>Gas demanded by users per second (assumed, not calibrated).</summary>
@@ -41,9 +42,11 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     [Bounds(1, 10_000)] public Quantity<Count> TransactionBytes { get; init; } = new(100);
 
     /// <summary>Mean time after which a pending transaction is abandoned (assumed, not calibrated).</summary>
+    [DelaysLosses(Multiple = 3, FollowsAttack = true)]
     [Bounds(1, 86_400)] public Quantity<Second> BacklogLife { get; init; } = new(1800);
 
     /// <summary>Time between batches (assumed, not calibrated).</summary>
+    [DelaysNoLosses]
     [Bounds(1, 86_400)] public Quantity<Second> BatchInterval { get; init; } = new(300);
 
     /// <summary>Parent chain gas per batch, excluding its data (unverified).</summary>
@@ -53,20 +56,22 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     public DataLocation Data { get; init; } = DataLocation.Blobs;
 
     /// <summary>Mean time between failures of the sequencer: 720 h (unverified).</summary>
+    [DelaysNoLosses]
     [Bounds(60, 315_360_000)] public Quantity<Second> SequencerUptime { get; init; } = new(2_592_000);
 
     /// <summary>Mean time to repair the sequencer: 1.5 h (unverified).</summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> SequencerRepair { get; init; } = new(5400);
 
     /// <summary>
     /// Maximum of the delay buffer, a time allowance that sequencer outages use up. Users can force inclusion sooner
     /// once it runs low (Arbitrum One: 14,400 blocks of 12 s).
     /// </summary>
-    [Sourced("Arbitrum One")]
+    [Sourced("Arbitrum One")] [DelaysNoLosses] [RiskTerm(Looser.Neither)]
     [Bounds(0, 31_536_000)] public Quantity<Second> MaxDelayBuffer { get; init; } = new(172_800);
 
     /// <summary>Sequencer delay that does not consume the delay buffer: 150 blocks of 12 s on Arbitrum One.</summary>
-    [Sourced("Arbitrum One")]
+    [Sourced("Arbitrum One")] [DelaysNoLosses] [RiskTerm(Looser.Neither)]
     [Bounds(0, 31_536_000)] public Quantity<Second> BufferThreshold { get; init; } = new(1800);
 
     /// <summary>Share of elapsed time that fills the buffer: 500 basis points on Arbitrum One.</summary>
@@ -74,7 +79,7 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     [Bounds(0, 1)] public Quantity<Fraction> BufferReplenish { get; init; } = new(0.05);
 
     /// <summary>Longest wait before anyone can force inclusion: 24 h on Arbitrum One.</summary>
-    [Sourced("Arbitrum One")]
+    [Sourced("Arbitrum One")] [DelaysNoLosses]
     [Bounds(0, 31_536_000)] public Quantity<Second> ForcedDelay { get; init; } = new(86_400);
 
     /// <inheritdoc/>

@@ -18,6 +18,7 @@ public sealed record WithdrawalParameters : PartParameters
     /// <summary>
     /// Value per second that the parent chain can pay out: about five withdrawals of 20,000 USD per block (unverified).
     /// </summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1, 1e9)] public Quantity<UsdPerSecond> ExitCapacity { get; init; } = new(8300);
 
     /// <summary>Annual cost of capital for waiting withdrawals. Typically 4 to 8 % (unverified).</summary>
@@ -116,6 +117,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Bounds(0)] public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value stolen so far.</summary>
+    [Cumulative]
     [BorneBy("the rollup's users", "expectedLoss", "fraudAccepted", "linked.stolen", "linked.victimLoss")]
     [Bounds(0)] [Loss] [DisplayName("value stolen")]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);

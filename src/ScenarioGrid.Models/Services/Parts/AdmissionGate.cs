@@ -18,22 +18,25 @@ public sealed record AdmissionParameters : PartParameters
     /// <summary>
     /// Time constant of the moving window over which the throttle and the circuit breaker count requests.
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0.1, 3600)] public Quantity<Second> Window { get; init; } = new(10);
 
     /// <summary>Enables a circuit breaker, which blocks all requests for a while when too many fail.</summary>
     public bool Breaker { get; init; }
 
     /// <summary>Share of failed requests above which the circuit breaker opens.</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(0.01, 1)] public Quantity<Fraction> BreakerThreshold { get; init; } = new(0.5);
 
     /// <summary>Time for which the circuit breaker stays open. It doubles after each failed probe.</summary>
+    [DelaysNoLosses]
     [Bounds(0.1, 3600)] public Quantity<Second> BreakerPause { get; init; } = new(5);
 
     /// <summary>
     /// Refill rate of the token bucket, in requests per second. With 0 the bucket never refills, and none disables the
     /// rate limit.
     /// </summary>
-    [Bounds(0, 1e7, AllowsNone = true)]
+    [Bounds(0, 1e7, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<PerSecond> RateLimit { get; init; } = new(Quantity.None);
 
     /// <summary>Capacity of the token bucket, which is the largest burst of requests that it admits.</summary>

@@ -53,6 +53,7 @@ public sealed record LoadBalancerParameters : PartParameters
     /// <summary>
     /// Interval between the servers' load reports. With 0, the load balancer always has current values.
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 60)] public Quantity<Second> ReportDelay { get; init; } = new(0.05);
 
     /// <summary>Maximum load of a server under consistent hashing, as a multiple of the mean load.</summary>
@@ -75,11 +76,13 @@ public sealed record LoadBalancerParameters : PartParameters
     [Bounds(0, 1)] public Quantity<Fraction> RegionSkew { get; init; } = new(0.5);
 
     /// <summary>Network round-trip time within a region (assumed, not calibrated).</summary>
+    [DelaysNoLosses]
     [Bounds(0, 10)] public Quantity<Second> LocalRoundTrip { get; init; } = new(0.002);
 
     /// <summary>
     /// Additional round-trip time for each region of distance between client and server (assumed, not calibrated).
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 10)] public Quantity<Second> InterRegionRoundTrip { get; init; } = new(0.08);
 }
 

@@ -4,12 +4,14 @@ namespace ScenarioGrid.Models.Services.Parts;
 public sealed record RetryParameters : PartParameters
 {
     /// <summary>Time after which a client abandons an attempt. The server still processes the attempt.</summary>
+    [DelaysLosses]
     [Bounds(0.001, 3600)] public Quantity<Second> Timeout { get; init; } = new(1);
 
     /// <summary>Maximum number of retries after the first attempt.</summary>
     [Bounds(0, 8, IsInteger = true)] public Quantity<Count> Retries { get; init; } = new(3);
 
     /// <summary>Backoff before the first retry. It doubles for each further retry.</summary>
+    [DelaysLosses]
     [Bounds(0.001, 3600)] public Quantity<Second> Backoff { get; init; } = new(0.1);
 
     /// <summary>Maximum number of retries, as a share of new requests.</summary>

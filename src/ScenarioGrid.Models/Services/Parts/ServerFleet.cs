@@ -15,20 +15,23 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     [Bounds(0, 1)] public Quantity<UsdPerSecond> ServerPrice { get; init; } = new(1.0 / 3600);
 
     /// <summary>Mean time between failures of a server.</summary>
-    [DisplayName("mean time between failures")]
+    [DisplayName("mean time between failures")] [DelaysNoLosses]
     [Bounds(60, 3.2e9)] public Quantity<Second> Mtbf { get; init; } = new(2_592_000);
 
     /// <summary>Mean time to repair a server.</summary>
-    [DisplayName("mean time to repair")]
+    [DisplayName("mean time to repair")] [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> Mttr { get; init; } = new(300);
 
     /// <summary>Time between health checks.</summary>
+    [DelaysNoLosses]
     [Bounds(0.1, 3600)] public Quantity<Second> HealthInterval { get; init; } = new(5);
 
     /// <summary>Number of consecutive health checks needed to mark a server as down or up.</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1, 100, IsInteger = true)] public Quantity<Count> HealthThreshold { get; init; } = new(3);
 
     /// <summary>Timeout of a health check.</summary>
+    [DelaysNoLosses]
     [Bounds(0, 3600)] public Quantity<Second> HealthTimeout { get; init; } = new(1);
 
     /// <summary>Number of compromises per server and year (assumed, not calibrated).</summary>
@@ -36,9 +39,11 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     public Quantity<PerYear> CompromiseRate { get; init; } = new(0.05);
 
     /// <summary>Mean time until a compromised server is detected and removed (assumed, not calibrated).</summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> CompromiseDetection { get; init; } = new(3600);
 
     /// <summary>Mean time to clean a compromised server and restart it (assumed, not calibrated).</summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> CleanTime { get; init; } = new(7200);
 
     /// <summary>
@@ -49,6 +54,7 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     /// <summary>
     /// Mean time for leader election and catch-up after a failure is detected (assumed, not calibrated).
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0.1, 86_400)] public Quantity<Second> FailoverTime { get; init; } = new(30);
 
     /// <summary>Probability that a failover succeeds. Arbitrum's failover did not succeed in January 2022.</summary>
@@ -61,15 +67,19 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     [Bounds(0.05, 0.95)] public Quantity<Fraction> TargetUtilisation { get; init; } = new(0.6);
 
     /// <summary>Minimum number of servers under autoscaling.</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> MinServers { get; init; } = new(1);
 
     /// <summary>Maximum number of servers under autoscaling.</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> MaxServers { get; init; } = new(16);
 
     /// <summary>Time from requesting new servers until they are in service.</summary>
+    [DelaysNoLosses]
     [Bounds(0, 86_400)] public Quantity<Second> ScaleOutDelay { get; init; } = new(120);
 
     /// <summary>Minimum time between two reductions of the number of servers.</summary>
+    [DelaysNoLosses]
     [Bounds(0, 86_400)] public Quantity<Second> ScaleInCooldown { get; init; } = new(600);
 
     /// <inheritdoc/>

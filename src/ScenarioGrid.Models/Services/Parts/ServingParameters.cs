@@ -26,6 +26,7 @@ public sealed record ServingParameters : PartParameters, IConstrainedParameters
     [Bounds(0.05, 25)] public Quantity<Number> ServiceVariability { get; init; } = new(1);
 
     /// <summary>Maximum number of requests at one server. Further requests are rejected.</summary>
+    [RiskTerm(Looser.Neither)]
     [Bounds(1, 1_000_000, IsInteger = true)] public Quantity<Count> QueueLimit { get; init; } = new(200);
 
     /// <summary>

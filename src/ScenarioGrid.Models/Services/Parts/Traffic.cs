@@ -22,9 +22,11 @@ public sealed record TrafficParameters : PartParameters
     [Bounds(1, 100)] public Quantity<Number> BurstMultiple { get; init; } = new(5);
 
     /// <summary>Mean time between bursts.</summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> BurstGap { get; init; } = new(600);
 
     /// <summary>Mean length of a burst.</summary>
+    [DelaysNoLosses]
     [Bounds(1, 31_536_000)] public Quantity<Second> BurstLength { get; init; } = new(60);
 }
 

@@ -81,12 +81,14 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Time that market makers need to observe a price move and update their quotes. The default is 200 ms.
     /// </summary>
+    [DelaysNoLosses]
     [Bounds(0, 3600)] public Quantity<Second> MakerLatency { get; init; } = new(0.2);
 
     /// <summary>
     /// Half-life with which depth consumed by trades is replenished in calm markets. For a long-tail token, the default
     /// is 6 minutes, as measured in pools.
     /// </summary>
+    [DelaysLosses(Multiple = 4)]
     [ClassDefault(AssetClass.LongTail, 360, 240, 1320, "Uniswap v2 pools, 2021")]
     [Bounds(0.01, 86_400)] public Quantity<Second> RefillHalfLife { get; init; } = new(10);
 
@@ -119,6 +121,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     [Bounds(1, 1e9)] public Quantity<Usd> TrackedSize { get; init; } = new(100);
 
     /// <summary>Time from a match in the book to its settlement on the chain (assumed to be one block).</summary>
+    [DelaysLosses]
     [Bounds(0, 86_400)] public Quantity<Second> SettlementLatency { get; init; } = new(12);
 
     /// <summary>
