@@ -49,6 +49,7 @@ jobs:
           docs/how-to/analyse-in-pandas.md
           docs/how-to/choose-a-signer-threshold.md
           docs/how-to/choose-an-oracle.md
+          docs/how-to/describe-your-own-system.md
           docs/how-to/list-a-collateral.md
           docs/how-to/run-on-a-cluster.md
           docs/how-to/size-a-fund.md

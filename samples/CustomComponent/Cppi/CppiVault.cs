@@ -36,6 +36,8 @@ namespace Cppi;
 /// </remarks>
 /// <param name="p">The parameter values from the campaign file.</param>
 [Component("cppi-vault", Family.Portfolios)]
+[Slot("market", "Market of the token that the vault holds.")]
+[Slot("oracle", "Oracle by which the vault values the token.")]
 [SameInstance("market", "oracle/market")]
 public sealed class CppiVault(CppiVault.Parameters p) : Component
 {

@@ -130,6 +130,10 @@ public sealed class Wiring
             : ports[false].All(p => SupportsPort(kind, p));
     }
 
+    /// <summary>Returns the names of the kinds that fit a slot, in alphabetical order.</summary>
+    internal static List<string> ListAcceptedKinds(ComponentCatalog catalog, SlotInfo slot) =>
+        [.. catalog.Components.Values.Where(k => FitsSlot(k, slot)).Select(k => k.Name).Order(StringComparer.Ordinal)];
+
     /// <summary>Returns the instances with every slot entry that names one instance replaced by another.</summary>
     public static IReadOnlyList<InstanceSpec> Substitute(
         IReadOnlyList<InstanceSpec> instances, string replaced, string by) =>

@@ -71,6 +71,7 @@ public static class CampaignFile
             return null;
         }
 
+        expanded = new ParameterSynonyms(expanded, catalog).Replace(problems);
         var storedText = expanded == map ? text : CampaignAdjustments.Rewrite(text, expanded);
         return BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty);
     }
@@ -169,6 +170,11 @@ public static class CampaignFile
         AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };
         StartChecks.Check(campaign, system, problems);
+        if (!problems.HasErrors)
+        {
+            ContradictionChecks.Check(system, campaign.Sweep, campaign.StressCases, problems);
+        }
+
         return problems.HasErrors ? null : campaign;
     }
 

@@ -35,6 +35,8 @@ public static class CampaignOverrides
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems)
     {
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
+        var synonyms = new ParameterSynonyms(root, catalog);
+        root = synonyms.Replace(problems);
         foreach (var text in overrides)
         {
             var equals = text.IndexOf('=', StringComparison.Ordinal);
@@ -43,7 +45,7 @@ public static class CampaignOverrides
                 problems.Add(
                     Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (ResolvePaths(root, changes, text[..equals]) is not [_, ..] paths)
+            else if (ResolvePaths(root, changes, synonyms.Resolve(text[..equals])) is not [_, ..] paths)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
                     $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");

@@ -182,7 +182,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
                 keys.Problems.Add(node, "SHAPE", $"{slot.Name} takes one name, not a list");
             }
 
-            if (names.Count == 0)
+            if (names.Count == 0 && kind.SlotDefaults.All(rule => rule.Slot != slot.Name))
             {
                 keys.Problems.Add(node, "EMPTY", $"{slot.Name} is empty; name at least one instance"
                     + (slot.Required ? "" : ", or leave it out"));

@@ -44,6 +44,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         LinkSeries();
         var ordered = AssetClassDefaults.Apply(SlotNames.Resolve(
             [.. _instances.OrderBy(i => i.Kind.Stage).ThenBy(i => i.Name, StringComparer.Ordinal)]));
+        ordered = OmittedSlots.Fill(ordered);
         new WiringChecks(Problems, _locations, catalog).Check(ordered, _unbound);
         var correlations = new CorrelationBinder(keys).Read(keys.OptionalList(scenario, "correlations"), ordered);
         return new BoundScenario(ordered, stress.Shocks, stress.Crises, correlations, _locations, stress.Entries)

@@ -129,8 +129,7 @@ internal sealed class WiringChecks(
             return "";
         }
 
-        var fitting = catalog.Components.Values.Where(k => Wiring.FitsSlot(k, slot))
-            .Select(k => k.Name).Order(StringComparer.Ordinal).ToList();
+        var fitting = Wiring.ListAcceptedKinds(catalog, slot);
         return fitting.Count == 0 ? "" : $"; {error.Slot} takes {string.Join(", ", fitting)}";
     }
 

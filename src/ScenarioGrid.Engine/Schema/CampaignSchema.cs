@@ -219,7 +219,7 @@ public sealed partial class CampaignSchema
 
         foreach (var slot in kind.Slots)
         {
-            properties[slot.Name] = slot.IsList ? OneOrMore() : Identifier(NameOrSlot);
+            properties[slot.Name] = SlotSchema(kind, slot);
             if (slot.Required)
             {
                 required.Add(slot.Name);
@@ -229,6 +229,10 @@ public sealed partial class CampaignSchema
         foreach (var parameter in kind.Parameters)
         {
             properties[parameter.Name] = Parameter(parameter);
+            if (parameter.Synonym is { } synonym)
+            {
+                properties[synonym] = Parameter(parameter);
+            }
         }
 
         if (kind.WithPlaceholderBook() is { } multiAsset)
@@ -246,6 +250,14 @@ public sealed partial class CampaignSchema
         map["required"] = StringArray(required);
         map["description"] = _describe(kind.Type);
         return map;
+    }
+
+    private JsonObject SlotSchema(ComponentKind kind, SlotInfo slot)
+    {
+        var schema = slot.IsList ? OneOrMore() : Identifier(NameOrSlot);
+        var kinds = string.Join(", ", Wiring.ListAcceptedKinds(_catalog, slot));
+        schema["description"] = $"{kind.DescribeSlot(slot.Name)} Accepted kinds: {kinds}.".TrimStart();
+        return schema;
     }
 
     /// <summary>Adds the keys of a lender whose book has an oracle and a venue for each price factor.</summary>

@@ -26,6 +26,8 @@ public sealed class ComponentKind
             .ToDictionary(m => m.Slot, m => m.Count, StringComparer.Ordinal);
         CheckQuotingFamily();
         SameInstances = [.. type.GetCustomAttributes<SameInstanceAttribute>()];
+        ConsistencyRules = [.. type.GetCustomAttributes<ConsistencyRuleAttribute>()];
+        SlotDefaults = [.. type.GetCustomAttributes<SlotDefaultAttribute>()];
     }
 
     /// <summary>Name of the kind in campaign files.</summary>
@@ -89,6 +91,12 @@ public sealed class ComponentKind
     /// <summary>Pairs of slot chains that must resolve to the same instance.</summary>
     public IReadOnlyList<SameInstanceAttribute> SameInstances { get; }
 
+    /// <summary>Rules that an instance and the instances in its slots must meet together.</summary>
+    public IReadOnlyList<ConsistencyRuleAttribute> ConsistencyRules { get; }
+
+    /// <summary>Rules that fill omitted slots.</summary>
+    public IReadOnlyList<SlotDefaultAttribute> SlotDefaults { get; }
+
     /// <summary>True if the kind derives from <see cref="Attack"/>.</summary>
     public bool IsAttack => typeof(Attack).IsAssignableFrom(Type);
 
@@ -104,6 +112,17 @@ public sealed class ComponentKind
 
     /// <summary>Returns the port with the given name, or null if there is none.</summary>
     public PortInfo? FindPort(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
+
+    /// <summary>Returns the meaning that a <see cref="SlotAttribute"/> gives to a slot, or an empty text.</summary>
+    public string DescribeSlot(string slot)
+    {
+        ArgumentNullException.ThrowIfNull(slot);
+
+        // The slots of price factors, such as "oracles.ETH", share one description.
+        var name = slot.Split('.')[0];
+        var declarations = Parts.Prepend(Type).SelectMany(type => type.GetCustomAttributes<SlotAttribute>());
+        return declarations.FirstOrDefault(declared => declared.Name == name)?.Meaning ?? "";
+    }
 
     /// <summary>Returns the index of a port, or -1 if there is none with that name.</summary>
     public int IndexOfPort(string name) => IndexOf(Ports, p => p.Name == name);

@@ -37,6 +37,9 @@ public sealed record ParameterInfo(
     public SourcedAttribute? Sourced =>
         ClassDefault is null ? Property?.GetCustomAttribute<SourcedAttribute>() : ClassDefault.Sourced;
 
+    /// <summary>Another name under which a campaign can set the parameter, or null.</summary>
+    public string? Synonym => Property?.GetCustomAttribute<SynonymAttribute>()?.Name;
+
     /// <summary>The declared display name, or null if the words of the name are used.</summary>
     public DisplayNameAttribute? Display => Property?.GetCustomAttribute<DisplayNameAttribute>();
 

@@ -38,6 +38,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///      addedBreachRate: 5 /yr}
 /// </code></example>
 [Component("bridge-key-compromise", Family.Attacks)]
+[Slot("target", "Bridge, treasury or council whose keys are attacked.")]
 [MainParameters("budget", "addedBreachRate", "for", "spending", "rational", "maxLoss", "repeat")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Attack
@@ -75,6 +76,11 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
         /// <summary>True if the attacker may attack the keys again after a theft.</summary>
         [Tactic] public bool Repeat { get; init; } = true;
+
+        /// <summary>
+        /// True if the theft starts as soon as the attacker holds enough keys, regardless of the target's launchRate.
+        /// </summary>
+        [AttackFact] public bool Immediate { get; init; }
     }
 
     /// <summary>Value stolen from the bridge so far.</summary>
@@ -97,6 +103,9 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     /// <summary>Additional breach rate applied to each organisation of the bridge.</summary>
     public Lane<PerYear> Hazard { get; } = Lane.Push<PerYear>("target.compromiseRate");
+
+    /// <summary>1 while the attacker would use enough keys at once, and otherwise 0.</summary>
+    public Lane<Count> Readiness { get; } = Lane.Push<Count>("target.readyAttackers?");
 
     /// <summary>Expected loss that the attacker still accepts.</summary>
     public LossAllowance LossAllowance { get; } = new(p.Attacker);
@@ -176,6 +185,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var paid = Vec.Where(IsAttacking[i], Vec.Min(fullSpending, Vec.Max(MaxCost[i] - Cost[i], 0)));
         var fundedShare = fullSpending > 0 ? paid / fullSpending : 1;
         Hazard[i] = Vec.Where(IsAttacking[i], p.AddedBreachRate * fundedShare * (activeSeconds / tick.NextSeconds));
+        Readiness[i] = (IsAttacking[i] & p.Immediate).ToIndicator();
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
         Success[i] = stolen > 0;

@@ -50,6 +50,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///      claim: 1B USD}
 /// </code></example>
 [Component("challenge-censorship", Family.Attacks)]
+[Slot("target", "Protocol whose challenges are censored while a false claim is open.")]
 [MainParameters(
     "budget", "claim", "defenderBudget", "honestIncluders", "paymentPerBlock", "rational", "maxLoss", "repeat")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]

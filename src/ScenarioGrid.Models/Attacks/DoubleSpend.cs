@@ -39,6 +39,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///   - {at: 1h, attack: double-spend, target: deposits, budget: 15M USD}
 /// </code></example>
 [Component("double-spend", Family.Attacks)]
+[Slot("target", "Recipient of the deposit that the attacker reverses.")]
 [MainParameters("budget", "rent", "retainedShare", "otherDeposits", "rational", "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack

@@ -49,6 +49,9 @@ namespace ScenarioGrid.Models.Attacks;
 /// </code></example>
 [Component("stale-price-borrow", Family.Attacks)]
 [RequiresAnySlot("lending")]
+[Slot("chain", "Chain on which the attacker pays for gas.")]
+[Slot("lending", "Lender from which the attacker borrows against overvalued collateral.")]
+[Slot("venue", "Venue or router at which the attacker buys the collateral.")]
 [MainParameters("budget", "margin", "buyImpact", "speed", "for", "rational", "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack

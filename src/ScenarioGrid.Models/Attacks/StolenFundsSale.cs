@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
@@ -56,6 +57,12 @@ namespace ScenarioGrid.Models.Attacks;
 [SameInstance("market", "venue/venues/market")]
 [SameInstance("market", "lenders/router/market")]
 [SameInstance("market", "lenders/router/venues/market")]
+[TokenMatchesBridge]
+[DefaultsToLendersOfToken("lenders")]
+[Slot("lenders", "Lenders to borrow from. The default is all that accept the token. Write [] for none.")]
+[Slot("market", "Market of the stolen token, which the target must either lock or issue.")]
+[Slot("target", "Bridge or treasury that loses the tokens. This attack does not itself cause the theft.")]
+[Slot("venue", "Venue or router at which the stolen tokens are sold.")]
 [MainParameters("sellImpact", "pace", "maxLoanDiscount", "freezeTime", "laundering", "rational", "maxLoss")]
 [MainMeasures("victimLoss", "lenderLoss", "liquidityLoss", "holderLoss", "profit")]
 public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack

@@ -91,6 +91,10 @@ namespace ScenarioGrid.Models.Attacks;
 ///      budget: 50M USD}
 /// </code></example>
 [Component("twap-manipulation", Family.Attacks)]
+[Slot("chain", "Chain on which the attacker pays for gas.")]
+[Slot("lending", "Lender from which the attacker borrows against overvalued collateral.")]
+[Slot("perpetuals", "Exchange at which the attacker holds a position that gains from the false price.")]
+[Slot("target", "Oracle that the attacker manipulates by trading at the venue that it reads.")]
 [MainParameters(
     "budget", "regime", "proposerShare", "holdTime", "sizing", "targetMultiple", "collateral", "financing", "rational",
     "maxLoss")]

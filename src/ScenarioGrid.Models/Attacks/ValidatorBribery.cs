@@ -57,6 +57,8 @@ public enum StakeSource
 /// </code></example>
 [Component("validator-bribery", Family.Attacks)]
 [SameInstance("target/market", "venue/market")]
+[Slot("target", "Validators that the attacker corrupts.")]
+[Slot("venue", "Venue or router at which the attacker buys stake.")]
 [MainParameters(
     "budget", "source", "margin", "ownStake", "retainedShare", "fall", "dailyVolume", "maxWait", "rational", "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]

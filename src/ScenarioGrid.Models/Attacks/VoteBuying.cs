@@ -57,6 +57,9 @@ public enum VoteSource
 ///      budget: 50M USD, source: bought}
 /// </code></example>
 [Component("vote-buying", Family.Attacks)]
+[Slot("governance", "Governance to which the attacker submits a malicious proposal.")]
+[Slot("market", "Market of the voting token.")]
+[Slot("venue", "Venue or router at which the attacker trades the voting token.")]
 [MainParameters(
     "budget", "source", "bribe", "loanFee", "dailyVolume", "volumeShare", "fall", "retainedShare", "maxWait",
     "rational")]

@@ -54,6 +54,8 @@ namespace ScenarioGrid.Models.Balancers;
 /// </code></example>
 [Component("liquidity-rebalancer", Family.Balancers)]
 [MaxCount("venues", MaxVenues)]
+[Slot("bridge", "Bridge that carries the liquidity, and adds its delay.")]
+[Slot("venues", "Venues between which liquidity is moved.")]
 [MainParameters("target", "band", "delay", "cost", "speed", "minShare", "outflowRate", "maxDelay", "demandHalfLife")]
 [MainMeasures("imbalance", "movingCost", "inFlight")]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component

@@ -65,6 +65,9 @@ namespace ScenarioGrid.Models.Balancers;
 /// </code></example>
 [Component("optimal-router", Family.Balancers)]
 [MaxCount("venues", VenueQuotes.MaxVenues)]
+[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
+[Slot("market", "Market of the token that is traded, against which the venues' prices are measured.")]
+[Slot("venues", "Venues among which orders are split.")]
 [MainParameters(
     "policy", "slippageLimit", "quoteInterval", "capacityPerBlock", "legGas", "retryPerBlock", "userSlippageLimit",
     "userPatience")]

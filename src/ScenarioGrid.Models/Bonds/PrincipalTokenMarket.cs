@@ -42,6 +42,7 @@ namespace ScenarioGrid.Models.Bonds;
 /// </code></example>
 [Component("principal-token-market", Family.Markets)]
 [Protocol("Pendle", Scope = "Generic model of the price of a principal token.")]
+[Slot("underlying", "Market of the asset that is paid at maturity. Without it, that is the dollar.")]
 [MainParameters(
     "maturity", "yield", "yieldVolatility", "yieldReversion", "jumpIntensity", "jumpMean", "jumpDeviation",
     "slashIntensity", "slashShare", "spot")]

@@ -39,6 +39,7 @@ namespace ScenarioGrid.Models.Bridges;
 ///     proofInterval: 30d}
 /// </code></example>
 [Component("custodian", Family.Bridges)]
+[Slot("market", "Market of the asset in which misappropriated funds are invested.")]
 [MainParameters(
     "liabilities", "proofInterval", "verifyingShare", "misappropriatedShare", "proofCost", "largestAccount",
     "leakRate", "lossChasingRate")]

@@ -46,6 +46,7 @@ namespace ScenarioGrid.Models.Bridges;
 ///     confirmations: 6 blocks, depositLimit: 10M USD}
 /// </code></example>
 [Component("exchange-deposits", Family.Bridges)]
+[Slot("chain", "Chain on which deposits arrive and can be reorganised.")]
 [MainParameters(
     "confirmations", "depositLimit", "inflow", "depositSize", "doubleSpends", "detectionTime", "pauseTime",
     "capitalCost")]

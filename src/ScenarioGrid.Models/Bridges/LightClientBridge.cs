@@ -33,6 +33,9 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("light-client-bridge", Family.Bridges)]
 [Protocol("IBC", Scope = "Generic model of a bridge that trusts the validators of the source chain.")]
+[Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
+[Slot("prover", "Provers and proof system on which the verification depends.")]
+[Slot("stake", "Validators of the source chain, whose signatures the light client trusts.")]
 [MainParameters(
     "tvl", "headerInterval", "executionDelay", "confirmations", "limit", "dailyLimit", "bucketCapacity", "bucketRate",
     "outflow", "pauseTime")]

@@ -36,6 +36,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("liquidity-network-bridge", Family.Bridges)]
 [Protocol("Across", Scope = "Generic model of providers who pay first and are repaid later.")]
+[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers.")]
 [MainParameters(
     "liquidity", "settlementTime", "outflow", "fee", "confirmations", "burst", "failureRate", "pauseTime",
     "capitalCost")]

@@ -31,6 +31,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("optimistic-bridge", Family.Bridges)]
 [Protocol("Nomad", Scope = "Generic model of a challenge window with watchers.")]
+[Slot("chain", "Chain that carries the deposits and the challenges of claims.")]
 [MainParameters(
     "tvl", "window", "watchers", "bond", "challengeBond", "availability", "detectionTime", "fraudRate", "limit",
     "dailyLimit")]

@@ -79,6 +79,8 @@ public enum BidRule
 /// </code></example>
 [Component("proof-of-stake-chain", Family.Chains)]
 [Protocol("Ethereum", Scope = "Models its slots, EIP-1559 fees, blobs and finality.")]
+[Slot("market", "Market of the token that pays for gas. Its turbulence raises the demand for blocks.")]
+[Slot("stake", "Validators whose participation determines whether the chain finalises.")]
 [MainParameters(
     "slot", "gasLimit", "referenceBaseFee", "tipMedian", "volatilityCoupling", "demandDeviation", "elasticity",
     "feeDenominator", "participation", "finalityEpochs")]

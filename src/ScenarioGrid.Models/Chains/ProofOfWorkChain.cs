@@ -44,6 +44,7 @@ namespace ScenarioGrid.Models.Chains;
 /// </code></example>
 [Component("proof-of-work-chain", Family.Chains)]
 [Protocol("Bitcoin", Scope = "Generic model of mining, fees and reorganisations.")]
+[Slot("market", "Market of the token in which miners are paid.")]
 [MainParameters(
     "blockTime", "subsidy", "rentableHash", "maxReorgProbability", "blockSize", "referenceFee", "networkDelay",
     "hashElasticity", "accidentRate", "accidentDepth")]

@@ -49,6 +49,7 @@ namespace ScenarioGrid.Models.Chains;
 ///     load: 50 %}
 /// </code></example>
 [Component("sharded-chain", Family.Chains)]
+[Slot("market", "Market of the token that pays for gas. Its turbulence raises the demand for blocks.")]
 [MainParameters(
     "shards", "assignment", "load", "apps", "crossAppShare", "zipfExponent", "gasLimit", "slot", "threshold",
     "migrationDelay")]

@@ -38,6 +38,7 @@ namespace ScenarioGrid.Models.Cryptography;
 ///     batchInterval: 10m}
 /// </code></example>
 [Component("prover-fleet", Family.Cryptography)]
+[Slot("chain", "Chain on which the verification of proofs pays for gas.")]
 [MainParameters(
     "proofs", "provers", "batchInterval", "secondProof", "proverSpeed", "proverCost", "parallelShare", "breakRate",
     "breakCorrelation", "repairTime")]

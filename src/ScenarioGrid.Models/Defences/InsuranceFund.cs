@@ -41,6 +41,8 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("insurance-fund", Family.Defences)]
 [RequiresAnySlot("covered")]
+[Slot("covered", "Protocols whose losses the fund pays.")]
+[Slot("market", "Market of the token in which the fund holds the tokenShare of its capital.")]
 [MainParameters(
     "capital", "limit", "tokenShare", "capitalCost", "ruinTarget", "claimRate", "meanClaim", "loading", "tokenCost")]
 [MainMeasures("paid", "unpaid", "isRuined", "requiredCapital")]

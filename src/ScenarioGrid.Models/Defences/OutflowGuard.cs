@@ -50,6 +50,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("outflow-guard", Family.Defences)]
 [RequiresAnySlot("targets", "freezes")]
+[Slot("watched", "Bridge whose outflow is monitored.")]
 [MainParameters("threshold", "reaction", "slack", "sampleInterval", "averagingPeriod", "hold", "pauseCost", "regions")]
 [MainMeasures("pauses", "falsePauses", "guardCost")]
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component

@@ -32,6 +32,8 @@ namespace ScenarioGrid.Models.Defences;
 [Component("pause-guard", Family.Defences)]
 [RequiresAnySlot("market", "oracle")]
 [RequiresAnySlot("targets", "freezes")]
+[Slot("market", "Source of the price whose fall raises an alarm.")]
+[Slot("oracle", "Oracle whose deviation from the market raises an alarm.")]
 [MainParameters("fall", "reaction", "deviation", "hold", "priceHalfLife", "pauseCost", "regions")]
 [MainMeasures("pauses", "isPaused", "guardCost")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component

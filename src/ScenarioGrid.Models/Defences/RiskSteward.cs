@@ -38,6 +38,9 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("risk-steward", Family.Defences)]
 [RequiresAnySlot("lenders")]
+[Slot("governance", "Body that must approve each change. Without it, no vote is required.")]
+[Slot("lenders", "Lenders whose caps the steward adjusts.")]
+[Slot("venue", "Venue or router whose depth the caps follow.")]
 [MainParameters("maxStep", "minimumDelay", "minShare")]
 [MainMeasures("changes", "share")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component

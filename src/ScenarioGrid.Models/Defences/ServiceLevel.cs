@@ -39,6 +39,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("service-level", Family.Defences)]
 [RequiresAnySlot("parts")]
+[Slot("parts", "Instances whose service is monitored.")]
 [MainParameters("fullService", "failure", "hold", "toleratedDelay", "depthNeeded")]
 [MainMeasures("level", "recoveryTime", "degradedTime", "hasFailed")]
 public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component

@@ -30,6 +30,7 @@ namespace ScenarioGrid.Models.Governance;
 [Component("council-treasury", Family.Governance)]
 [Protocol(
     "Safe", "Gnosis Safe", Scope = "Generic model of k of n signers. Contract bugs and modules are not modelled.")]
+[Slot("market", "Market of the asset that is held. Without it, the treasury holds dollars.")]
 [MainParameters(
     "value", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
     "dailyLimit", "detectionTime")]

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -90,6 +91,8 @@ public enum ToxicRule
 [Protocol(
     "Compound v2", "Venus",
     Scope = "Set rules: compound-v2. It has not been compared with the contracts.")]
+[OracleMatchesVenue]
+[StatedThroughout("ltv")]
 [MainParameters(
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]
@@ -126,7 +129,9 @@ public sealed class CdpLending : Component, IPositionHolder
 
         /// <summary>
         /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %).
+        /// It can also be written as lltv.
         /// </summary>
+        [Synonym("lltv")]
         [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Aave v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.83);
@@ -145,6 +150,12 @@ public sealed class CdpLending : Component, IPositionHolder
         [RiskTerm(Looser.Lower, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Aave v3")]
         [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(DefaultBorrowGap);
+
+        /// <summary>
+        /// Maximum loan-to-value ratio of a new loan. If it is left out, it is liquidationThreshold minus borrowGap.
+        /// </summary>
+        [RiskTerm(Looser.Higher, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
+        [Bounds(0, 0.999, AllowsNone = true)] public Quantity<Fraction> Ltv { get; init; } = new(Quantity.None);
 
         /// <summary>
         /// Collateral value that a liquidator receives on top of the debt repaid, as a share of that debt (Aave v3
@@ -265,7 +276,7 @@ public sealed class CdpLending : Component, IPositionHolder
 
             if (Loans.Pair?.Collateral is not { } asset)
             {
-                return Resolve().CheckTerms();
+                return CheckLtv().Concat(Resolve().CheckTerms());
             }
 
             var changedBonus = LiquidationBonus == asset.Bonus ? null : "liquidationBonus";
@@ -278,12 +289,12 @@ public sealed class CdpLending : Component, IPositionHolder
         /// <summary>Returns the values that apply: these, changed by the terms under assets and by the rules.</summary>
         internal Parameters Resolve() => RuleSets.Apply(WithAssetTerms());
 
-        /// <summary>Returns the parameters with the terms that are set under assets for a book with one pair.</summary>
+        /// <summary>Returns the parameters with ltv, or the terms under assets of a book with one pair.</summary>
         private Parameters WithAssetTerms()
         {
             if (PairTerms.Find(Loans) is not { } terms)
             {
-                return this;
+                return Ltv.IsNone ? this : this with { BorrowGap = new(Math.Max(LiquidationThreshold - Ltv, 0)) };
             }
 
             var threshold = terms.GetThreshold(LiquidationThreshold);
@@ -294,6 +305,15 @@ public sealed class CdpLending : Component, IPositionHolder
                 BorrowGap = new(terms.LoanToValue is { } limit ? Math.Max(threshold - limit, 0) : BorrowGap),
                 Loans = terms.LoansWithCaps,
             };
+        }
+
+        private IEnumerable<(string Parameter, string Message)> CheckLtv()
+        {
+            if (!Ltv.IsNone && Ltv > LiquidationThreshold)
+            {
+                yield return ("ltv", $"ltv is {Ltv.Value:0.####}, but must not exceed the liquidationThreshold of "
+                    + $"{LiquidationThreshold.Value:0.####}; lower it, or raise the threshold");
+            }
         }
 
         private IEnumerable<(string Parameter, string Message)> CheckTerms()
@@ -334,6 +354,10 @@ public sealed class CdpLending : Component, IPositionHolder
         public IEnumerable<(string Parameter, string Message)> GetWarningsIfSet() => RuleSets.GetDepartures(this);
 
         /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Remedy)> GetInactive() =>
+            Ltv.IsNone ? [] : [("borrowGap", "remove ltv, which replaces it")];
+
+        /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Reason)> GetOverridden()
         {
             var hasOwnFees = Rules != LendingRules.MorphoBlue && Loans.PricedBook is { } book
@@ -356,6 +380,7 @@ public sealed class CdpLending : Component, IPositionHolder
         {
             ArgumentNullException.ThrowIfNull(changes);
             LoanChecks.ExcludeBookThreshold(changes, "bookThreshold");
+            changes.Exclude("ltv", "each asset of a book has its own value, which assets.NAME.ltv sets");
             if (Loans.PricedBook is { } priced)
             {
                 AssetParameters.Adapt(

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
@@ -59,6 +60,7 @@ namespace ScenarioGrid.Models.Lending;
 [Component("compound-lending", Family.Lending)]
 [MultiAsset(typeof(MultiAssetCompoundLending))]
 [Protocol("Compound v3", "Comet", Scope = "Follows its absorption of accounts and its sale of collateral.")]
+[OracleMatchesVenue]
 [MainParameters(
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
     "initialInsuranceFund", "keeperCapital", "responsiveShare")]
@@ -78,14 +80,20 @@ public sealed class CompoundLending : Component, IPositionHolder
     /// <summary>Defaults are Compound v3 USDC on mainnet with WETH.</summary>
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
-        /// <summary>Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI
-        /// 75 %, LINK 79 %).</summary>
+        /// <summary>
+        /// Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI 75 %, LINK
+        /// 79 %). It can also be written as ltv.
+        /// </summary>
+        [Synonym("ltv")]
         [RiskTerm(Looser.Higher, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Compound v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> BorrowFactor { get; init; } = new(0.825);
 
-        /// <summary>Share of the collateral value that debt may reach before the account is absorbed (WETH 89.5 %, WBTC
-        /// 77 %, COMP 70 %, UNI 81 %, LINK 85 %).</summary>
+        /// <summary>
+        /// Share of the collateral value that debt may reach before the account is absorbed (WETH 89.5 %, WBTC 77 %,
+        /// COMP 70 %, UNI 81 %, LINK 85 %). It can also be written as lltv.
+        /// </summary>
+        [Synonym("lltv")]
         [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Sourced("Compound v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.895);

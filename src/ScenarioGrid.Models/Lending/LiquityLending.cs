@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -70,6 +71,7 @@ namespace ScenarioGrid.Models.Lending;
 [Component("liquity-lending", Family.Lending)]
 [Protocol(
     "Liquity v1", Scope = "Follows its stability pool, redistribution and recovery mode. Version 2 is not modelled.")]
+[OracleMatchesVenue]
 [MainParameters(
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
     "gasCompensation", "responsiveShare", "keeperLatency")]

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -46,6 +47,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </code></example>
 [Component("maker-lending", Family.Lending)]
 [Protocol("Maker", "MakerDAO", "Sky", Scope = "Follows its vaults and collateral auctions.")]
+[OracleMatchesVenue]
 [MainParameters(
     "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
     "keeperCapital")]

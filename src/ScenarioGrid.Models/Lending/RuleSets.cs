@@ -153,6 +153,7 @@ internal static class RuleSets
     private static IEnumerable<FixedValue> GetCompoundTerms(CdpLending.Parameters p)
     {
         yield return new("borrowGap", p.BorrowGap, 0, CompoundLimit);
+        yield return new("ltv", Math.Min(p.Ltv, p.LiquidationThreshold), p.LiquidationThreshold, CompoundLimit);
         yield return new("closeFactorFull", p.CloseFactorFull, p.CloseFactor, CompoundClose);
         yield return new("fullCloseHealth", p.FullCloseHealth, 0, CompoundClose);
         yield return new("toxicStop", (int)p.ToxicStop, (int)ToxicRule.Ignore, CompoundBonus);
@@ -187,6 +188,7 @@ internal static class RuleSets
     {
         yield return new("liquidationBonus", p.LiquidationBonus, p.Resolve().LiquidationBonus, MorphoBonus);
         yield return new("borrowGap", p.BorrowGap, 0, MorphoLimit);
+        yield return new("ltv", Math.Min(p.Ltv, p.LiquidationThreshold), p.LiquidationThreshold, MorphoLimit);
         yield return new("protocolFee", p.ProtocolFee, 0, MorphoFee);
         yield return new("closeFactor", p.CloseFactor, 1, MorphoClose);
         yield return new("closeFactorFull", p.CloseFactorFull, 1, MorphoClose);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Margin.Parts;
@@ -75,6 +76,11 @@ namespace ScenarioGrid.Models.Margin;
 /// </code></example>
 [Component("perpetual-margin", Family.Margin)]
 [Protocol("dYdX v4", "Hyperliquid", Scope = "Generic model that combines mechanisms of both exchanges.")]
+[OracleMatchesVenue]
+[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
+[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
+[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
+[Slot("router", "Venue or router at which liquidated positions are closed.")]
 [MainParameters(
     "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",
     "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]

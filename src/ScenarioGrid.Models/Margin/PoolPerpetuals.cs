@@ -51,6 +51,9 @@ namespace ScenarioGrid.Models.Margin;
 [Component("pool-perpetuals", Family.Margin)]
 [SameInstance("market", "oracle/market")]
 [Protocol("GMX v2", Scope = "Follows its liquidation condition. Price impact and funding are not modelled.")]
+[Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
+[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
+[Slot("market", "Market of the underlying asset. Without it, the market that the oracle tracks is used.")]
 [MainParameters(
     "pool", "openInterestCap", "tradeFee", "leverage", "maintenanceMargin", "reserveFactor", "borrowFee", "volume",
     "informedVolume", "maxPriceAge")]

@@ -54,6 +54,11 @@ namespace ScenarioGrid.Models.Margin;
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
 [Protocol("Derive", "Lyra", Scope = "Models its portfolio margin, auctions and socialised losses.")]
 [Protocol("Deribit", Scope = "Approximation. Liquidations are auctions, as at Derive.")]
+[Slot("surface", "Implied volatilities at which options are valued.")]
+[Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
+[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
+[Slot("pricer", "On-chain pricing, which adds its cost and its limited throughput to liquidations.")]
+[Slot("router", "Venue or router at which the underlying is traded.")]
 [MainParameters(
     "marginModel", "openInterest", "priceRange", "volatilityShock", "initialInsuranceFund", "optionShare", "buffer",
     "auctionTime", "discount", "shortfall")]

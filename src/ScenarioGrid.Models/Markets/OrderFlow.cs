@@ -38,6 +38,9 @@ namespace ScenarioGrid.Models.Markets;
 ///     tradeSize: 1000 USD}
 /// </code></example>
 [Component("order-flow", Family.Markets)]
+[Slot("chain", "Chain whose gas the orders use.")]
+[Slot("market", "Market of the token that users trade.")]
+[Slot("router", "Venue or router that receives the orders.")]
 [MainParameters(
     "volume", "tradeSize", "sellImbalance", "drawdownSensitivity", "volumeElasticity", "excitation",
     "intradayAmplitude", "tradeGas")]

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Prices;
@@ -80,6 +81,10 @@ public enum PegBackingType
 [Protocol(
     "Lido", "stETH", "USDC", "USDT", "Terra",
     Scope = "Generic model of the token's price and of a run, not of its contracts.")]
+[StartsNearPar]
+[Slot("bridge", "Bridge or custodian that backs the token. Without it, no theft affects the backing.")]
+[Slot("underlying", "Market of the asset to which the token is pegged. Without it, that is the dollar.")]
+[Slot("venue", "Venue or router at which exiting holders sell.")]
 [MainParameters(
     "backingType", "supply", "reserveRatio", "spot", "par", "pegVolatility", "pegReversion", "redemptionCapacity",
     "runThreshold", "runSpeed")]

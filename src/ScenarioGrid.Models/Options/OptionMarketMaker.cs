@@ -28,6 +28,8 @@ namespace ScenarioGrid.Models.Options;
 /// </code></example>
 [Component("option-market-maker", Family.Options)]
 [SameInstance("surface/market", "market")]
+[Slot("market", "Market of the options' underlying asset.")]
+[Slot("surface", "Implied volatilities at which options are valued.")]
 [MainParameters(
     "spread", "quoteSize", "refillTime", "fee", "tenor", "expiries", "strikes", "strikeSpacing", "rollTime")]
 [MainMeasures("traded")]

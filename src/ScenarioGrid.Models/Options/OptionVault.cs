@@ -42,6 +42,9 @@ namespace ScenarioGrid.Models.Options;
 [Component("option-vault", Family.Options)]
 [SameInstance("surface/market", "oracle/market")]
 [Protocol("Ribbon", Scope = "Generic model of a vault that sells options at auction.")]
+[Slot("surface", "Implied volatilities at which options are valued.")]
+[Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
+[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
 [MainParameters(
     "capital", "sells", "tenor", "strikeDistance", "leverage", "rollTime", "spread", "maintenanceMargin",
     "reservePrice", "gammaLimit")]

@@ -39,6 +39,10 @@ namespace ScenarioGrid.Models.Options;
 ///     surface: surface, depth: 2M USD/d, fee: 3 bps}
 /// </code></example>
 [Component("volatility-arbitrageur", Family.Options)]
+[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
+[Slot("market", "Market of the options' underlying asset.")]
+[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
+[Slot("surface", "Published volatilities against which the arbitrageur trades.")]
 [MainParameters(
     "depth", "fee", "interval", "tenor", "varianceMean", "meanReversion", "volatilityOfVariance", "jumpIntensity",
     "jumpMean", "maxPriceAge")]

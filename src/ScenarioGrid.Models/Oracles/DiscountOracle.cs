@@ -39,6 +39,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// </code></example>
 [Component("discount-oracle", Family.Oracles)]
 [Protocol("Pendle", Scope = "Models the discount oracles with which lenders price principal tokens.")]
+[Slot("feed", "Oracle of the underlying asset.")]
+[Slot("market", "Market of the principal token that is priced.")]
 [MainParameters("discount", "maxYield", "isPegged", "updateInterval", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component

@@ -38,6 +38,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// </code></example>
 [Component("ema-oracle", Family.Oracles)]
 [Protocol("Curve", Scope = "Models the moving average that a pool reports as its price.")]
+[Slot("chain", "Chain on which the oracle runs, and whose halts it shares.")]
+[Slot("venue", "Venue whose spot price is averaged.")]
 [MainParameters("halfLife", "mean", "touchInterval", "truncation", "deviationLimit", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class EmaOracle(EmaOracle.Parameters p) : Component

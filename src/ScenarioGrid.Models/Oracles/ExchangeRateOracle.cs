@@ -33,13 +33,15 @@ namespace ScenarioGrid.Models.Oracles;
 /// <example><code>
 /// instances:
 ///   eth: {kind: merton-jump-market}
-///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD}
+///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD, par: 2000 USD}
 ///   feed: {kind: push-feed, market: eth}
 ///   rate: {kind: exchange-rate-oracle, market: steth, underlying: feed,
 ///     maxRateGrowth: 9.68 %/yr, snapshotAge: 7d}
 /// </code></example>
 [Component("exchange-rate-oracle", Family.Oracles)]
 [Protocol("CAPO", Scope = "Models Aave's cap on the growth of an exchange rate.")]
+[Slot("market", "Market of the token that is priced. The oracle does not follow its discount.")]
+[Slot("underlying", "Oracle of the underlying asset. Without it, the underlying is worth one dollar.")]
 [MainParameters("maxRateGrowth", "snapshotAge", "exchangeRate", "rateGrowth", "snapshotRate", "maxHourlyChange")]
 [MainMeasures("lagMax", "falseShare", "isCapped")]
 public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Component

@@ -20,6 +20,7 @@ namespace ScenarioGrid.Models.Oracles;
 ///   oracle: {kind: fixed-price-oracle, market: usdc, price: 1 USD}
 /// </code></example>
 [Component("fixed-price-oracle", Family.Oracles)]
+[Slot("market", "Market of the token that is priced, against which the error is measured.")]
 [MainParameters("price", "falseLimit")]
 [MainMeasures("lag", "lagMax", "falseShare")]
 public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component

@@ -41,6 +41,9 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("optimistic-oracle", Family.Oracles)]
 [Protocol(
     "UMA", Scope = "Generic model of bonded assertions. The vote on a dispute is reduced to an error probability.")]
+[Slot("chain", "Chain on which prices are proposed and disputed.")]
+[Slot("lenders", "Lenders that use the price. Their cash is the prize for a false one.")]
+[Slot("market", "Market whose price honest proposers assert.")]
 [MainParameters(
     "window", "bond", "challengeBond", "watchers", "availability", "detectionTime", "fraudRate", "falseMultiple",
     "disputeErrorProbability", "griefBudget")]

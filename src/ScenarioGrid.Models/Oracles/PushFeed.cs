@@ -81,6 +81,9 @@ namespace ScenarioGrid.Models.Oracles;
     "Pyth", "RedStone",
     Scope = "Approximation by a short heartbeat. Updates on demand and confidence intervals are not modelled.")]
 [Protocol("Maker", "MakerDAO", "Sky", "OSM", Scope = "Models the delay of the Oracle Security Module, with osmDelay.")]
+[Slot("chain", "Chain on which updates are published. They stop while it is halted.")]
+[Slot("market", "Market of the token whose price is reported.")]
+[Slot("venues", "Venues whose prices the nodes observe. Without them, the nodes observe the market.")]
 [MainParameters(
     "deviation", "heartbeat", "latency", "nodes", "quorum", "osmDelay", "minAnswer", "maxAnswer", "maxGasPrice",
     "gracePeriod")]

@@ -55,6 +55,8 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("twap-oracle", Family.Oracles)]
 [Protocol(
     "Uniswap v2", "Uniswap v3", Scope = "Follows the pool's oracle. The mean is arithmetic in v2 and geometric in v3.")]
+[Slot("chain", "Chain on which the oracle runs, and whose halts it shares.")]
+[Slot("venue", "Venue whose spot price is averaged.")]
 [MainParameters(
     "window", "mean", "cardinality", "truncation", "touchInterval", "deviationLimit", "breakLimit", "maxHourlyChange",
     "cadence", "bufferAge")]

@@ -45,6 +45,8 @@ namespace ScenarioGrid.Models.Oracles;
 ///     skew: -0.27}
 /// </code></example>
 [Component("volatility-surface", Family.Oracles)]
+[Slot("market", "Market of the options' underlying asset.")]
+[Slot("chain", "Chain on which updates are published. They stop while it is halted.")]
 [MainParameters("premium", "skew", "curvature", "decay", "interval", "shockTime", "publicationGas")]
 [MainMeasures("monthVolatility", "gasPaid")]
 public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Component

@@ -42,6 +42,10 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("balanced-portfolio", Family.Portfolios)]
 [SameInstance("market", "oracle/market")]
 [SameInstance("oracle/market", "router/market")]
+[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
+[Slot("market", "Market of the token, which gives the initial estimate of its variance.")]
+[Slot("oracle", "Source of the price by which the portfolio decides to rebalance.")]
+[Slot("router", "Venue or router at which the portfolio trades the token.")]
 [MainParameters(
     "value", "weight", "rule", "width", "interval", "targetVolatility", "floor", "multiplier", "leverageLimit",
     "borrowRate")]

@@ -31,6 +31,9 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("delta-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "router/market")]
+[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
+[Slot("book", "Holder of the options that are hedged.")]
+[Slot("router", "Venue or router at which the underlying is traded.")]
 [MainParameters("rule", "interval", "width", "riskAversion", "tradeGas")]
 [MainMeasures("profit", "tradingCost", "openShare", "trades")]
 public sealed class DeltaHedger : QuotingComponent

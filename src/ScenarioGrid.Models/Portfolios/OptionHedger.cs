@@ -39,6 +39,10 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("option-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
+[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
+[Slot("book", "Holder of the options that are hedged.")]
+[Slot("router", "Venue or router at which the underlying is traded.")]
+[Slot("desk", "Market maker that quotes the options used as hedges.")]
 [MainParameters(
     "hedgeRatio", "optionInterval", "rule", "interval", "width", "positionLimit", "volatilityStress", "riskAversion")]
 [MainMeasures("profit", "optionCost", "tradingCost", "openGamma")]

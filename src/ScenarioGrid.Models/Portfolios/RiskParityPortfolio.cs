@@ -43,6 +43,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("risk-parity-portfolio", Family.Portfolios)]
 [MaxCount("venues", MaxTokens)]
+[Slot("venues", "Venues at which the portfolio trades, one for each asset.")]
 [MainParameters("value", "weights", "targetVolatility", "interval", "lookback", "initialCorrelation")]
 [MainMeasures("netAssetValue", "drawdown", "tradingCost", "largestRisk")]
 public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component

@@ -27,6 +27,7 @@ namespace ScenarioGrid.Models.Portfolios;
 ///     tailProbability: 1 %, period: 1d}
 /// </code></example>
 [Component("tail-reserve", Family.Portfolios)]
+[Slot("market", "Market of the position that the reserve covers.")]
 [MainParameters("position", "tailProbability", "period", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility")]
 [MainMeasures("reserve", "uncovered", "breaches", "tailMultiple")]
 public sealed class TailReserve(TailReserve.Parameters p) : Component

@@ -30,6 +30,9 @@ namespace ScenarioGrid.Models.Portfolios;
 ///     expenses: 17M USD/yr}
 /// </code></example>
 [Component("treasury", Family.Portfolios)]
+[Slot("bridge", "Bridge that the proceeds of sales must cross, which delays them.")]
+[Slot("ownRouter", "Venue or router at which the treasury sells its own token.")]
+[Slot("router", "Venue or router at which the treasury sells ether.")]
 [MainParameters("dollars", "ether", "ownTokens", "expenses", "runway", "saleShare", "saleTime")]
 [MainMeasures("isInsolvent", "survivalTime", "netAssetValue", "saleCost")]
 public sealed class Treasury(Treasury.Parameters p) : Component

@@ -38,6 +38,10 @@ namespace ScenarioGrid.Models.Rollups;
 [Component("optimistic-rollup", Family.Rollups)]
 [Protocol(
     "Arbitrum", "Optimism", "OP Stack", "Base", Scope = "Generic model. Set the chain's own window, bonds and delays.")]
+[Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
+[Slot("prover", "Provers and proof system on which the verification depends.")]
+[Slot("chain", "Parent chain on which the rollup settles.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data, usually the parent chain.")]
 [MainParameters(
     "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "availability", "forcedDelay", "sequencerUptime",
     "sequencerRepair")]

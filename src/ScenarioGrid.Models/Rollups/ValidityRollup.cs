@@ -41,6 +41,10 @@ namespace ScenarioGrid.Models.Rollups;
 [RequiresAnySlot("prover")]
 [Protocol(
     "ZKsync", "Starknet", "Scroll", "Linea", Scope = "Generic model. Set the chain's own delays and proof system.")]
+[Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
+[Slot("prover", "Provers and proof system on which the verification depends.")]
+[Slot("chain", "Parent chain on which the rollup settles.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data, usually the parent chain.")]
 [MainParameters(
     "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",
     "capacityPerSecond", "demandPerSecond", "exitCapacity")]

@@ -43,7 +43,7 @@ namespace ScenarioGrid.Models.Routes;
 /// <example><code>
 /// instances:
 ///   eth: {kind: merton-jump-market}
-///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD}
+///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD, par: 2000 USD}
 ///   steth-pool: {kind: stableswap-venue, market: steth, quoteMarket: eth}
 ///   pool: {kind: constant-product-venue, market: eth}
 ///   route: {kind: venue-route, market: steth, first: steth-pool, second: pool,
@@ -52,6 +52,10 @@ namespace ScenarioGrid.Models.Routes;
 [Component("venue-route", Family.Routes)]
 [SameInstance("market", "first/market")]
 [SameInstance("first/quoteMarket", "second/market")]
+[Slot("chain", "Chain on which the route trades, and whose halts it shares.")]
+[Slot("first", "Venue that trades the token against the intermediate coin.")]
+[Slot("market", "Market of the token that the route trades.")]
+[Slot("second", "Venue that trades the intermediate coin against dollars.")]
 [MainParameters("margin")]
 [MainMeasures("slippage", "hubShare", "solverProfit")]
 public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent

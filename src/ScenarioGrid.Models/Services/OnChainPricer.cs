@@ -35,6 +35,9 @@ namespace ScenarioGrid.Models.Services;
 ///     scenarios: 33}
 /// </code></example>
 [Component("on-chain-pricer", Family.Services)]
+[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
+[Slot("chain", "Chain whose gas the pricing of portfolios uses.")]
+[Slot("exchange", "Exchange whose liquidations must be priced.")]
 [MainParameters(
     "positions", "scenarios", "library", "gasLimit", "makerPositions", "positionGas", "liquidationGas",
     "positionValue", "keeperLatency")]

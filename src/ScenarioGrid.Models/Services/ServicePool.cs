@@ -41,6 +41,8 @@ namespace ScenarioGrid.Models.Services;
 ///     baseLoad: 480 /s}
 /// </code></example>
 [Component("service-pool", Family.Services)]
+[Slot("chain", "Chain on which the service depends.")]
+[Slot("market", "Market whose volatility drives the traffic.")]
 [MainParameters(
     "servers", "serviceRate", "baseLoad", "policy", "queueLimit", "timeout", "retries", "autoscale", "regions",
     "rateLimit")]

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// <example><code>
 /// instances:
 ///   eth: {kind: merton-jump-market}
-///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD}
+///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD, par: 2000 USD}
 ///   feed: {kind: push-feed, market: eth}
 ///   rate: {kind: exchange-rate-oracle, market: steth, underlying: feed}
 /// stress:

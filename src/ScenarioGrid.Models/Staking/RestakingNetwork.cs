@@ -42,6 +42,7 @@ namespace ScenarioGrid.Models.Staking;
 /// </code></example>
 [Component("restaking-network", Family.Staking)]
 [Protocol("EigenLayer", "Symbiotic", Scope = "Generic model of operators whose stake secures several services.")]
+[Slot("stake", "Validators whose stake is restaked.")]
 [MainParameters(
     "restakedShare", "services", "value", "operators", "operatorsPerService", "threshold", "payment", "attackRate",
     "operatorFaults")]

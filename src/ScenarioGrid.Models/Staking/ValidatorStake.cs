@@ -59,6 +59,9 @@ namespace ScenarioGrid.Models.Staking;
 ///     slashedShare: 100 %, unbondingTime: 7d}
 /// </code></example>
 [Component("validator-stake", Family.Staking)]
+[Slot("market", "Market of the staked token.")]
+[Slot("restaking", "Restaked services, which add to the yield and to the value that validators can steal.")]
+[Slot("rollup", "Rollup that settles on the chain, and adds to the value secured.")]
 [MainParameters(
     "securedValue", "slashedShare", "unbondingTime", "initialStake", "issuance", "requiredYield", "evidenceTime",
     "exitLimit", "faultRate", "attackRate")]

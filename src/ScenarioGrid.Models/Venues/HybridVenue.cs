@@ -50,6 +50,8 @@ namespace ScenarioGrid.Models.Venues;
 ///     ammCapital: 20 %}
 /// </code></example>
 [Component("hybrid-venue", Family.Venues)]
+[Slot("gateway", "Service through which market makers update their quotes.")]
+[Slot("sequencer", "Operator of the order book, which matches no orders while it is down.")]
 [MainParameters(
     "liquidity", "ammCapital", "ammFee", "ammQuoting", "concentration", "halfSpread", "takerFee", "makerLatency",
     "refillHalfLife", "withdrawalByDrawdown")]

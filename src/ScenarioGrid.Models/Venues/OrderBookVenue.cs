@@ -30,6 +30,8 @@ namespace ScenarioGrid.Models.Venues;
 ///     halfSpread: 1 bps}
 /// </code></example>
 [Component("order-book-venue", Family.Venues)]
+[Slot("gateway", "Service through which market makers update their quotes.")]
+[Slot("sequencer", "Operator of the order book, which matches no orders while it is down.")]
 [MainParameters(
     "liquidity", "halfSpread", "takerFee", "depthPower", "refillHalfLife", "makerLatency", "withdrawalByDrawdown",
     "withdrawalByVolatility", "tickSize", "matching")]

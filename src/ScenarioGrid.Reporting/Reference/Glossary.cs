@@ -59,7 +59,7 @@ public sealed partial class Glossary(ComponentCatalog catalog)
 
         if (FindOwner(name) is { } owner)
         {
-            return CreateMemberPage(owner, name[(owner.Name.Length + 1)..]);
+            return CreateMemberPage(owner, name[(owner.Name.Length + 1)..], catalog);
         }
 
         if (CrisisLibrary.Find(name) is { } crisis)

@@ -16,6 +16,8 @@ internal static class KindPages
 {
     private const string RelativeTiming = "after or with (time it relative to another entry)";
 
+    private static readonly string[] SlotColumns = ["name", "takes", "required", "meaning", "kinds"];
+
     private static readonly string[] ParameterColumns =
         ["name", "default", "low", "high", "unit", "origin", "meaning"];
 
@@ -23,7 +25,7 @@ internal static class KindPages
     public static Explanation CreateKindPage(ComponentKind kind, ComponentCatalog catalog)
     {
         var protocols = TopicPages.CreateTable(catalog.Protocols.Where(match => match.Kind == kind));
-        FactTable[] tables = [.. GetTables(kind), .. GetMultiAssetTables(kind), protocols];
+        FactTable[] tables = [.. GetTables(kind, catalog), .. GetMultiAssetTables(kind, catalog), protocols];
         return new(kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind), GetFacts(kind), tables)
         {
             Example = KindExample.Get(kind, catalog),
@@ -48,11 +50,11 @@ internal static class KindPages
     }
 
     /// <summary>Creates the page of a parameter, port or slot. Returns null if the kind has no such member.</summary>
-    public static Explanation? CreateMemberPage(ComponentKind kind, string name)
+    public static Explanation? CreateMemberPage(ComponentKind kind, string name, ComponentCatalog catalog)
     {
-        if (kind.IndexOf(name) is >= 0 and var index)
+        if (kind.Parameters.FirstOrDefault(p => p.Name == name || p.Synonym == name) is { } parameter)
         {
-            return Parameter(kind, kind.Parameters[index]);
+            return Parameter(kind, parameter);
         }
 
         if (kind.FindPort(name) is { } port)
@@ -62,10 +64,10 @@ internal static class KindPages
 
         if (kind.Slots.FirstOrDefault(s => s.Name == name) is { } slot)
         {
-            return Slot(kind, slot);
+            return Slot(kind, slot, catalog);
         }
 
-        return kind.WithPlaceholderBook() is { } multiAsset ? CreateMemberPage(multiAsset, name) : null;
+        return kind.WithPlaceholderBook() is { } multiAsset ? CreateMemberPage(multiAsset, name, catalog) : null;
     }
 
     /// <summary>Returns the names of a kind's parameters, ports and slots.</summary>
@@ -123,11 +125,11 @@ internal static class KindPages
         return facts;
     }
 
-    private static IReadOnlyList<FactTable> GetTables(ComponentKind kind) =>
+    private static IReadOnlyList<FactTable> GetTables(ComponentKind kind, ComponentCatalog catalog) =>
     [
         CreateParameterTable(kind),
         FactTable.FromText(
-            "slots", ["name", "takes", "required", "reads"], kind.Slots.Select(slot => CreateSlotRow(kind, slot))),
+            "slots", SlotColumns, kind.Slots.Select(slot => CreateSlotRow(kind, slot, catalog))),
         Ports("measures", kind, p => p.Aggregation != Aggregation.None),
         Ports("stress inputs", kind, p => p.Kind == LaneKind.StressInput),
         CreateReferenceCaseTable(kind),
@@ -155,7 +157,7 @@ internal static class KindPages
             : XmlDocs.Remarks(kind);
 
     /// <summary>Returns the tables of the members that a kind only has with a book of several assets.</summary>
-    private static IReadOnlyList<FactTable> GetMultiAssetTables(ComponentKind kind)
+    private static IReadOnlyList<FactTable> GetMultiAssetTables(ComponentKind kind, ComponentCatalog catalog)
     {
         if (kind.WithPlaceholderBook() is not { } multiAsset)
         {
@@ -169,18 +171,19 @@ internal static class KindPages
             new FactTable("parameters of each asset of a book", ParameterColumns, [.. parameters]),
             FactTable.FromText(
                 "slots of each price factor, instead of oracle, router and borrowed",
-                ["name", "takes", "required", "reads"], slots.Select(slot => CreateSlotRow(multiAsset, slot))),
+                SlotColumns, slots.Select(slot => CreateSlotRow(multiAsset, slot, catalog))),
             Ports("further measures with several assets", multiAsset,
                 port => port.Aggregation != Aggregation.None && kind.FindPort(port.Name) is null),
         ];
     }
 
-    private static string[] CreateSlotRow(ComponentKind kind, SlotInfo slot) =>
+    private static string[] CreateSlotRow(ComponentKind kind, SlotInfo slot, ComponentCatalog catalog) =>
     [
         slot.Name,
-        slot.IsList ? "names" : "a name",
+        slot.IsList ? "a list" : "one",
         DescribeRequirement(kind, slot),
-        string.Join(", ", slot.Ports.Select(p => p.Name)),
+        kind.DescribeSlot(slot.Name),
+        string.Join(", ", SlotCompatibility.FindKindsForSlot(catalog, slot)),
     ];
 
     private static string DescribeRequirement(ComponentKind kind, SlotInfo slot)
@@ -298,7 +301,7 @@ internal static class KindPages
             XmlDocs.Summary(port), XmlDocs.Remarks(port.Property), facts, []);
     }
 
-    private static Explanation Slot(ComponentKind kind, SlotInfo slot)
+    private static Explanation Slot(ComponentKind kind, SlotInfo slot, ComponentCatalog catalog)
     {
         var instances = slot.IsList ? "one or more instances" : "an instance";
         var requirement = DescribeRequirement(kind, slot) switch
@@ -307,9 +310,10 @@ internal static class KindPages
             "no" => " It is optional.",
             var group => $" Either {group} is required.",
         };
-        var summary = $"Names {instances} that {kind.NameWithArticle} is coupled to.{requirement}";
+        var summary = $"{kind.DescribeSlot(slot.Name)} It names {instances}.{requirement}".TrimStart();
+        var kinds = Fact.FromText("kinds", string.Join(", ", SlotCompatibility.FindKindsForSlot(catalog, slot)));
         return new Explanation(
-            $"{kind.Name}.{slot.Name}", "slot", summary, [], [], [Ports("ports", kind, slot.Ports.Contains)]);
+            $"{kind.Name}.{slot.Name}", "slot", summary, [], [kinds], [Ports("ports", kind, slot.Ports.Contains)]);
     }
 
     private static string Setting(SpecMap map, SpecEntry entry) => entry.Value is SpecScalar scalar

@@ -1,4 +1,3 @@
-using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Reporting.Starters.StarterYaml;
 
 namespace ScenarioGrid.Reporting.Starters;
@@ -23,14 +22,8 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
     private bool HasKeys => Bridge.Instance.Kind.FindPort("compromiseRate") is not null;
 
     /// <summary>Returns the settings that tie the token's market to the bridge.</summary>
-    /// <remarks>The supply is the smallest that the data allows.</remarks>
-    public string[] FormatBacking()
-    {
-        var locked = Bridge.GetValue("tvl");
-        var deposits = Lenders.Sum(l => l.Bridged.Sum(a => BookReserves.Get(l.Book)[a.Name].Supplied * a.Price));
-        var supply = FormattableString.Invariant($"{Math.Ceiling(Math.Max(locked, deposits) / Token.Price)}");
-        return [$"bridge: {Bridge.Name}", $"supply: {supply} tokens", "bridgedShare: 100 %", "pegReversion: 20k /yr"];
-    }
+    /// <remarks>The supply is left out, because the dilution follows from the value that the bridge locks.</remarks>
+    public string[] FormatBacking() => [$"bridge: {Bridge.Name}", "bridgedShare: 100 %", "pegReversion: 20k /yr"];
 
     public IEnumerable<string> FormatInstances(IEnumerable<string> venues)
     {

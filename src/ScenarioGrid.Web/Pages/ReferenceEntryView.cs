@@ -138,15 +138,15 @@ public sealed partial class ReferenceEntryView : IPageView
         {
             // The display text may be shortened for terminals, so the full value is preferred.
             var text = value.Value as string ?? value.Text;
+            if (table.Columns[column] == "kinds")
+            {
+                var kinds = text.Split(", ", StringSplitOptions.RemoveEmptyEntries);
+                yield return ("kinds", LinkAll(kinds, PageUrls.ForReferenceEntry));
+                continue;
+            }
+
             var isKind = table.Name == "events" && column == 0;
             yield return (table.Columns[column], isKind ? [LinkToEntry(text)] : LinkKinds(text));
-        }
-
-        if (table.Name == "slots")
-        {
-            var slot = _index.Catalog.Components[_entry.Subject].Slots[row];
-            var kinds = SlotCompatibility.FindKindsForSlot(_index.Catalog, slot);
-            yield return ("kinds", LinkAll(kinds, PageUrls.ForReferenceEntry));
         }
     }
 

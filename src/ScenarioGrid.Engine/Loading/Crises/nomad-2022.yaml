@@ -8,4 +8,4 @@ roles:
   bridge: bridge secured by signing keys
 stress:
   - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 100000 /yr, for: 123m, budget: 1M USD, spending: 0 USD/d,
-     repeat: false}
+     repeat: false, immediate: true}

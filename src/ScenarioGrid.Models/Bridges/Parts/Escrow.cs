@@ -94,6 +94,9 @@ public sealed record EscrowParameters : PartParameters
 /// </para>
 /// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
 /// </remarks>
+[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers.")]
+[Slot("market", "Market of the locked asset, not of the bridged token. Without it, the bridge locks dollars.")]
+[Slot("rollup", "Source rollup, for whose finality transfers wait.")]
 public sealed class Escrow(EscrowParameters p) : Part
 {
     // With pro rata loss allocation, withdrawing early gains nothing, so there is no run.

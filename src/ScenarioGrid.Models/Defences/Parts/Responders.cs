@@ -40,6 +40,9 @@ public sealed record ResponderParameters : PartParameters
 /// withdrawals continue.
 /// </para>
 /// </remarks>
+[Slot("freezes", "Lenders that an alarm freezes, so that they make no new loans against the token.")]
+[Slot("governance", "Body that must decide on each response, and adds its decision time.")]
+[Slot("targets", "Instances that an alarm pauses.")]
 public sealed class Responders(ResponderParameters p) : Part
 {
     private const double DaySeconds = 86_400;

@@ -34,6 +34,8 @@ public enum KeeperGasPolicy
 /// Money is measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
 /// </para>
 /// </remarks>
+[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
+[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
 public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router")
 {
     public sealed record Parameters : PartParameters

@@ -19,6 +19,9 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// price.
 /// </para>
 /// </remarks>
+[Slot("oracle", "Oracle by which the contracts value the collateral.")]
+[Slot("router", "Venue or router at which seized collateral is sold. Its market is that of the collateral.")]
+[Slot("borrowed", "Market of the borrowed token. Without it, the debt is in dollars.")]
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules)
 {
     /// <summary>First random draw number that is free for the protocol's use.</summary>

@@ -17,6 +17,10 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// Attackers pledge the asset under attackAsset. They borrow in all modes, best LTV first, within their debt caps.
 /// </para>
 /// </remarks>
+[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
+[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
+[Slot("oracles", "Oracle by which the contracts value the assets of a price factor.")]
+[Slot("routers", "Venue or router at which keepers trade the assets of a price factor.")]
 internal sealed class MultiAssetLoans : LoanMarket
 {
     private const int KeeperDraw = 0;

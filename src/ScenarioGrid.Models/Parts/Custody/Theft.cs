@@ -50,6 +50,9 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>Funds stolen so far.</summary>
     public StolenFunds StolenFunds { get; } = new();
 
+    /// <summary>Number of attackers who start a theft as soon as they hold enough keys.</summary>
+    public Lane<Count> ReadyAttackers { get; } = Lane.Inbox<Count>();
+
     /// <summary>True while a theft is in progress.</summary>
     public FlagLane IsDraining { get; } = FlagLane.Output();
 
@@ -80,11 +83,14 @@ public sealed class Theft(TheftParameters p) : Part
         {
             var launchProbability = -LaneMath.Expm1(-p.LaunchRate * tick.Years);
             var launchDraw = tick.Uniform(0, i);
-            var starts = canSign & isOpen & !drains & (launchDraw < launchProbability);
+            var isImmediate = ReadyAttackers[i] > 0;
+            var starts = canSign & isOpen & !drains & (isImmediate | (launchDraw < launchProbability));
             if (starts.Any)
             {
-                starts &= LogitAttackChoice.Attacks(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
-                var launchTime = LaneMath.Log1p(-launchDraw) * (-Tick.SecondsPerYear / p.LaunchRate);
+                var isWilling = LogitAttackChoice.Attacks(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
+                starts &= isImmediate | isWilling;
+                var waitingTime = LaneMath.Log1p(-launchDraw) * (-Tick.SecondsPerYear / p.LaunchRate);
+                var launchTime = Vec.Where(!isImmediate, waitingTime);
                 var timeToStop = launchTime - LaneMath.Log(tick.Uniform(2, i)) * p.DetectionTime + p.ResponseTime;
                 TimeToStop[i] = Vec.Select(starts, timeToStop, TimeToStop[i]);
                 DrainAge[i] = Vec.Select(starts, -launchTime, DrainAge[i]);

@@ -12,6 +12,8 @@ namespace ScenarioGrid.Models.Parts.Services;
 ///               compromises per year that occur while the other host is compromised, with two hosts
 /// </code>
 /// </remarks>
+[Slot("host", "Infrastructure on which the nodes run, and whose outages and takeovers they share.")]
+[Slot("secondHost", "Second provider of infrastructure, which the nodes use in addition to the first.")]
 public sealed class Hosting : Part
 {
     /// <summary>Primary host.</summary>

@@ -21,6 +21,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// its reserves.
 /// </param>
 /// <param name="arbitrageLag">Ticks until arbitrageurs respond to an order, or -1 if there is no arbitrage.</param>
+[Slot("chain", "Chain on which the venue settles. Trading stops while it is halted.")]
+[Slot("market", "Market of the token that is traded, which gives its price outside the venue.")]
 public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 {
     private const double MinMultiple = 1e-6;

@@ -69,7 +69,7 @@ public class BridgeScenarioTests
                 bridge: {kind: multisig-bridge, market: eth, tvl: 50M USD, limit: none, commonCause: 1000 /yr,
                          launchRate: 1M /yr, detectionTime: {{detectionTime}}}
                 wrapped: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD,
-                          supply: 25k token, runSpeed: 0 /yr, pegReversion: 20k /yr, bridgedShare: {{bridgedShare}} }
+                          runSpeed: 0 /yr, pegReversion: 20k /yr, bridgedShare: {{bridgedShare}} }
                 pool: {kind: constant-product-venue, market: wrapped, liquidity: 20M USD, arbitrageTiming: next-tick}
                 router: {kind: optimal-router, venues: [pool]}
               stress:

@@ -1,0 +1,13 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>Documents a slot of a component, or of every component that contains a part.</summary>
+/// <remarks>A component's own description takes precedence over those of its parts.</remarks>
+[AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
+public sealed class SlotAttribute(string name, string meaning) : Attribute
+{
+    /// <summary>Name of the slot in campaign files.</summary>
+    public string Name { get; } = name;
+
+    /// <summary>The role of the instance in the slot, and the effect of omitting it, in full sentences.</summary>
+    public string Meaning { get; } = meaning;
+}
