@@ -73,7 +73,7 @@ public sealed record ComparedMeasure(
             .Select(objective => (bool?)!objective.Maximise);
         var fromLimits = campaign.Limits
             .Where(limit => limit.Measure == measure)
-            .Select(limit => (bool?)(limit.Sign[0] == '<'));
+            .Select(limit => (bool?)limit.IsUpper);
         return fromObjectives.Concat(fromLimits).FirstOrDefault();
     }
 }

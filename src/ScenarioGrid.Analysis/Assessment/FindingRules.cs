@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Checks;
+
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>A check that looks for one kind of detail or caveat in a run. Rules never change the status.</summary>

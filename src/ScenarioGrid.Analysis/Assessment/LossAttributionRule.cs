@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Analysis.Assessment;

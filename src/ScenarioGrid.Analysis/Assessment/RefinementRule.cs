@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Checks;
+
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds what the decision asked for and did not get: more paths, or further configurations.</summary>

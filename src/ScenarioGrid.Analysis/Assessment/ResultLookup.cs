@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -32,26 +31,26 @@ public abstract class ResultLookup(Campaign campaign, IEnumerable<CellResult> re
         return result.At(measure, position, Campaign.Statistics.Count);
     }
 
-    /// <summary>Returns the base-case value of an upper limit's statistic with peak instead of final bad debt.
+    /// <summary>Returns the base-case value of an upper limit's statistic with peak instead of final losses.
     /// </summary>
     /// <remarks>For a sum, the increases of its terms are added, which is exact only for the mean.</remarks>
-    /// <returns>The value, or null if the limit does not bound a lender's bad debt.</returns>
+    /// <returns>The value, or null if the limit bounds no loss whose peak is a measure of its own.</returns>
     public double? GetValueAtPeak(long cell, LimitSpec limit)
     {
         var measure = Campaign.Measures[limit.Measure];
         double? increase = null;
         foreach (var (position, index) in measure.GetMeasuredTerms(limit.Measure).Index())
         {
-            var name = Campaign.Measures[index].Name;
-            var peakName = name.Replace($".{Ports.BadDebt}", $".{Ports.PeakBadDebt}", StringComparison.Ordinal);
-            if (peakName != name && GetValue(cell, peakName, limit.Statistic) is { } peak)
+            var (name, instance, port) = Campaign.Measures[index];
+            if (port.Peak is { } declared && declared.Port != port.Name
+                && GetValue(cell, $"{Campaign.Instances[instance].Name}.{declared.Port}", limit.Statistic) is { } peak)
             {
                 var factor = measure.IsSum ? measure.Factors[position] : 1;
                 increase = (increase ?? 0) + factor * (peak - GetValue(cell, name, limit.Statistic));
             }
         }
 
-        return limit.Sign[0] == '<' ? GetValue(cell, measure.Name, limit.Statistic) + increase : null;
+        return limit.IsUpper ? GetValue(cell, measure.Name, limit.Statistic) + increase : null;
     }
 
     /// <summary>Returns the base-case value of a statistic, or null if the cell, measure or data is missing.</summary>

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -21,13 +22,6 @@ public sealed record RunAssessment(
 
     /// <summary>The <see cref="PathForecast"/> for a status that is undecided for lack of paths, or null.</summary>
     public int? PathsNeeded { get; init; }
-
-    /// <summary>Returns this assessment with the status and findings that follow from a check of the time step.
-    /// </summary>
-    /// <param name="campaign">The campaign of the run.</param>
-    /// <param name="check">The check, or null if there is none.</param>
-    public RunAssessment Given(Campaign campaign, TimeStepCheck? check) =>
-        check is null ? this : TimeStepAssessment.Apply(this, campaign, check);
 }
 
 /// <summary>The cells of a run, counted by outcome.</summary>

@@ -1,4 +1,6 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -6,10 +8,7 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>
-/// Derives the status of a run from its results. Only the check of the time step
-/// (<see cref="RunAssessment.Given"/>) and the assumed inputs can change that status afterwards.
-/// </summary>
+/// <summary>Counts the results of a run, obtains its status from the <see cref="Gate"/> and explains it.</summary>
 /// <remarks>
 /// Results are added one at a time and in any order, each cell once. Memory use is constant, so this class also serves
 /// runs with millions of cells. It is not thread-safe.
@@ -22,11 +21,10 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     private long _done;
     private long _errors;
     private long _passing;
-    private long _passingAndTested;
     private long _undecided;
     private EvaluatedCell? _current;
     private EvaluatedCell? _judged;
-    private EvaluatedCell? _firstPassingUntested;
+    private EvaluatedCell? _best;
 
     /// <summary>True if the campaign sets at least one limit.</summary>
     public bool HasLimits => evaluate is not null;
@@ -58,33 +56,19 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         if (omitted is not null)
         {
             // Omitted cells faced no check after the sweep. They cannot supply a pass that the others have lost.
-            var isRefuted = !context.Frontier.Cells.Any(cell => cell is { Passes: true, NeededHorizon: null });
+            var isRefuted = !context.Frontier.Cells.Any(cell => cell is { Passes: true, HiddenLoss: null });
             assessor.CopyCounts(omitted, passesAreUndecided: isRefuted);
         }
 
-        foreach (var cell in context.Frontier.Cells)
-        {
-            assessor.Add(cell);
-        }
+        return assessor.Assess(context, isFinished, disputedCells);
+    }
 
-        foreach (var failed in context.Frontier.Failed)
-        {
-            assessor.Add(failed);
-        }
-
-        var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
-        assessment = ConditionAssessment.Apply(ProposalAssessment.Apply(assessment, context), context);
-        if (assessment.Status == RunStatus.Undecided
-            && context.DecidingCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
-        {
-            var paths = PathForecast.Compute(context.Campaign, open, context.Results[open.Index]);
-            assessment = assessment with { PathsNeeded = paths };
-        }
-
-        var horizons = context.AssessedCells.Where(cell => cell.NeededHorizon is not null).Select(cell =>
-            Error(FindingCode.HorizonTooShort).With("horizon", cell.NeededHorizon) with { Cell = cell.Index });
-        Finding[] findings = [.. assessment.Findings, .. horizons, .. FindingRules.Apply(context)];
-        return assessment with { Findings = [.. findings.Select(f => ProposalAssessment.SetSeverity(f, context))] };
+    /// <summary>Assesses the only cell of a state by itself, whatever its role in the campaign.</summary>
+    internal static RunAssessment AssessOnlyCell(DecisionState state)
+    {
+        var assessor = new RunAssessor(
+            cellCount: 1, currentCell: null, result => Frontier.EvaluateCell(state.Campaign, state.Grid, result));
+        return assessor.Assess(new AssessmentContext(state), isFinished: true, disputedCells: 0);
     }
 
     /// <summary>Adds the result of one cell.</summary>
@@ -125,36 +109,91 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             _undecided++;
         }
 
-        if (!cell.Passes)
+        if (cell.Passes)
         {
-            return;
+            _passing++;
         }
 
-        _passing++;
-        if (cell.IsTested)
+        if (_best is null || (Frontier.Rank(cell), cell.Index).CompareTo((Frontier.Rank(_best), _best.Index)) < 0)
         {
-            _passingAndTested++;
-        }
-        else if (_firstPassingUntested is null || cell.Index < _firstPassingUntested.Index)
-        {
-            _firstPassingUntested = cell;
+            _best = cell;
         }
     }
 
-    /// <summary>Returns the assessment of the results added so far.</summary>
+    /// <summary>Returns the assessment of the results added so far. Without checks, it is never a pass.</summary>
     /// <param name="isFinished">
     /// True if the run has completed, including a cluster's recomputation of some cells as a check.
     /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public RunAssessment Assess(bool isFinished, long disputedCells)
+    public RunAssessment Assess(bool isFinished, long disputedCells) =>
+        Assess(GetFacts(_best), isFinished, disputedCells);
+
+    private RunAssessment Assess(AssessmentContext context, bool isFinished, long disputedCells)
     {
-        var hasEnded = isFinished && _done == cellCount;
-        var status = GetStatusOfResults().GivenProgress(hasEnded, disputedCells);
-        var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
-        Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status)];
-        return new RunAssessment(status, _current?.Verdict, counts, findings)
+        foreach (var cell in context.Frontier.Cells)
+        {
+            Add(cell);
+        }
+
+        foreach (var failed in context.Frontier.Failed)
+        {
+            Add(failed);
+        }
+
+        var facts = GetFacts(context.Reported) with
+        {
+            Recommended = context.Reported,
+            IsDraft = context.Campaign.IsDraft,
+            HasOpenCircumstance = context.Frontier.HasOpenCircumstance(context.Campaign),
+        };
+        return Explain(Assess(facts, isFinished, disputedCells), context);
+    }
+
+    private RunFacts GetFacts(EvaluatedCell? best)
+    {
+        var judgesBest = (ProposalCell ?? currentCell) is null;
+        return new RunFacts(judgesBest ? best : _judged, HasLimits, HasErrors: _errors > 0)
         {
             JudgesProposal = ProposalCell is not null,
+            HasOpenAlternative = judgesBest && _undecided > 0,
+        };
+    }
+
+    private RunAssessment Assess(RunFacts facts, bool isFinished, long disputedCells)
+    {
+        var hasEnded = isFinished && _done == cellCount;
+        var status = Gate.GetStatus(facts).GivenProgress(hasEnded, disputedCells);
+        var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
+        var gaps = status == RunStatus.NotTested && facts.Judged is { } judged ? GateFindings.FindGaps(judged) : [];
+        Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status), .. gaps];
+        var isCurrentInDoubt = _current?.Objections.Any(result => result.Outcome == CaseOutcome.Undecided) == true;
+        return new RunAssessment(status, isCurrentInDoubt ? Verdict.Undecided : _current?.Verdict, counts, findings)
+        {
+            JudgesProposal = facts.JudgesProposal,
+        };
+    }
+
+    /// <summary>Adds the findings and figures that need the evidence. The status stays as it is.</summary>
+    private static RunAssessment Explain(RunAssessment assessment, AssessmentContext context)
+    {
+        Finding[] findings =
+        [
+            .. GateFindings.FindUntestedChanges(context),
+            .. TimeStepFindings.Find(context.Campaign, context.Evidence.TimeStep, assessment.Status),
+            .. assessment.Findings,
+            .. GateFindings.FindConditions(context, assessment.Status),
+            .. GateFindings.FindHiddenLosses(context),
+            .. FindingRules.Apply(context),
+        ];
+        var open = context.DecidingCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided);
+        var pathsNeeded = assessment.Status == RunStatus.Undecided && open is not null
+            ? PathForecast.Compute(context.Campaign, open, context.Results[open.Index])
+            : null;
+        return assessment with
+        {
+            Findings = [.. findings.Select(finding => GateFindings.SetSeverity(finding, context))],
+            TimeStep = context.Evidence.TimeStep,
+            PathsNeeded = pathsNeeded,
         };
     }
 
@@ -169,34 +208,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
 
         _passing = other._passing;
-        _passingAndTested = other._passingAndTested;
         _undecided = other._undecided;
-        _firstPassingUntested = other._firstPassingUntested;
-    }
-
-    private RunStatus GetStatusOfResults()
-    {
-        if (_errors > 0)
-        {
-            return RunStatus.Incomplete;
-        }
-
-        if (!HasLimits)
-        {
-            return RunStatus.NoLimits;
-        }
-
-        if ((ProposalCell ?? currentCell) is not null)
-        {
-            return _judged?.GetStatus() ?? RunStatus.Incomplete;
-        }
-
-        if (_passing > 0)
-        {
-            return _passingAndTested > 0 ? RunStatus.Pass : RunStatus.NotTested;
-        }
-
-        return _undecided > 0 ? RunStatus.Undecided : RunStatus.Fail;
     }
 
     private IEnumerable<Finding> GetProgressFindings(bool hasEnded, long disputedCells)
@@ -228,15 +240,6 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         if (_passing == 0 && status is RunStatus.Fail or RunStatus.Undecided)
         {
             yield return Error(FindingCode.NoConfigurationPasses).With("undecided", _undecided);
-        }
-
-        if (status == RunStatus.NotTested)
-        {
-            var cell = _judged ?? _firstPassingUntested!;
-            foreach (var attack in cell.InfeasibleAttacks)
-            {
-                yield return Error(FindingCode.AttackNotTested) with { Subject = attack, Cell = cell.Index };
-            }
         }
     }
 

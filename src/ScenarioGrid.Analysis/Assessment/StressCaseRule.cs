@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 
 namespace ScenarioGrid.Analysis.Assessment;

@@ -37,7 +37,7 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
         var owner = campaign.Instances[measure.Instance];
         var loss = measure.Port.Property.GetCustomAttribute<BorneByAttribute>()
             ?? (measure.Port.IsLoss ? new BorneByAttribute($"the users of {owner.Name}") : null);
-        if (loss is null || GetLimitedPorts(campaign, owner).Intersect([measure.Port.Name, .. loss.CoveredBy]).Any())
+        if (loss is null || LossCoverage.IsLimited(campaign, measure))
         {
             return null;
         }
@@ -49,17 +49,5 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
         var mean = scale * results.GetValue(cell.Index, measure.Name, "mean") ?? 0;
         var tail = scale * results.GetValue(cell.Index, measure.Name, "es99") ?? mean;
         return tail >= MinLoss ? new UncoveredLoss(measure, loss.Bearer, mean, tail) : null;
-    }
-
-    private static IEnumerable<string> GetLimitedPorts(Campaign campaign, InstanceSpec owner)
-    {
-        static bool Uses(InstanceSpec user, InstanceSpec used) => user.Slots.Values.Any(s => s.Contains(used.Name));
-        var terms = campaign.Limits.SelectMany(l => campaign.Measures[l.Measure].GetMeasuredTerms(l.Measure));
-        return
-            from term in terms
-            let measure = campaign.Measures[term]
-            let other = campaign.Instances[measure.Instance]
-            where other == owner || Uses(other, owner) || Uses(owner, other)
-            select (other == owner ? "" : "linked.") + measure.Port.Name;
     }
 }

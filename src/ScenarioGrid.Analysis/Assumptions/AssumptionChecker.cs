@@ -1,4 +1,6 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
@@ -14,14 +16,35 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     /// <summary>The difference in relative headroom within which either of two cases may be the tighter.</summary>
     private const double SimilarMargin = 0.25;
 
+    private const PassCheck Check = PassCheck.Assumptions;
+
     private readonly Campaign _campaign = state.Campaign;
     private readonly ScenarioPlan _plan = new(state.Campaign);
-    private readonly CellResult _result = state.GetResult(cell.Index);
+
+    /// <summary>Returns the figures of the tightest limit, and the rows for the table of check results.</summary>
+    public (AssumptionCheck Figures, CellCheck Rows) Run()
+    {
+        var standing = StandingCases.Find(_campaign, cell, state.GetResult(cell.Index), Check);
+
+        // A case that is judged by medians applies only at the stated values.
+        var usesMedians = standing.All.ToLookup(c => c.Id != CaseId.Base && _campaign.UsesMedians(c.Request.Settings));
+        var cases = (standing with { All = [.. usesMedians[false]] }).ExcuseTightest();
+
+        // Of equally tight cases, the first is tested. That is the last stress case, which combines the others.
+        var ordered = Enumerable.Reverse(cases).OrderBy(c => (c.Tactic is not null, c.Id == CaseId.Base, c.Margin));
+        var drawn = ordered.Where(required => MayBeTightest(required, cases)).Select(CreateCase).ToList();
+        var figures = TestLimits(drawn);
+
+        var deciding = (drawn.Find(entry => entry.Has(figures.Case)) ?? drawn[0]).Required.Id;
+        var outcome = figures.Holds ? CaseOutcome.Holds : CaseOutcome.Conditional;
+        var rows = cases.ConvertAll(c => c.Id == deciding ? new(c.Id, Check, outcome) : c.Cover(Check, deciding));
+        rows.AddRange(usesMedians[true].Select(required => required.Hold(Check)));
+        return (figures, new CellCheck(cell.Index, Check, standing.Complete(Check, rows)));
+    }
 
     /// <summary>Tests each limit in its tightest case, and stops at the first that does not hold.</summary>
-    public AssumptionCheck Run()
+    private AssumptionCheck TestLimits(List<DrawnCase> required)
     {
-        var required = ListRequiredCases();
         var candidates = _campaign.Limits.Select((_, limit) => FindCandidates(required, limit)).ToList();
         List<JointDraws> all = [.. candidates.SelectMany(tests => tests).Select(test => test.Draws).Distinct()];
         if (all.TrueForAll(draws => draws.Case.Assumptions.Length == 0))
@@ -89,9 +112,9 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     }
 
     /// <summary>Returns the cases that may be the tightest for a limit.</summary>
-    private List<Test> FindCandidates(List<RequiredCase> cases, int limit)
+    private List<Test> FindCandidates(List<DrawnCase> cases, int limit)
     {
-        double GetMargin(RequiredCase entry) => entry.Limits[limit].Margin;
+        double GetMargin(DrawnCase entry) => entry.Required.Limits[limit].Margin;
         var smallest = cases.Min(GetMargin);
         var similar = cases.FindAll(entry => GetMargin(entry) <= smallest + SimilarMargin);
         var distinct = similar.Where(
@@ -100,82 +123,67 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     }
 
     /// <summary>Returns the draws that test a limit. The horizon must not hide their losses.</summary>
-    private JointDraws[] ListDraws(RequiredCase entry, int limit)
+    private JointDraws[] ListDraws(DrawnCase entry, int limit)
     {
-        var measure = _campaign.Limits[limit].Measure;
-        var terms = _campaign.Measures[measure].GetMeasuredTerms(measure).ToList();
-        var pending = terms.Count((entry.Continued?.Case.Stated.Continuation!.Losses ?? []).Contains);
-        if (pending == 0)
+        var spec = _campaign.Limits[limit];
+        if (entry is not { Continued: { } continued, ContinuedDraws: { } draws } || !continued.Tests(spec))
         {
             return [entry.Draws];
         }
 
-        // A continuation omits the terms of a sum that merely grow with time.
-        return pending == terms.Count ? [entry.Continued!] : [entry.Draws, entry.Continued!];
+        return continued.ReplacesStated(spec) ? [draws] : [entry.Draws, draws];
     }
 
-    private RequiredCase CreateCase(string? name, CaseRequest request, LimitVerdict[] limits)
+    /// <summary>Returns false for a tactic that the attacker would not choose, or that is milder than the file's.
+    /// </summary>
+    private bool MayBeTightest(RequiredCase required, List<RequiredCase> cases)
     {
-        JointDraws Vary(CaseRequest stated) => new(new VariedCase(_plan, name, stated));
-        var continued = PendingLosses.FinishShocks(_campaign, _result, request);
-        return new RequiredCase(Vary(request), continued is null ? null : Vary(continued), limits);
+        if (required.Tactic is not { } tactic)
+        {
+            return true;
+        }
+
+        var stated = cases.First(other => other.Id.StressCase == required.Id.StressCase);
+        var isTighter = required.Limits.Zip(stated.Limits).Any(pair => pair.First.Margin < pair.Second.Margin);
+        return isTighter && state.Evidence.IsBestTactic(tactic);
     }
 
-    /// <summary>Lists the cases on which the pass rests, and the attackers' best tactics in them.</summary>
-    private List<RequiredCase> ListRequiredCases()
+    private DrawnCase CreateCase(RequiredCase required)
     {
+        // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
         var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.InitialPaths, limit.GetFewestPathsToPass() ?? 0));
-        RequiredCase Create(int? index)
+        var request = required.Request with { Paths = Math.Max(fewest, required.Request.Paths / 4) };
+        JointDraws Vary(CaseRequest stated) => new(new VariedCase(_plan, required.Id.StressCase, stated));
+        var continued = ContinuedCase.Create(_campaign, cell, request);
+        return new DrawnCase(required, Vary(request), continued, continued is null ? null : Vary(continued.Request))
         {
-            var address = new CaseAddress(cell.Index, index);
-            var stress = index is { } position ? _campaign.StressCases.All[position] : null;
-
-            // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
-            var paths = Math.Max(fewest, address.CountPaths(_campaign, _result) / 4);
-            var request = address.CreateRequest(_campaign, state.Grid, _result, paths);
-            var limits = StressCaseVerdict.Evaluate(_campaign, address.GetCriteria(_campaign, _result));
-            var stresses = _campaign.StressCases;
-            var levels = stress is null ? [.. stresses.BaseValues] : address.GetUncertainties(_campaign, _result);
-            var changes = levels.Index().Where(level => level.Item != stresses.BaseValues[level.Index]);
-            return CreateCase(stress?.Name, request, limits) with
-            {
-                AdverseLevels = StressCaseSettings.HasKnownDirections(stresses, levels) ? [.. changes] : null,
-            };
-        }
-
-        // A case that is judged by medians applies only at the stated values. Allowed failures excuse the tightest.
-        var excused = _campaign.StressCases.MaxFailures - cell.StressCases.Count(stress => !stress.IsAccepted);
-        var stressed = cell.StressCases.Index().Where(stress => stress.Item is { IsAccepted: true, UsesMedians: false })
-            .OrderBy(stress => (stress.Item.Limits.Min(limit => limit.Margin), -stress.Index));
-        List<RequiredCase> cases = [.. stressed.Skip(excused).Select(stress => Create(stress.Index)), Create(null)];
-        return [.. cases, .. cases.SelectMany(ListTactics)];
+            AdverseLevels = required.Tactic is null ? FindAdverseLevels(required) : null,
+        };
     }
 
-    /// <summary>Returns the case under each searched tactic that leaves less headroom than the file's.</summary>
-    private IEnumerable<RequiredCase> ListTactics(RequiredCase original)
+    private HashSet<(int Uncertainty, double Level)>? FindAdverseLevels(RequiredCase required)
     {
-        var varied = original.Draws.Case;
-        var searches = state.Evidence.TacticSearches.Where(s => s.Cell == cell.Index && s.StressCase == varied.Name);
-        foreach (var best in searches.Select(search => search.Best).Where(best => best is { Criteria.Length: > 0 }))
-        {
-            var limits = StressCaseVerdict.Evaluate(_campaign, best!.Criteria);
-            if (StressCaseVerdict.Passes(limits)
-                && limits.Zip(original.Limits).Any(pair => pair.First.Margin < pair.Second.Margin))
-            {
-                var request = varied.Stated with { Overrides = best.Tactic, SeedOffset = best.SeedOffset };
-                yield return CreateCase(varied.Name, request, limits);
-            }
-        }
+        var stresses = _campaign.StressCases;
+        var levels = required.IsStatedStress
+            ? required.Request.Settings[cell.Settings.Length..]
+            : [.. stresses.BaseValues];
+        var changes = levels.Index().Where(level => level.Item != stresses.BaseValues[level.Index]);
+        return StressCaseSettings.HasKnownDirections(stresses, levels) ? [.. changes] : null;
     }
 
-    /// <summary>A case, the same with its shocks run to their end, and its verdicts at the stated values.</summary>
-    private sealed record RequiredCase(JointDraws Draws, JointDraws? Continued, LimitVerdict[] Limits)
+    /// <summary>The draws of a case, and those of the same case with its stresses run to their end.</summary>
+    private sealed record DrawnCase(
+        RequiredCase Required, JointDraws Draws, ContinuedCase? Continued, JointDraws? ContinuedDraws)
     {
         /// <summary>The departures from the base case, or null unless all are known to be adverse.</summary>
         public HashSet<(int Uncertainty, double Level)>? AdverseLevels { get; init; }
 
+        /// <summary>Returns true if the draws of this case start from a request.</summary>
+        public bool Has(CaseRequest? stated) =>
+            stated is not null && (stated == Draws.Case.Stated || stated == Continued?.Request);
+
         /// <summary>Returns true if this case has all the stresses of another, and more.</summary>
-        public bool Includes(RequiredCase other) =>
+        public bool Includes(DrawnCase other) =>
             other.AdverseLevels is { } fewer && AdverseLevels?.IsProperSupersetOf(fewer) == true;
     }
 

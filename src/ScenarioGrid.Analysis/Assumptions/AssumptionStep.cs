@@ -1,5 +1,8 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -28,11 +31,19 @@ internal sealed class AssumptionStep : IDecisionStep
             return null;
         }
 
-        var check = new AssumptionChecker(state, cell, runner).Run();
-        return state.Evidence with { AssumptionChecks = [.. state.Evidence.AssumptionChecks, check] };
+        // The draws rely on the check of the horizon, and are wasted on a cell that it rejects.
+        if (PassCheckStep.HiddenLosses.Advance(state, cell, runner) is { } prepared)
+        {
+            return prepared;
+        }
+
+        var (check, rows) = new AssumptionChecker(state, cell, runner).Run();
+        var others = state.Evidence.AssumptionChecks.Where(other => other.Cell != cell.Index);
+        return state.Evidence.WithCheck(rows) with { AssumptionChecks = [.. others, check] };
     }
 
-    private static bool LacksCheck(EvaluatedCell cell) => cell is { Passes: true, IsTested: true, Assumptions: null };
+    private static bool LacksCheck(EvaluatedCell cell) => cell is { Passes: true, IsTested: true }
+        && (cell.Assumptions is null || StandingCases.LacksResult(cell, PassCheck.Assumptions));
 
     private static EvaluatedCell? FindNext(DecisionState state)
     {
@@ -40,7 +51,7 @@ internal sealed class AssumptionStep : IDecisionStep
         var remaining = MaxChecks - state.Evidence.AssumptionChecks.Count;
         if (state.Frontier.Recommendation is not { } recommendation)
         {
-            return state.Campaign is { Current: null, Limits.Count: > 0 } ? FindCircumstance(state) : null;
+            return state.Frontier.FindCircumstances(state.Campaign).Take(MaxCircumstances).FirstOrDefault(LacksCheck);
         }
 
         if (recommendation.IsProposal || !cells.Any(cell => cell.IsConditional))
@@ -60,34 +71,20 @@ internal sealed class AssumptionStep : IDecisionStep
         return isOpen ? FindAlternative(state, recommendation, remaining) : null;
     }
 
-    /// <summary>Returns the tightest unchecked cell of a sweep of circumstances, all of which must hold.</summary>
-    private static EvaluatedCell? FindCircumstance(DecisionState state)
-    {
-        var cells = state.Frontier.Cells;
-        if (state.Evidence.AssumptionChecks.Count >= MaxCircumstances || cells.Any(c => !c.Passes || c.IsConditional))
-        {
-            return null;
-        }
-
-        // Where no cell shows a loss, the harshest is probably at an end of the ranges.
-        bool IsAtEnd(Axis axis, double value) => axis.Bounds is var (low, high) && (value == low || value == high);
-        int CountEnds(EvaluatedCell cell) => state.Grid.Axes.Zip(cell.Settings, IsAtEnd).Count(isAtEnd => isAtEnd);
-        return cells.Where(LacksCheck).MinBy(cell => (cell.Margin, -CountEnds(cell), -cell.Index));
-    }
-
     /// <summary>Returns the rule's choice among the cells that are at least as safe as the last one checked.</summary>
     private static EvaluatedCell? FindAlternative(DecisionState state, Recommendation recommendation, int remaining)
     {
         var campaign = state.Campaign;
         var cells = state.Frontier.Cells;
         var ranking = new CellRanking(DecisionRule.Create(campaign, state.Grid), cells);
-        var last = state.Evidence.AssumptionChecks.Last(check => !check.Holds);
+        var conditional = cells.Where(cell => cell.IsConditional).Select(cell => cell.Index).ToHashSet();
+        var last = state.Evidence.AssumptionChecks.Last(check => conditional.Contains(check.Cell));
         var limit = campaign.Limits[last.Limit];
         var results = state.Results.ToDictionary(result => result.Cell);
         var mean = campaign.Statistics.ToList().IndexOf("mean");
         double GetMargin(EvaluatedCell cell) => cell.StressCases.Where(stress => !stress.UsesMedians)
             .Select(stress => stress.Limits).Append(cell.Limits).Min(limits => limits[last.Limit].Margin);
-        double GetMeanHarm(EvaluatedCell cell) => (limit.Sign[0] == '<' ? 1 : -1)
+        double GetMeanHarm(EvaluatedCell cell) => limit.AdverseSign
             * results[cell.Index].At(limit.Measure, mean, campaign.Statistics.Count).Value;
 
         var minMargin = GetMargin(cells.First(cell => cell.Index == last.Cell));

@@ -18,7 +18,8 @@ internal sealed class ConditionStep : IDecisionStep
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var open = state.Frontier.FindAssessed(state.Campaign).Where(cell => cell.IsConditional)
-            .Select(cell => cell.Assumptions).FirstOrDefault(check => check is { Condition: null, Inputs: > 0 });
+            .Select(cell => cell.Assumptions)
+            .FirstOrDefault(check => check is { Holds: false, Condition: null, Inputs: > 0 });
         if (open is null)
         {
             return null;

@@ -45,7 +45,7 @@ internal sealed class LimitSample
             ? _sample.Sorted.ToArray().Count(value => !Meets(value)) / (double)_sample.Paths
             : null;
 
-    private int Sign => _limit.Sign[0] == '<' ? 1 : -1;
+    private int Sign => _limit.AdverseSign;
 
     /// <summary>Returns true if a confidence interval confirms the estimate.</summary>
     /// <param name="designEffect">The number of correlated paths that count as one independent path.</param>
@@ -63,6 +63,5 @@ internal sealed class LimitSample
 
     private bool Meets(double value) => double.IsNaN(value) || Judge(Estimate.Exact(value, 1)).Verdict == Verdict.Pass;
 
-    private LimitVerdict Judge(Estimate estimate) =>
-        LimitVerdict.Evaluate(_limit.Text, estimate, StressCaseVerdict.ParseComparison(_limit.Sign), _limit.Limit);
+    private LimitVerdict Judge(Estimate estimate) => _limit.Evaluate(estimate);
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <summary>The test of whether a run is evidence about one change.</summary>
 /// <remarks>
 /// Any change must affect an exact or simulated figure. One that allows more credit must also reach the limits: the
-/// new loans must be simulated, or an exact figure that has a limit must show them.
+/// new loans must be simulated, or an exact figure that has a limit must show them. Any other bound that is
+/// loosened must be reached in some case.
 /// </remarks>
 internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
 {
@@ -20,7 +21,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     private const double ReactionTime = 30 / 365.0;
 
     private readonly HashSet<int> _limited =
-        [.. campaign.Limits.SelectMany(limit => campaign.Measures[limit.Measure].GetMeasuredTerms(limit.Measure))];
+        [.. campaign.Limits.SelectMany(campaign.GetTerms)];
 
     private BookReserves? Reserves => change.GetBook(change.Proposed) is { } book ? BookReserves.Get(book) : null;
 
@@ -29,22 +30,78 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
 
     /// <summary>Returns the reason why the change is not tested, or null if it is.</summary>
     /// <param name="all">All changes of the proposal.</param>
-    public UntestedChange? FindGap(List<SettingChange> all)
+    public UntestedChange? FindGap(List<SettingChange> all) =>
+        FindReason(all) is { } reason ? new UntestedChange(change.Index, reason) : null;
+
+    private UntestedReason? FindReason(List<SettingChange> all)
     {
-        UntestedReason? reason = change switch
+        if (IsImplied())
         {
-            _ when IsImplied() => null,
-            { Setting.IsRate: true } when LiquidatesByInterest() => UntestedReason.Interest,
-            _ when !change.Loosens || OnlyAdmitsDeposits() => HasEffect() ? null : UntestedReason.NoEffect,
-            _ when LeavesNoCap() => UntestedReason.NoCap,
-            { PositionsAdapt: false } when RelievesPositions() => UntestedReason.FixedPositions,
-            { IsOfLender: false } => HasEffect() ? null : UntestedReason.NoEffect,
-            _ when all.Exists(IsFollowed) || WorsensLimitedFigure() || SimulatesNewLoans() => null,
-            _ => change.GetBook(change.Current) is null || HasEffect()
-                ? UntestedReason.NewLoans
-                : UntestedReason.NoEffect,
-        };
-        return reason is { } found ? new UntestedChange(change.Index, found) : null;
+            return null;
+        }
+
+        if (change.Setting is { IsRate: true } && LiquidatesByInterest())
+        {
+            return UntestedReason.Interest;
+        }
+
+        if (!change.Loosens || OnlyAdmitsDeposits())
+        {
+            return RequireEffect();
+        }
+
+        if (LeavesNoCap())
+        {
+            return UntestedReason.NoCap;
+        }
+
+        if (change is { IsOfLender: true, Term: not null })
+        {
+            return FindGapInCredit(all);
+        }
+
+        if (change is { IsBound: true, IsTakenUp: not true })
+        {
+            return IsReached() ? null : UntestedReason.BoundNotReached;
+        }
+
+        return change.IsTakenUp == false ? UntestedReason.FixedPositions : RequireEffect();
+    }
+
+    /// <summary>Returns the reason why the further credit that a lender allows is not tested, or null.</summary>
+    private UntestedReason? FindGapInCredit(List<SettingChange> all)
+    {
+        if (change.IsTakenUp != true && RelievesPositions())
+        {
+            return UntestedReason.FixedPositions;
+        }
+
+        if (all.Exists(IsFollowed) || WorsensLimitedFigure() || SimulatesNewLoans())
+        {
+            return null;
+        }
+
+        var mayAllowLoans = change.GetBook(change.Current) is null || HasEffect();
+        return mayAllowLoans ? UntestedReason.NewLoans : UntestedReason.NoEffect;
+    }
+
+    private UntestedReason? RequireEffect() => HasEffect() ? null : UntestedReason.NoEffect;
+
+    /// <summary>Returns true if some case reaches the proposed bound, so that a looser one changes a loss.</summary>
+    private bool IsReached()
+    {
+        var losses = campaign.Measures.Index().Where(m => m.Item is { IsSum: false, Port.HasExposure: true }).ToList();
+        foreach (var inCase in cases.All)
+        {
+            var pair = cases.Run(change.HoldOthers(inCase, change.Proposed), change.Proposed, change.LoosenFurther());
+            if (pair is [{ Error: null } proposed, { Error: null } looser]
+                && losses.Exists(loss => cases.Differs(proposed, looser, loss.Index)))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Returns true if another change has the same result, as a first borrow cap enables loans.</summary>
@@ -92,7 +149,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         // Without a borrow cap, loans are filled up to the supply cap.
         BookTerm.BorrowCap when Reserve?.SupplyRoom < Quantity.None => false,
         BookTerm.Frozen => Reserve is { SupplyRoom: Quantity.None } r && Reserves!.GetOpenModes(r.Index).Any(),
-        _ => change.IsCap && change.Proposed[change.Index] is Quantity.None,
+        _ => change.IsBound && change.Proposed[change.Index] is Quantity.None,
     };
 
     /// <summary>Returns true if the change moves today's positions further from liquidation.</summary>
@@ -122,7 +179,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
 
     private bool WorsensLimitedFigure()
     {
-        var figures = campaign.Limits.Where(limit => limit.Sign[0] == '<').Select(l => campaign.Measures[l.Measure])
+        var figures = campaign.Limits.Where(limit => limit.IsUpper).Select(l => campaign.Measures[l.Measure])
             .Where(measure => measure.Instance == change.Instance).Select(measure => measure.Figure);
         return figures.OfType<ExactFigure>().Any(figure => GetBooks().Any(books =>
             figure.Compute(books.Before) is { } before && figure.Compute(books.After) is { } after
@@ -156,7 +213,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     {
         var measures = Enumerable.Range(0, campaign.Measures.Count).Where(index => !campaign.Measures[index].IsSum);
         static bool IsValid(CellResult[] pair) => Array.TrueForAll(pair, result => result.Error is null);
-        foreach (var inCase in cases.Stated.Prepend(cases.Pilot).Concat(cases.Tactics))
+        foreach (var inCase in cases.All)
         {
             CaseRequest[] held =
                 [change.HoldOthers(inCase, change.Proposed), change.HoldOthers(inCase, change.Current)];

@@ -8,9 +8,7 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <summary>The effect of a proposal on a limited measure in one case.</summary>
 /// <param name="Limit">The limit.</param>
 /// <param name="Increase">The proposed estimate minus the current one.</param>
-/// <param name="CurrentVerdict">The verdict of the limit in the current configuration.</param>
-/// <param name="Margin">The relative headroom of the proposal.</param>
-internal sealed record LimitShift(LimitSpec Limit, Difference Increase, Verdict CurrentVerdict, double Margin)
+internal sealed record LimitShift(LimitSpec Limit, Difference Increase)
 {
     /// <summary>True if the estimate is worse by more than the indifference margin of the value and the limit.
     /// </summary>
@@ -18,11 +16,7 @@ internal sealed record LimitShift(LimitSpec Limit, Difference Increase, Verdict 
     public bool IsWorse => Increase.From.HasData != Increase.To.HasData
         || Harm > Math.Max(GetIndifference(Increase.To.Value), GetIndifference(Limit.Limit));
 
-    /// <summary>True if the current configuration does not meet the limit, and the proposal is clearly better.
-    /// </summary>
-    public bool EasesBreach => CurrentVerdict != Verdict.Pass && Harm < 0 && Increase.IsMaterial;
-
-    private double Harm => Limit.Sign[0] == '<' ? Increase.Estimate.Value : -Increase.Estimate.Value;
+    private double Harm => Limit.IsUpper ? Increase.Estimate.Value : -Increase.Estimate.Value;
 
     /// <summary>Compares every limit in the base case or in one stress case of two results.</summary>
     public static IEnumerable<LimitShift> Compare(
@@ -30,8 +24,6 @@ internal sealed record LimitShift(LimitSpec Limit, Difference Increase, Verdict 
     {
         var before = new CaseAddress(current.Cell, stressCase).GetCriteria(campaign, current);
         var after = new CaseAddress(proposed.Cell, stressCase).GetCriteria(campaign, proposed);
-        var verdictsBefore = StressCaseVerdict.Evaluate(campaign, before);
-        var verdictsAfter = StressCaseVerdict.Evaluate(campaign, after);
         foreach (var (index, limit) in campaign.Limits.Index())
         {
             var row = campaign.Objectives.Count + index;
@@ -40,7 +32,7 @@ internal sealed record LimitShift(LimitSpec Limit, Difference Increase, Verdict 
                 BatchResiduals.Difference(after[row], GetResiduals(proposed), before[row], GetResiduals(current));
             var upperBound = campaign.GetUpperBound(limit.Measure, limit.Statistic);
             var increase = new Difference(after[row], before[row], paired, upperBound);
-            yield return new LimitShift(limit, increase, verdictsBefore[index].Verdict, verdictsAfter[index].Margin);
+            yield return new LimitShift(limit, increase);
         }
     }
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
@@ -26,15 +27,11 @@ internal sealed class PairedCases
     {
         Campaign = state.Campaign.WithAllMeasures();
         _runner = runner;
-        var campaign = state.Campaign;
-        var result = state.GetResult(cell.Index);
-        Stated = [.. CaseAddress.FindAll(result).Select(
-            address => address.CreateRequest(campaign, state.Grid, result, address.CountPaths(campaign, result)))];
+        var cases = RequiredCase.FindAll(state.Campaign, cell, state.GetResult(cell.Index));
+        var byIsStated = cases.ToLookup(required => required.Tactic is null, required => required.Request);
+        Stated = [.. byIsStated[true]];
+        Tactics = [.. byIsStated[false]];
         Pilot = Stated[0] with { Paths = Math.Min(PilotPaths, Stated[0].Paths), SkipsSplitting = true };
-
-        var names = cell.StressCases.Select(stress => (string?)stress.Name).Prepend(null).ToList();
-        var attacks = cell.AttackCases.Where(attack => attack.Criteria.Length > 0 && names.Contains(attack.StressCase));
-        Tactics = [.. attacks.Select(a => Stated[names.IndexOf(a.StressCase)] with { Overrides = a.Tactic })];
     }
 
     /// <summary>The first paths of the base case.</summary>
@@ -48,6 +45,9 @@ internal sealed class PairedCases
 
     /// <summary>The cases with the tactics that were found against the cell.</summary>
     public CaseRequest[] Tactics { get; }
+
+    /// <summary>Every case, with the cheap pilot first.</summary>
+    public IEnumerable<CaseRequest> All => [Pilot, .. Stated, .. Tactics];
 
     /// <summary>Simulates one of the cases in some configurations, unless that has been done.</summary>
     public CellResult[] Run(CaseRequest inCase, params double[][] configurations)

@@ -13,9 +13,8 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <summary>The test of whether a proposal lowers the risk, so that it is adopted even if a limit is breached.
 /// </summary>
 /// <remarks>
-/// No change may allow more credit, little may become liquidatable at once, and no limited measure may be worse in any
-/// case. In addition, a change must allow less credit, or a limit that the current configuration does not meet must
-/// clearly improve in the proposal's worst case.
+/// Every change must be declared tighter, little may become liquidatable at once, and no limited measure may be worse
+/// in any case.
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
@@ -53,7 +52,9 @@ internal sealed class RiskReductionStep : IDecisionStep
         DecisionState state, EvaluatedCell current, EvaluatedCell proposal, List<SettingChange> changes)
     {
         var costs = state.Evidence.ChangeCosts.Where(cost => cost.Cell == proposal.Index);
-        if (changes.Exists(change => change.Loosens || !change.Axis.IsDecision(state.Campaign.Instances))
+        var onlyTightens = changes.Count > 0
+            && changes.TrueForAll(change => change.Tightens && change.Axis.IsDecision(state.Campaign.Instances));
+        if (!onlyTightens
             || costs.Any(cost => cost.Liquidatable > MaxLiquidatableShare * cost.Total)
             || (current.Passes && proposal.Verdict == Verdict.Fail))
         {
@@ -61,15 +62,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         }
 
         // A first cap must be a safe one, unless today's loans already breach a limit and it stays close to them.
-        if (changes.Where(AddsCap).Any(cap => current.Verdict != Verdict.Fail || IsLoose(state.Campaign, cap)))
-        {
-            return false;
-        }
-
-        // A change without a known direction may only delay a loss or an attack until after the horizon.
-        var seesAllLosses = proposal is { InfeasibleAttacks.Count: 0, NeededHorizon: null };
-        var mayQualify = changes.Exists(change => change.Tightens) || !(current.Passes || proposal.HoldsAcrossRanges);
-        return changes.TrueForAll(change => change.Tightens) || (seesAllLosses && mayQualify);
+        return changes.Where(AddsCap).All(cap => current.Verdict == Verdict.Fail && !IsLoose(state.Campaign, cap));
     }
 
     private static bool AddsCap(SettingChange change) => change.IsCap && change.Current[change.Index] is Quantity.None;
@@ -101,15 +94,8 @@ internal sealed class RiskReductionStep : IDecisionStep
         changes.FindAll(AddsCap).ForEach(change => baseline[change.Index] = proposal.Settings[change.Index]);
 
         var campaign = state.Campaign;
-        var onlyTightens = changes.TrueForAll(change => change.Tightens);
-        var stored = onlyTightens && !changes.Exists(AddsCap) ? CompareStored(state, proposal) : null;
+        var stored = changes.Exists(AddsCap) ? null : CompareStored(state, proposal);
         List<CaseRequest> requests = [.. stored is null ? cases.Stated : [], .. cases.Tactics];
-        if (!onlyTightens && PendingLosses.Find(campaign, state.GetResult(proposal.Index)) is [_, ..] losses)
-        {
-            var continuation = Continuation.Create(campaign, proposal.Settings, losses);
-            requests.Add(cases.Stated[0] with { Continuation = continuation });
-        }
-
         var shifts = stored ?? [];
         foreach (var request in requests.TakeWhile(_ => !shifts.Exists(shift => shift.IsWorse)))
         {
@@ -119,13 +105,10 @@ internal sealed class RiskReductionStep : IDecisionStep
                 return false;
             }
 
-            shifts.AddRange(LimitShift.Compare(campaign, before, after, stressCase: null).Where(shift =>
-                request.Continuation?.Losses.Contains(shift.Limit.Measure) != false));
+            shifts.AddRange(LimitShift.Compare(campaign, before, after, stressCase: null));
         }
 
-        var worstCases = shifts.GroupBy(shift => shift.Limit).Select(same => same.MinBy(shift => shift.Margin)!);
-        return !shifts.Exists(shift => shift.IsWorse)
-            && (changes.Exists(change => change.Tightens) || worstCases.Any(shift => shift.EasesBreach));
+        return !shifts.Exists(shift => shift.IsWorse);
     }
 
     /// <summary>Compares the results of the sweep, or returns null if their stress cases differ.</summary>

@@ -6,7 +6,7 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Analysis.Changes;
 
-/// <summary>The change of one setting between two configurations, and its direction if it governs leverage.</summary>
+/// <summary>The change of one setting between two configurations, and the direction that its kind declares.</summary>
 internal sealed class SettingChange
 {
     private readonly ScenarioPlan _plan;
@@ -28,11 +28,7 @@ internal sealed class SettingChange
         Instance = Enumerable.Range(0, candidates)
             .FirstOrDefault(instance => plan.Campaign.Instances[instance].Name == owner && IsChanged(instance), -1);
         Setting = GetBook(current) is { } book ? BookSetting.List(book).FirstOrDefault(s => s.Key == Axis.Field) : null;
-        if (AdaptationSwitch >= 0 && Classify(Setting?.TermName ?? Axis.Field.Split('.')[^1]) is var (term, sign))
-        {
-            Term = term;
-            Loosens = sign * Increase > 0;
-        }
+        Parameter = Kind?.Parameters.FirstOrDefault(parameter => parameter.Name == Axis.Field);
     }
 
     /// <summary>The index of the setting among the axes.</summary>
@@ -63,27 +59,38 @@ internal sealed class SettingChange
     /// <summary>The setting of the instance's book, or null if it is another parameter.</summary>
     public BookSetting? Setting { get; }
 
-    /// <summary>The term that governs the amount of credit, or null if the setting has no known direction.</summary>
-    public BookTerm? Term { get; }
+    /// <summary>The parameter of the instance, or null if the setting is a slot or belongs to a shock.</summary>
+    public ParameterInfo? Parameter { get; }
 
-    /// <summary>True if the change allows more credit.</summary>
-    public bool Loosens { get; }
+    /// <summary>The term that governs the amount of credit, or null for any other setting.</summary>
+    public BookTerm? Term => Parameter?.RiskTerm?.BookTerm;
 
-    /// <summary>True if the change allows less credit.</summary>
-    public bool Tightens => Term is not null && !Loosens;
+    /// <summary>True if the change is declared to admit more risk.</summary>
+    public bool Loosens => LooserSign * Increase > 0;
+
+    /// <summary>True if the change is declared to admit less risk.</summary>
+    public bool Tightens => LooserSign * Increase < 0;
+
+    /// <summary>True for a cap or a rate limit.</summary>
+    public bool IsBound => Parameter?.RiskTerm is { IsBound: true };
 
     public bool IsCap => Term is BookTerm.SupplyCap or BookTerm.BorrowCap or BookTerm.DebtCap;
 
     public bool IsOfLender => Kind?.Family == Family.Lending;
 
-    /// <summary>True if the positions use the leverage that the proposed terms allow. It needs a term.</summary>
-    public bool PositionsAdapt => _plan.GetParameterValues(Instance, Proposed)[AdaptationSwitch] > 0;
+    /// <summary>The state of the switch that makes users take up the term, or null if there is no switch.</summary>
+    public bool? IsTakenUp => Parameter?.RiskTerm?.UsedIf is { } name && Kind?.IndexOf(name) is >= 0 and { } index
+        ? _plan.GetParameterValues(Instance, Proposed)[index] > 0
+        : null;
 
     private ComponentKind? Kind => Instance < 0 ? null : _plan.Campaign.Instances[Instance].Kind;
 
-    private int AdaptationSwitch =>
-        Kind?.IndexOf(IsOfLender ? WellKnownNames.Parameters.BorrowersAdapt : WellKnownNames.Parameters.TradersAdapt)
-        ?? -1;
+    private int LooserSign => Parameter?.RiskTerm?.Looser switch
+    {
+        Looser.Higher => 1,
+        Looser.Lower => -1,
+        _ => 0,
+    };
 
     /// <summary>Returns the changes from one configuration to another.</summary>
     public static List<SettingChange> FindAll(Campaign campaign, double[] current, double[] proposed)
@@ -102,20 +109,14 @@ internal sealed class SettingChange
     /// <summary>Returns the instance's book under some settings, or null if it has none.</summary>
     public PositionBook? GetBook(double[] settings) => Kind?.GetBook(_plan.GetParameterValues(Instance, settings));
 
-    /// <summary>Returns the term that a parameter sets, with 1 if a higher value allows more credit, or -1.</summary>
-    private static (BookTerm Term, int Sign)? Classify(string parameter) => parameter switch
+    /// <summary>Returns the proposed settings with this bound twice as loose, as far as its range allows.</summary>
+    public double[] LoosenFurther()
     {
-        "supplyCap" => (BookTerm.SupplyCap, 1),
-        "borrowCap" => (BookTerm.BorrowCap, 1),
-        "debtCap" => (BookTerm.DebtCap, 1),
-        "ltv" or "borrowFactor" => (BookTerm.Ltv, 1),
-        "borrowGap" => (BookTerm.Ltv, -1),
-        "liquidationThreshold" => (BookTerm.LiquidationThreshold, 1),
-        "thresholdCut" or "liquidationRatio" or "minimumRatio" or "initialMargin" =>
-            (BookTerm.LiquidationThreshold, -1),
-        "frozen" => (BookTerm.Frozen, -1),
-        "borrowable" => (BookTerm.Borrowable, 1),
-        "collateral" => (BookTerm.Collateral, 1),
-        _ => null,
-    };
+        var looser = Proposed[Index] * (LooserSign > 0 ? 2 : 0.5);
+        double[] settings = [.. Proposed];
+        settings[Index] = Parameter is { } range
+            ? Math.Clamp(looser, range.Low / Axis.Factor, range.High / Axis.Factor)
+            : looser;
+        return settings;
+    }
 }

@@ -56,7 +56,7 @@ internal sealed class LimitExtrapolation
     }
 
     /// <summary>1 if higher values are worse, and -1 if lower values are.</summary>
-    private int AdverseSign => _limit.Sign[0] == '<' ? 1 : -1;
+    private int AdverseSign => _limit.AdverseSign;
 
     /// <summary>Returns the verdicts on both grids.</summary>
     public LimitComparison Compare()
@@ -159,6 +159,5 @@ internal sealed class LimitExtrapolation
         return _run with { Value = Apply(_run.Value), Low = Apply(_run.Low), High = Apply(_run.High) };
     }
 
-    private LimitVerdict Evaluate(Estimate estimate) =>
-        LimitVerdict.Evaluate(_limit.Text, estimate, StressCaseVerdict.ParseComparison(_limit.Sign), _limit.Limit);
+    private LimitVerdict Evaluate(Estimate estimate) => _limit.Evaluate(estimate);
 }

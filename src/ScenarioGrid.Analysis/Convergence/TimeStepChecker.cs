@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -34,6 +35,10 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// <summary>The attacks without which the limits of a case were tested.</summary>
     internal IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
 
+    /// <summary>The cases of the configurations on which the answer depends.</summary>
+    internal TimeStepCases[] Deciding => field ??= [.. frontier.FindDeciding(campaign).Select(
+        cell => new TimeStepCases(campaign, cell, results.First(result => result.Cell == cell.Index)))];
+
     /// <summary>Simulates the configurations on which the answer depends on both grids.</summary>
     /// <param name="runner">The executor of the campaign's cases.</param>
     /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
@@ -50,7 +55,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             return new TimeStepCheck(own.LongestTick, own.ShortestTick, Paths: 0, []);
         }
 
-        Case[] cases = [.. frontier.FindDeciding(campaign).SelectMany(SelectCases)];
+        Case[] cases = [.. Deciding.SelectMany(cell => cell.Stated, Case.Create)];
         var budget = GetBudget(campaign, Racing.CountExhaustivePaths(campaign, results));
         if (ChooseSize(campaign, budget, cases.Length) is not var (fineGrid, paths))
         {
@@ -116,34 +121,17 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     private IEnumerable<ExcludedAttack> GetExcluded(double[] settings) =>
         ExcludedAttacks.Where(entry => entry.AppliesTo(settings));
 
-    /// <summary>
-    /// Selects the tactic that a search found, that the attacker carries out, and that leaves a passing configuration
-    /// the least headroom in a case that it must pass.
-    /// </summary>
+    /// <summary>Returns the trial of the tightest tactic against the reported configuration, or null.</summary>
     private (string Attack, Trial Trial)? SelectTactic(TimeGrid sweepsFineGrid, int paths)
     {
-        var cell = frontier.FindReported(campaign.Current)!;
-        double[]? GetLevels(string? name) => name is null
-            ? []
-            : campaign.StressCases.All.First(stressCase => stressCase.Name == name).Settings;
-        var carriedOut = cell.AttackCases
-            .Where(t => t is { Origin: AttackCaseOrigin.Search, Verdict: Verdict.Pass, AttemptProbability: > 0 })
-            .Where(t => GetLevels(t.StressCase) is not null);
-        var tactic = carriedOut
-            .Where(t => StressCaseVerdict.Evaluate(campaign, t.Criteria).All(limit => limit.Verdict == Verdict.Pass))
-            .MinBy(t => (StressCaseVerdict.Evaluate(campaign, t.Criteria).Min(limit => limit.Margin), -t.Profit.Value));
-        if (!cell.Passes || tactic is null)
+        var reported = Deciding.First(cases => cases.Cell.Index == frontier.FindReported(campaign.Current)?.Index);
+        if (reported.Tactic is not { Tactic: { } tactic } required)
         {
             return null;
         }
 
-        var selected = new Case(
-            cell.Index, tactic.StressCase, [.. cell.Settings, .. GetLevels(tactic.StressCase)!], tactic.Criteria);
-        var request = new CaseRequest(selected.Settings, paths)
-        {
-            Overrides = tactic.Tactic,
-            SeedOffset = tactic.SeedOffset,
-        };
+        var selected = Case.Create(reported, required);
+        var request = required.Request with { Paths = paths };
         var others = GetExcluded(selected.Settings).Where(entry => entry.Attack != tactic.Attack);
         request = ExcludedAttack.Remove(request, others);
         var single = CaseSimulator.CreateCampaign(campaign, request);
@@ -174,33 +162,6 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         var limits = judged.Zip(selected.Criteria.Skip(campaign.Objectives.Count), (limit, estimate) =>
             new LimitExtrapolation(limit, estimate, PairedValues.Create(campaign, limit.Measure, paths)).Compare());
         return new CheckedCase(selected.Cell, selected.Name, [.. means], [.. limits], Error: null);
-    }
-
-    /// <summary>
-    /// Returns the base case and the stress case that decides the cell's verdict. That is the worst case
-    /// that the cell is not allowed to fail. Of equally bad cases, the last one counts as the worst.
-    /// </summary>
-    private IEnumerable<Case> SelectCases(EvaluatedCell cell)
-    {
-        var result = results.First(candidate => candidate.Cell == cell.Index);
-        var baseCase = result.GetBaseCriteria(campaign);
-        yield return new Case(cell.Index, Name: null, cell.Settings, baseCase);
-        if (campaign.Limits.Count == 0)
-        {
-            yield break;
-        }
-
-        // The cell lists its cases at their positions in the campaign.
-        var worstFirst = cell.StressCases.Index().Reverse().OrderBy(c => (
-            !c.Item.Limits.Any(limit => limit.Verdict == Verdict.Fail),
-            c.Item.IsAccepted,
-            c.Item.Limits.Min(limit => limit.Margin)));
-        foreach (var (index, stressCase) in worstFirst.Skip(campaign.StressCases.MaxFailures).Take(1))
-        {
-            var values = StressCaseSettings.Get(campaign, index, baseCase, result.StressCases);
-            yield return new Case(
-                cell.Index, stressCase.Name, [.. cell.Settings, .. values], result.StressCases[index]);
-        }
     }
 
     /// <summary>
@@ -240,6 +201,9 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// <summary>One case of a cell with the run's estimates of the objectives and limits.</summary>
     private sealed record Case(long Cell, string? Name, double[] Settings, Estimate[] Criteria)
     {
+        public static Case Create(TimeStepCases owner, RequiredCase required) =>
+            new(owner.Cell.Index, required.Id.StressCase, required.Request.Settings, required.Criteria);
+
         public CheckedCase ToError(string error) => new(Cell, Name, [], [], error);
     }
 }

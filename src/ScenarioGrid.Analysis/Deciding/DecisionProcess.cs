@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Changes;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
@@ -27,17 +28,32 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        var state = Apply(CreateSteps(new MorePathsStep()), swept, runner, stop);
+        return CheckTimeStep(Apply(CreateSteps(new MorePathsStep()), swept, runner, stop), runner);
+    }
+
+    /// <summary>Returns the evidence with the last check, which never changes the recommendation.</summary>
+    internal static DecisionEvidence CheckTimeStep(DecisionState state, ICaseRunner runner)
+    {
         var checker = new TimeStepChecker(state.Campaign, state.Results, state.Frontier)
         {
             ExcludedAttacks = state.Evidence.ExcludedAttacks,
         };
-        return state.Evidence with { TimeStep = checker.Run(runner) };
+        if (checker.Run(runner) is not { } check)
+        {
+            return state.Evidence;
+        }
+
+        var rows = checker.Deciding.Select(cases => cases.GetResults(check));
+        return state.Evidence with { TimeStep = check, Checks = [.. state.Evidence.Checks, .. rows] };
     }
 
     /// <summary>Creates the steps that can change the verdict of a cell, in order of priority.</summary>
     internal static IDecisionStep[] CreateVerdictSteps(MorePathsStep? sampling = null) =>
         [new StoppedCellsStep(), new LosingAttackStep(), sampling ?? new MorePathsStep(), new TacticStep()];
+
+    /// <summary>Creates the steps that fill the table of check results, apart from the time step.</summary>
+    internal static IDecisionStep[] CreateCheckSteps() =>
+        [PassCheckStep.HiddenLosses, new AssumptionStep(), PassCheckStep.Confirmation];
 
     /// <summary>Applies steps until none has anything to add.</summary>
     internal static DecisionState Apply(
@@ -71,9 +87,7 @@ public static class DecisionProcess
         .. CreateVerdictSteps(sampling),
         new MissingCellsStep(),
         new ChangeEffectStep(),
-        new HorizonStep(),
-        new AssumptionStep(),
-        new ConfirmationStep(),
+        .. CreateCheckSteps(),
         new EqualPathsStep(sampling),
         new NeighbourPathsStep(),
         new ChangeCostStep(),

@@ -1,5 +1,7 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -41,11 +43,8 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>The searches of attackers' tactics, in the order in which they were made.</summary>
     public IReadOnlyList<TacticSearchResult> TacticSearches { get; init; } = [];
 
-    /// <summary>The checks for losses beyond the horizon, in the order in which they were made.</summary>
-    public IReadOnlyList<CellCheck> HorizonChecks { get; init; } = [];
-
-    /// <summary>The tests of chosen configurations on fresh paths, in the order in which they were made.</summary>
-    public IReadOnlyList<CellCheck> Confirmations { get; init; } = [];
+    /// <summary>The table of check results by cell, case and check, in the order in which it was filled.</summary>
+    public IReadOnlyList<CellCheck> Checks { get; init; } = [];
 
     /// <summary>The comparisons of the proposal, or of the largest safe cap, with the current configuration.</summary>
     public IReadOnlyList<ChangeCheck> ChangeChecks { get; init; } = [];
@@ -66,8 +65,30 @@ public sealed record DecisionEvidence : ICellEvidence
     public DiagnosticResults? Reruns { get; init; }
 
     /// <inheritdoc/>
-    public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells) =>
-        AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => ApplyChecks(campaign, cell));
+    public IEnumerable<EvaluatedCell> ApplyTo(Campaign campaign, IEnumerable<EvaluatedCell> cells)
+    {
+        var recorded = Checks.ToLookup(check => check.Cell);
+        var searches = Checks.GroupBy(check => check.Step).Select(step => new CandidateSearch(step)).ToList();
+        CaseCheck[] FindRows(EvaluatedCell cell)
+        {
+            // A cell that has since lost its pass keeps only the check that also applies to a failure.
+            var own = recorded[cell.Index].Where(check => cell.Passes || check.Step == PassCheck.TimeStep);
+            var isCandidate = cell.Passes && cell.Index != campaign.Current;
+            var presumed = searches.Where(s => isCandidate && s.Presumes(cell.Index)).Select(s => s.Presumption);
+            return [.. own.SelectMany(check => check.Results), .. presumed.OfType<CaseCheck>()];
+        }
+
+        return AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => ApplyChecks(cell, FindRows(cell)));
+    }
+
+    /// <summary>Returns the evidence with the rows of a step, which replace its earlier rows for the cell.</summary>
+    internal DecisionEvidence WithCheck(CellCheck check) =>
+        this with { Checks = [.. Checks.Where(old => old.Cell != check.Cell || old.Step != check.Step), check] };
+
+    /// <summary>Returns true if a search has found a tactic to be the attacker's best response.</summary>
+    internal bool IsBestTactic(AttackCaseResult tactic) => TacticSearches.Any(search =>
+        search.Cell == tactic.Cell && search.StressCase == tactic.StressCase
+        && search.Best?.Tactic.SequenceEqual(tactic.Tactic) == true);
 
     /// <summary>Returns the evidence with further results, which replace earlier ones of the same cells.</summary>
     public DecisionEvidence WithResults(IEnumerable<CellResult> results) => this with
@@ -84,7 +105,7 @@ public sealed record DecisionEvidence : ICellEvidence
         return cell with { AwaitsChecks = true, Limits = Withhold(cell.Limits), StressCases = [.. cases] };
     }
 
-    private EvaluatedCell ApplyChecks(Campaign campaign, EvaluatedCell cell)
+    private EvaluatedCell ApplyChecks(EvaluatedCell cell, CaseCheck[] rows)
     {
         if (IsPending)
         {
@@ -96,11 +117,16 @@ public sealed record DecisionEvidence : ICellEvidence
             cell = cell with { Change = change };
         }
 
-        return !cell.Passes ? cell : cell with
+        if (rows.Length == 0)
         {
-            Assumptions = AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index),
-            NeededHorizon = HorizonChecks.FindRejection(cell.Index)?.NeededHorizon,
-            LacksConfirmation = cell.Index != campaign.Current && Confirmations.FindRejection(cell.Index) is not null,
+            return cell;
+        }
+
+        cell = cell with
+        {
+            Checks = rows,
+            Assumptions = cell.Passes ? AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index) : null,
         };
+        return cell with { Objections = [.. Gate.Review(cell).Objections] };
     }
 }

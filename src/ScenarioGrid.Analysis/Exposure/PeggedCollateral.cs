@@ -64,7 +64,7 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
         string[] measures = [$"{lender.Name}.{Ports.BadDebt}", $"{lender.Name}.{Ports.PeakBadDebt}"];
         var limits = campaign.Limits.Where(limit => measures.Contains(campaign.Measures[limit.Measure].Name));
         return limits
-            .Where(limit => limit.Sign[0] == '<' && campaign.GetUnit(limit.Measure, limit.Statistic) == Usd.Info)
+            .Where(limit => limit.IsUpper && campaign.GetUnit(limit.Measure, limit.Statistic) == Usd.Info)
             .Min(limit => (double?)limit.Limit);
     }
 

@@ -19,6 +19,18 @@ public sealed record AttackCaseResult(
     long Cell, string Attack, string? StressCase, IReadOnlyList<InputOverride> Tactic, Estimate[] Criteria,
     Estimate Profit, Verdict Verdict)
 {
+    /// <summary>The settings of the cell, followed by those of the stress case, if any.</summary>
+    public double[] Settings { get; init; } = [];
+
+    /// <summary>The loss that the attacker accepts, in USD.</summary>
+    public double MaxLoss { get; init; }
+
+    /// <summary>True if a limit does not pass, but the attacker would not carry the tactic out.</summary>
+    public bool IsDisregarded { get; init; }
+
+    /// <summary>True if the set-up of the scenario does not block the tactic.</summary>
+    public bool IsFeasible { get; init; }
+
     /// <summary>The mean capital that the attacker commits, in USD.</summary>
     public double Capital { get; init; }
 
@@ -32,7 +44,8 @@ public sealed record AttackCaseResult(
     public uint SeedOffset { get; init; }
 
     /// <summary>
-    /// True if the horizon cuts off the tactic in the file but not this one, so the attack is tested.
+    /// True if the horizon cuts off the tactic in the file but not this one. The check of the horizon then decides
+    /// whether the rest of the file's tactic could breach a limit.
     /// </summary>
     public bool ReplacesLateTactic { get; init; }
 

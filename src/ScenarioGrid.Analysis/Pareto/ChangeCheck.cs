@@ -17,6 +17,9 @@ public enum UntestedReason
 
     /// <summary>A higher borrow rate soon makes loans liquidatable, which the run does not simulate.</summary>
     Interest,
+
+    /// <summary>The change loosens a bound, but no loss depends on the new value in any case.</summary>
+    BoundNotReached,
 }
 
 /// <summary>A change of one setting that a run does not test.</summary>

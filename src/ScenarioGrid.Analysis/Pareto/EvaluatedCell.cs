@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Pareto;
@@ -22,11 +23,20 @@ public sealed record EvaluatedCell(
     /// <summary>The result of varying the assumed inputs, or null if only the stated values were simulated.</summary>
     public AssumptionCheck? Assumptions { get; init; }
 
-    /// <summary>True if the cell passes at the stated values, but not when the assumed inputs vary.</summary>
-    public bool IsConditional => Assumptions is { Holds: false } && Passes && IsTested;
+    /// <summary>The cell's rows in the table of check results.</summary>
+    public IReadOnlyList<CaseCheck> Checks { get; init; } = [];
+
+    /// <summary>The rows in which a check has found something that no allowed failure excuses.</summary>
+    public IReadOnlyList<CaseCheck> Objections { get; init; } = [];
+
+    /// <summary>The number of stress cases that the cell may lose.</summary>
+    public int MaxFailures { get; init; }
+
+    /// <summary>True if the cell meets the limits, but not at a loss's peak or when the assumed inputs vary.</summary>
+    public bool IsConditional => HasObjection(CaseOutcome.Conditional) && Passes && IsTested;
 
     /// <summary>True if the cell passes at the stated values, and is shown to when the assumed inputs vary.</summary>
-    public bool HoldsAcrossRanges => Assumptions is { Holds: true } && Passes && IsTested;
+    public bool HoldsAcrossRanges => Assumptions is { Holds: true } && Passes && IsTested && !IsConditional;
 
     /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
     public string Title => string.Create(
@@ -72,8 +82,8 @@ public sealed record EvaluatedCell(
     /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
     public IReadOnlyList<string> InfeasibleAttacks { get; init; } = [];
 
-    /// <summary>A sufficient horizon in seconds if losses after the campaign's breach a limit, or null.</summary>
-    public double? NeededHorizon { get; init; }
+    /// <summary>The reason why a check found that the scenario hides a loss, or null.</summary>
+    public Finding? HiddenLoss => FindReason(CaseOutcome.NotTested);
 
     /// <summary>The comparison with the current configuration, or null if none was made.</summary>
     public ChangeCheck? Change { get; init; }
@@ -81,11 +91,12 @@ public sealed record EvaluatedCell(
     /// <summary>True if the cell is a proposal that is adopted whether or not it meets the limits.</summary>
     public bool IsRiskReduction => Change is { LowersRisk: true, Untested.Count: 0 };
 
-    /// <summary>True if the scenario lets every attack and change take effect, and lasts long enough.</summary>
-    public bool IsTested => InfeasibleAttacks.Count == 0 && NeededHorizon is null && Change?.Untested is null or [];
+    /// <summary>True if the scenario lets every attack and change take effect, and hides no loss.</summary>
+    public bool IsTested =>
+        InfeasibleAttacks.Count == 0 && !HasObjection(CaseOutcome.NotTested) && Change?.Untested is null or [];
 
     /// <summary>True if fresh paths did not confirm the pass in the sweep. The cell is then undecided.</summary>
-    public bool LacksConfirmation { get; init; }
+    public bool LacksConfirmation => Objections.Any(result => result.Check == PassCheck.Confirmation);
 
     /// <summary>True if the run is unfinished, so that the checks which can overturn a pass have not run.</summary>
     public bool AwaitsChecks { get; init; }
@@ -132,6 +143,14 @@ public sealed record EvaluatedCell(
 
     /// <summary>The stress cases that clearly break the cell, as they are written or with a searched tactic.</summary>
     public IEnumerable<StressCaseResult> BrokenCases => StressCases.Where(result => result.Fails);
+
+    /// <summary>Returns the first reason that an objection with some outcome states, or null.</summary>
+    public Finding? FindReason(CaseOutcome outcome) =>
+        Objections.FirstOrDefault(result => result.Outcome == outcome)?.Reason is { } reason
+            ? reason with { Cell = Index }
+            : null;
+
+    private bool HasObjection(CaseOutcome outcome) => Objections.Any(result => result.Outcome == outcome);
 }
 
 /// <summary>The result of a cell in one stress case.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -43,10 +44,10 @@ internal sealed class BreakEvenStep(IDecisionStep? companion = null) : IDecision
         {
             Overrides = start.Attack?.Tactic ?? [], KeepsTimeGrid = true, MeasuresOnlyCriteria = true,
         };
-        if (PendingLosses.FinishShocks(campaign, result, request) is { Continuation.Losses: var losses } continued
-            && campaign.Limits.All(limit => losses.Contains(limit.Measure)))
+        if (paths > 0 && ContinuedCase.Create(campaign, cell, request) is { } continued
+            && campaign.Limits.All(continued.ReplacesStated))
         {
-            request = continued;
+            request = continued.Request;
         }
 
         var groups = FindGroups(campaign, request);

@@ -129,13 +129,13 @@ internal sealed class MorePathsStep : IDecisionStep
         if (!_pathsToPass.TryGetValue(index, out var paths))
         {
             paths = RequiredSampleSize.Compute(
-                statistic, StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit, isRepeatedTest: true);
+                statistic, limit.Comparison, limit.Limit, isRepeatedTest: true);
             _pathsToPass[index] = paths;
         }
 
         // Further paths can move the estimate as far as its favourable bound.
         var repeated = isWidened ? estimate : statistic.WidenForRepeatedTest(estimate);
-        var growth = limit.GetGrowthForAllowance(repeated, limit.Sign[0] == '<' ? estimate.Low : estimate.High);
+        var growth = limit.GetGrowthForAllowance(repeated, limit.IsUpper ? estimate.Low : estimate.High);
         return (int)Math.Clamp(growth * estimate.Paths, paths ?? int.MaxValue, int.MaxValue);
     }
 

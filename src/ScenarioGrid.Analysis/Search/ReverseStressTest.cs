@@ -78,39 +78,22 @@ public sealed class ReverseStressTest
         var evidence = cluster is null
             ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, options), options.CancellationToken)
             : await cluster(evaluated, [number], FollowUp.Assessment);
-        var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
-        var state = new DecisionState(evaluated with { Current = number }, results, evidence with { TimeStep = null });
-        var assessment = Assess(evaluated, results[0]);
-        if (assessment.Status == RunStatus.Pass)
-        {
-            assessment = Assess(evaluated, results[0], state.Frontier.Cells[0]);
-        }
-
-        assessment = assessment.Given(evaluated with { Current = null }, evidence.TimeStep);
-        assessment = ConditionAssessment.Apply(assessment, new AssessmentContext(state));
-        if (assessment.Status == RunStatus.Undecided
-            && Frontier.EvaluateCell(evaluated, grid, results[0]) is { Verdict: Verdict.Undecided } open)
-        {
-            assessment = assessment with { PathsNeeded = PathForecast.Compute(evaluated, open, results[0]) };
-        }
-
-        return result with { Assessment = assessment };
+        var state = new DecisionState(evaluated with { Current = number }, results, evidence);
+        return result with { Assessment = RunAssessor.AssessOnlyCell(state) };
     }
 
     /// <summary>Checks the time step of one configuration, and challenges the configuration if it passes.</summary>
     internal static DecisionEvidence GatherEvidence(
         Campaign campaign, CellResult result, ICaseRunner runner, CancellationToken stop)
     {
-        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        var check = new TimeStepChecker(campaign, [result], Frontier.Recommend(campaign, grid, [result])).Run(runner);
         var state = new DecisionState(campaign with { Current = result.Cell }, [result], DecisionEvidence.None);
-        if (Assess(campaign, result).Status == RunStatus.Pass)
+        if (state.Frontier.Cells is [{ Passes: true }])
         {
-            state = DecisionProcess.Apply(
-                [new TacticStep(), new HorizonStep(), new AssumptionStep()], state, runner, stop);
+            IDecisionStep[] steps = [new TacticStep(), .. DecisionProcess.CreateCheckSteps()];
+            state = DecisionProcess.Apply(steps, state, runner, stop);
         }
 
-        return state.Evidence with { TimeStep = check };
+        return DecisionProcess.CheckTimeStep(state, runner);
     }
 
     /// <summary>Returns the value of every scalable uncertainty, given the severity in each direction.</summary>
@@ -123,11 +106,11 @@ public sealed class ReverseStressTest
             .Select(same => new AxisValue(same.First().Axis, same.First().BaseValue + same.Sum(move => move.Change)));
     }
 
-    private static RunAssessment Assess(Campaign campaign, CellResult result, EvaluatedCell? challenged = null)
+    private static RunAssessment Assess(Campaign campaign, CellResult result)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var assessor = new RunAssessor(
-            cellCount: 1, currentCell: null, cell => challenged ?? Frontier.EvaluateCell(campaign, grid, cell));
+            cellCount: 1, currentCell: null, cell => Frontier.EvaluateCell(campaign, grid, cell));
         assessor.Add(result);
         return assessor.Assess(isFinished: true, disputedCells: 0);
     }

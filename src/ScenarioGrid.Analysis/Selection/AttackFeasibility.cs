@@ -15,8 +15,9 @@ internal static class AttackFeasibility
             .Select(attack => attack.Name),
     ];
 
-    /// <summary>Returns true if the set-up blocks an attack on the median path of the base case.</summary>
-    public static bool IsInfeasible(Campaign campaign, CellResult result, InstanceSpec attack)
+    /// <summary>Returns true if the set-up blocks an attack on the median path of a result.</summary>
+    public static bool IsInfeasible(
+        Campaign campaign, CellResult result, InstanceSpec attack, bool isStressCase = false)
     {
         var blocker = GetBlocker(campaign, result, attack);
 
@@ -25,10 +26,10 @@ internal static class AttackFeasibility
         return blocker is AttackBlocker.Arbitrage or AttackBlocker.Horizon
             || (blocker == AttackBlocker.InsufficientBudget
                 && GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.Attempted}") == 0
-                && !HasChosenBudget(campaign, attack));
+                && !HasChosenBudget(campaign, attack, isStressCase));
     }
 
-    /// <summary>Returns true if the horizon blocks an attack on the median path of the base case.</summary>
+    /// <summary>Returns true if the horizon blocks an attack on the median path of a result.</summary>
     public static bool IsTooLate(Campaign campaign, CellResult result, InstanceSpec attack) =>
         GetBlocker(campaign, result, attack) == AttackBlocker.Horizon;
 
@@ -38,7 +39,10 @@ internal static class AttackFeasibility
     private static double GetMedian(Campaign campaign, CellResult result, string measure) => result.At(
         campaign.IndexOfMeasure(measure), campaign.Statistics.ToList().IndexOf("p50"), campaign.Statistics.Count).Value;
 
-    private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack) =>
-        !attack.HasDefaultBudget
-        || campaign.Sweep.Axes.Any(axis => axis.Sets($"{attack.Name}.{WellKnownNames.Parameters.Budget}"));
+    private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack, bool isStressCase)
+    {
+        var axes = campaign.Sweep.Axes.Concat(isStressCase ? campaign.StressCases.Axes : []);
+        var budget = $"{attack.Name}.{WellKnownNames.Parameters.Budget}";
+        return !attack.HasDefaultBudget || axes.Any(axis => axis.Sets(budget));
+    }
 }

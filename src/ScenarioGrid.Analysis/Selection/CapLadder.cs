@@ -23,7 +23,7 @@ public sealed class CapLadder
 
     /// <summary>The end of the first run of caps that hold, or null if none holds.</summary>
     public EvaluatedCell? LargestSafe => Steps.SkipWhile(cell => !cell.Passes)
-        .TakeWhile(cell => cell is { Passes: true, IsConditional: false, NeededHorizon: null })
+        .TakeWhile(cell => cell is { Passes: true, IsConditional: false, HiddenLoss: null })
         .LastOrDefault(cell => cell.IsTested);
 
     /// <summary>The smallest cap from which every tested one breaches a limit, or null.</summary>

@@ -116,7 +116,8 @@ public sealed class DecisionRule(
     /// <summary>Returns the largest safe cap, unless it is the current one or that has no verdict.</summary>
     private Recommendation? ChooseCap(EvaluatedCell[] cells, EvaluatedCell? current)
     {
-        var isDecided = CurrentSettings is null || current?.GetStatus() is RunStatus.Pass or RunStatus.Fail;
+        var isDecided = CurrentSettings is null
+            || current is { Verdict: Verdict.Fail } or { Passes: true, IsTested: true };
         var largest = isDecided && SweptCap is { } axis ? new CapLadder(cells, axis).LargestSafe : null;
         return largest is null || largest.Index == current?.Index ? null : new(largest, DecisionReason.LargestSafeCap);
     }

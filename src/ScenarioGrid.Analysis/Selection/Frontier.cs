@@ -182,16 +182,20 @@ public sealed record Frontier(
         }
 
         var objectives = criteria[..campaign.Objectives.Count];
-        return new EvaluatedCell(
+        var cell = new EvaluatedCell(
             result.Cell, grid.Settings(result.Cell), objectives, StressCaseVerdict.Evaluate(campaign, criteria))
         {
             Name = campaign.GetCellName(result.Cell),
             IsSwept = result.Cell < grid.SweptCount,
             IsStopped = result.IsStopped,
-            StressCases = cases,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Change = FindRemovedCap(campaign, grid, result.Cell),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
+        };
+        return cell with
+        {
+            StressCases = cases,
+            MaxFailures = campaign.StressCases.MaxFailures,
             PassesRequiredCases = cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
             FailsRequiredCases = cases.Count(c => c.Fails) > campaign.StressCases.MaxFailures,
         };

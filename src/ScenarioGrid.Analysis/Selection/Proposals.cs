@@ -14,16 +14,4 @@ internal static class Proposals
     /// <summary>Returns the configurations on which the answer depends. Only they are checked further.</summary>
     public static IEnumerable<EvaluatedCell> FindDeciding(this Frontier frontier, Campaign campaign) =>
         frontier.Recommendation is { IsProposal: true, Cell: var cell } ? [cell] : frontier.FindAssessed(campaign);
-
-    /// <summary>Returns the status of a configuration, apart from the time step and the assumed inputs.</summary>
-    public static RunStatus GetStatus(this EvaluatedCell cell) => cell switch
-    {
-        { IsRiskReduction: true } => RunStatus.Pass,
-        { Change: { HasNoEffect: true } or { LowersRisk: true } } => RunStatus.NotTested,
-        { Verdict: Verdict.Fail } => RunStatus.Fail,
-        { Change.Untested.Count: > 0 } => RunStatus.NotTested,
-        { Verdict: Verdict.Undecided } => RunStatus.Undecided,
-        { IsTested: false } => RunStatus.NotTested,
-        _ => RunStatus.Pass,
-    };
 }

@@ -107,6 +107,11 @@ internal sealed class TacticTrial
     /// <summary>The indices of the limits that an earlier test of this tactic left undecided.</summary>
     private int[] RetestedLimits { get; init; } = [];
 
+    private bool IsDisregarded => Verdict == Verdict.Pass && !StressCaseVerdict.Passes(CountedLimits);
+
+    private bool IsFeasible => !HasError
+        && !AttackFeasibility.IsInfeasible(Target.Campaign, _result, Target.Attack, Target.StressCase is not null);
+
     private IEnumerable<LimitVerdict> CountedLimits => Limits.Where((_, i) => !Target.IgnoredLimits.Contains(i));
 
     /// <summary>Returns true if the other trial has the same profit and the same limits.</summary>
@@ -128,19 +133,28 @@ internal sealed class TacticTrial
     }
 
     /// <summary>Returns the trial in the form in which a run stores it.</summary>
-    public AttackCaseResult ToResult(AttackCaseOrigin origin) =>
-        new(Target.Cell, Target.Attack.Name, Target.StressCase, _request.Overrides, _criteria, Profit, Verdict)
+    public AttackCaseResult ToResult(AttackCaseOrigin origin)
+    {
+        var result = new AttackCaseResult(
+            Target.Cell, Target.Attack.Name, Target.StressCase, _request.Overrides, _criteria, Profit, Verdict)
+        {
+            Settings = Target.Settings,
+            SeedOffset = _request.SeedOffset,
+            Origin = origin,
+            Positions = Target.Space.Export(Tactic),
+        };
+        return result with
         {
             Capital = GetMean(WellKnownNames.Ports.Capital)?.Value ?? 0,
             VictimLoss = VictimLoss,
             AttemptProbability = AttemptProbability,
-            SeedOffset = _request.SeedOffset,
-            ReplacesLateTactic = Target.IsWrittenTooLate && !HasError
-                && !AttackFeasibility.IsInfeasible(Target.Campaign, _result, Target.Attack),
-            Origin = origin,
-            Positions = Target.Space.Export(Tactic),
+            MaxLoss = HasError ? 0 : Target.Space.MaxLoss,
+            IsDisregarded = IsDisregarded,
+            IsFeasible = IsFeasible,
+            ReplacesLateTactic = Target.IsWrittenTooLate && IsFeasible,
             Error = _result.Error,
         };
+    }
 
     private bool FailsThroughTactic(LimitVerdict limit, int index) =>
         limit.Verdict == Verdict.Fail && !Target.IgnoredLimits.Contains(index)

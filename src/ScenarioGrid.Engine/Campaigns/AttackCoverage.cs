@@ -11,7 +11,7 @@ public static class AttackCoverage
     public static bool IsCoveredOnlyBySuccess(Campaign campaign, InstanceSpec attack)
     {
         var limited = campaign.Limits
-            .SelectMany(limit => campaign.Measures[limit.Measure].GetMeasuredTerms(limit.Measure))
+            .SelectMany(campaign.GetTerms)
             .Select(measure => campaign.Measures[measure])
             .ToLookup(measure => campaign.Instances[measure.Instance].Name, measure => measure.Port.Name);
         return limited[attack.Name].Contains(WellKnownNames.Ports.Success)

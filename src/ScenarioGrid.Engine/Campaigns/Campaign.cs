@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Units;
@@ -82,6 +83,9 @@ public sealed record Campaign
     /// is continued beyond it.
     /// </summary>
     internal double? CalmFrom { get; init; }
+
+    /// <summary>True if every shock and attack has a severity of 0, whatever the settings.</summary>
+    internal bool OmitsStress { get; init; }
 
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }
@@ -234,6 +238,9 @@ public sealed record Campaign
     public Campaign WithAllMeasures() =>
         this with { Measures = [.. Measures, .. UnstoredMeasures], UnstoredMeasures = [] };
 
+    /// <summary>Returns the indices of the simulated measures that a limit bounds.</summary>
+    public IReadOnlyList<int> GetTerms(LimitSpec limit) => Measures[limit.Measure].GetMeasuredTerms(limit.Measure);
+
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
     public int IndexOfMeasure(string name)
     {
@@ -383,7 +390,33 @@ public sealed record RareEventSpec(int Measure, bool Falls)
 /// <summary>A risk limit that a configuration must meet.</summary>
 /// <param name="Measure">Position of the measure.</param>
 /// <param name="Statistic">Statistic of the measure.</param>
-/// <param name="Sign">One of &lt;, &lt;=, &gt;, &gt;=.</param>
+/// <param name="Comparison">The comparison that must hold.</param>
 /// <param name="Limit">Limit in base units.</param>
 /// <param name="Text">The limit as written in the campaign file.</param>
-public sealed record LimitSpec(int Measure, string Statistic, string Sign, double Limit, string Text);
+public sealed record LimitSpec(int Measure, string Statistic, Comparison Comparison, double Limit, string Text)
+{
+    /// <summary>True if higher values are worse.</summary>
+    public bool IsUpper => Comparison is Comparison.Less or Comparison.LessOrEqual;
+
+    /// <summary>1 if higher values are worse, and -1 if lower values are.</summary>
+    public int AdverseSign => IsUpper ? 1 : -1;
+
+    /// <summary>The operator as a campaign file writes it.</summary>
+    public string Symbol => Comparison switch
+    {
+        Comparison.Less => "<",
+        Comparison.LessOrEqual => "<=",
+        Comparison.Greater => ">",
+        _ => ">=",
+    };
+
+    /// <summary>Compares an estimate with the limit.</summary>
+    public LimitVerdict Evaluate(Estimate estimate) => LimitVerdict.Evaluate(Text, estimate, Comparison, Limit);
+
+    /// <summary>Returns the share of paths that a percentile lets breach the limit, or 0 for other limits.</summary>
+    public double GetToleratedShare() => StatisticCatalog.Find(Statistic) switch
+    {
+        Quantile quantile => IsUpper ? 1 - quantile.Level : quantile.Level,
+        _ => 0,
+    };
+}

@@ -38,6 +38,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The figure of the instance's book that the measure is, or null if it is simulated.</summary>
     public ExactFigure? Figure { get; init; }
 
+    /// <summary>The worst value over time that is measured in place of the port's usual value, or null.</summary>
+    internal PortPeak? Extreme { get; init; }
+
     /// <summary>True for a sum, which has no lane of its own. An exact figure is a sum without terms.</summary>
     public bool IsSum => Terms.Count + PricedParameters.Count > 0 || Figure is not null;
 

@@ -10,19 +10,18 @@ public static class StressCaseVerdict
 {
     /// <summary>Returns the verdict of each limit.</summary>
     public static LimitVerdict[] Evaluate(Campaign campaign, Estimate[] estimates) =>
-        [.. campaign.Limits.Select((t, i) => LimitVerdict.Evaluate(
-            t.Text, estimates[campaign.Objectives.Count + i], ParseComparison(t.Sign), t.Limit))];
+        [.. campaign.Limits.Select((limit, i) => limit.Evaluate(estimates[campaign.Objectives.Count + i]))];
 
     /// <summary>Returns true if every limit passes at its confidence bound.</summary>
     public static bool Passes(IEnumerable<LimitVerdict> limits) => limits.All(limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>Returns the <see cref="RequiredSampleSize"/> of a limit, or null if no number is enough.</summary>
     public static int? GetFewestPathsToPass(this LimitSpec limit) =>
-        RequiredSampleSize.Compute(StatisticCatalog.Find(limit.Statistic)!, ParseComparison(limit.Sign), limit.Limit);
+        RequiredSampleSize.Compute(StatisticCatalog.Find(limit.Statistic)!, limit.Comparison, limit.Limit);
 
     /// <summary>Returns true if a limit must hold on every possible path, which no number of paths can show.</summary>
     public static bool CoversEveryPath(this LimitSpec limit) =>
-        limit.Statistic == (limit.Sign[0] == '<' ? "max" : "min");
+        limit.Statistic == (limit.IsUpper ? "max" : "min");
 
     /// <summary>
     /// Returns the factor by which the paths of an undecided limit must grow before the allowance for an unobserved
@@ -30,14 +29,14 @@ public static class StressCaseVerdict
     /// </summary>
     public static double GetGrowthForAllowance(this LimitSpec limit, Estimate estimate, double value)
     {
-        var allowance = TailMean.GetAllowance(estimate, limit.Sign[0] == '<' ? estimate.High : estimate.Low);
+        var allowance = TailMean.GetAllowance(estimate, limit.IsUpper ? estimate.High : estimate.Low);
         return allowance > 0 && StatisticCatalog.Find(limit.Statistic) is TailMean
             ? allowance / Math.Abs(limit.Limit - value)
             : 0;
     }
 
     /// <summary>Parses a comparison operator of a campaign file.</summary>
-    public static Comparison ParseComparison(string sign) => sign switch
+    internal static Comparison ParseComparison(string sign) => sign switch
     {
         "<" => Comparison.Less,
         "<=" => Comparison.LessOrEqual,

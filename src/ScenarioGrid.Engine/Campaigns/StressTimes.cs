@@ -62,6 +62,10 @@ public sealed class StressTimes(IReadOnlyDictionary<string, StressTime> entries)
         return new StressTimes(changed);
     }
 
+    /// <summary>Returns a copy of the schedule in which nothing takes place.</summary>
+    internal StressTimes WithoutStress() =>
+        new(entries.ToDictionary(e => e.Key, e => e.Value with { Severity = 0 }, StringComparer.Ordinal));
+
     /// <summary>Computes the effective timing and severity of an entry.</summary>
     /// <exception cref="KeyNotFoundException">No entry has that name.</exception>
     public EffectiveStress Of(string name)

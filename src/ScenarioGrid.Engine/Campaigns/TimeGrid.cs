@@ -226,6 +226,21 @@ public sealed class TimeGrid
         return extended;
     }
 
+    /// <summary>Returns the grid with further base ticks, merged into about a given number of longer ticks.</summary>
+    internal TimeGrid ExtendCoarsely(int baseTicks, int maxTicks)
+    {
+        var extended = new TimeGrid(BaseTick, _baseTicks + baseTicks, _splits) { Count = Count };
+        extended._segments.AddRange(_segments);
+        var merged = (baseTicks - 1L) / maxTicks + 1;
+        for (long tick = _baseTicks; tick < extended._baseTicks; tick += merged)
+        {
+            var length = Math.Min(merged, extended._baseTicks - tick);
+            extended.Append(tick * _unitsPerBaseTick, length * _unitsPerBaseTick, count: 1);
+        }
+
+        return extended;
+    }
+
     private static bool Fits(double length, double limit) => length <= limit * (1 + Tolerance);
 
     /// <summary>Returns the prime factors of the number of parts into which a tick must be split.</summary>
@@ -327,7 +342,8 @@ public sealed class TimeGrid
         return baseTick * BaseTick + offset / divisor * BaseTick / (_unitsPerBaseTick / divisor);
     }
 
-    private double GetLength(long units) => BaseTick / (_unitsPerBaseTick / units);
+    private double GetLength(long units) =>
+        units > _unitsPerBaseTick ? BaseTick * (units / _unitsPerBaseTick) : BaseTick / (_unitsPerBaseTick / units);
 
     /// <summary>
     /// Combines the number of the base tick with the number of the part. The n parts of one depth have the numbers from

@@ -59,6 +59,15 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <summary>True to compute only the measures that objectives and limits use. The others have no data.</summary>
     public bool MeasuresOnlyCriteria { get; init; }
 
+    /// <summary>True to measure each limited loss that can shrink at its peak.</summary>
+    public bool MeasuresPeaks { get; init; }
+
+    /// <summary>
+    /// The index of a measure whose lowest values replace the first row of <see cref="CellResult.PathValues"/>, or
+    /// null.
+    /// </summary>
+    public int? ObservedBalance { get; init; }
+
     /// <summary>True to append the measures that the campaign does not store.</summary>
     public bool IncludesUnstoredMeasures { get; init; }
 

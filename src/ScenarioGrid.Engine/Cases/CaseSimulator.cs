@@ -54,7 +54,7 @@ public static class CaseSimulator
         var minGroups = request.KeepsPathValues ? 1 : RareEventSpec.MinGroups;
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths, minGroups);
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
-        var changed = ApplyOverrides(campaign, request);
+        var changed = WorstValues.Apply(ApplyOverrides(campaign, request), request);
         return (request.Continuation?.ApplyTo(changed) ?? changed) with
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },

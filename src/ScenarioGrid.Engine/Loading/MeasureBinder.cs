@@ -171,7 +171,7 @@ internal sealed class MeasureBinder
             scalar.ColumnOf(scalar.Text.IndexOf(limit, at + sign.Length + 1, StringComparison.Ordinal)),
             limit, isPlain: true, textColumn: 0);
         return _values.ReadQuantity(node, "the limit", unit, out _) is { } value
-            ? new LimitSpec(measure, statistic, sign, value, scalar.Text)
+            ? new LimitSpec(measure, statistic, StressCaseVerdict.ParseComparison(sign), value, scalar.Text)
             : null;
     }
 

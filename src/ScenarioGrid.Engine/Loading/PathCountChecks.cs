@@ -39,7 +39,7 @@ public static class PathCountChecks
             return null;
         }
 
-        var alternative = limit.Sign[0] == '<' ? "limit p99 or prob instead" : "limit p1 instead";
+        var alternative = limit.IsUpper ? "limit p99 or prob instead" : "limit p1 instead";
         if (double.IsInfinity(needed))
         {
             return worst switch
@@ -62,10 +62,10 @@ public static class PathCountChecks
     private static double GetFewestPaths(Campaign campaign, LimitSpec limit, WorstPath? worst)
     {
         var (lowest, highest) = campaign.GetBounds(limit.Measure);
-        var sign = limit.Sign[0] == '<' ? 1 : -1;
+        var sign = limit.AdverseSign;
         var (best, bound) = sign > 0 ? (lowest, highest) : (highest, lowest);
         var extreme = Estimate.Exact(worst is { IsIncrement: false } total ? total.Value : bound, 1);
-        var atExtreme = LimitVerdict.Evaluate("", extreme, StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit);
+        var atExtreme = LimitVerdict.Evaluate("", extreme, limit.Comparison, limit.Limit);
         if (atExtreme.Verdict == Verdict.Pass && (worst is not null || limit.CoversEveryPath()))
         {
             return 1;
@@ -92,7 +92,7 @@ public static class PathCountChecks
         try
         {
             ScenarioFactory.CheckRules(plan, settings);
-            return new CaseExposure(plan, settings).FindWorstPath(limit.Measure, limit.Sign[0] == '<' ? 1 : -1);
+            return new CaseExposure(plan, settings).FindWorstPath(limit.Measure, limit.AdverseSign);
         }
         catch (ScenarioFaultException)
         {

@@ -56,7 +56,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         return isComplete ? new WorstPath(extreme) : new WorstPath(increment, IsIncrement: true);
     }
 
-    private static int GetSign(LimitSpec limit) => limit.Sign[0] == '<' ? 1 : -1;
+    private static int GetSign(LimitSpec limit) => limit.AdverseSign;
 
     private static bool IsShare(PortInfo port) => (port.IsFlag || port.IsEvent || port.Unit == Fraction.Info)
         && port is { High: > 0 and <= MaxShare, Aggregation: not Aggregation.Total };

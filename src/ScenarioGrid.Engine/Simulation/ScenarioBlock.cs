@@ -59,7 +59,7 @@ public sealed class ScenarioBlock
         Phases = [.. wiring.Phases];
         _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
         _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
-            : CreateAccumulator(m.Port.Name, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
+            : CreateAccumulator(m, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
         _resampler = plan.Campaign.RareEvent is null ? null : new WeightedEnsembleResampler(plan.Campaign);
     }
 
@@ -283,11 +283,19 @@ public sealed class ScenarioBlock
     }
 
     private static MeasureAccumulator CreateAccumulator(
-        string port, Instance[] instances, (int Instance, int Item) at) =>
-        new(instances[at.Instance].Kind.FindPort(port)!,
-    name => instances[at.Instance].Port(name) is [var onlyLane]
-        ? onlyLane
-        : instances[at.Instance].Port(name)[at.Item]);
+        MeasureSpec measure, Instance[] instances, (int Instance, int Item) at)
+    {
+        var instance = instances[at.Instance];
+        var port = instance.Kind.FindPort(measure.Port.Name)!;
+        if (measure.Extreme is { } extreme)
+        {
+            // A substitute of another kind may have no separate port for the peak.
+            port = (instance.Kind.FindPort(extreme.Port) ?? port) with { Aggregation = extreme.Aggregation };
+        }
+
+        Lane FindLane(string name) => instance.Port(name) is [var onlyLane] ? onlyLane : instance.Port(name)[at.Item];
+        return new MeasureAccumulator(port, FindLane);
+    }
 
     /// <summary>Returns the lane at an address.</summary>
     public Lane LaneAt(LaneAddress address) => _instances[address.Instance].Lanes[address.Port][address.Item];

@@ -219,10 +219,17 @@ public sealed class ScenarioPlan
     }
 
     /// <summary>Returns the stress schedule of a cell.</summary>
-    public StressTimes GetSchedule(double[] settings) => _sweepsSchedule
-        ? _times.With(Axis.Assign(Axes, settings).Where(a => a.Axis.Target == AxisTarget.Schedule)
-            .Select(a => new ScheduleChange(a.Axis.Owner, a.Axis.Parameter, a.Value)))
-        : _times;
+    public StressTimes GetSchedule(double[] settings)
+    {
+        var times = _times;
+        if (_sweepsSchedule)
+        {
+            var swept = Axis.Assign(Axes, settings).Where(a => a.Axis.Target == AxisTarget.Schedule);
+            times = times.With(swept.Select(a => new ScheduleChange(a.Axis.Owner, a.Axis.Parameter, a.Value)));
+        }
+
+        return Campaign.OmitsStress ? times.WithoutStress() : times;
+    }
 
     /// <summary>
     /// Returns the onset of a stress schedule entry on one path, in seconds from the start. It includes the random

@@ -30,6 +30,10 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
         .Concat(wiring.Inboxes.SelectMany(inbox => inbox.Wires)).Select(wire => wire.From).Distinct()
         .OrderBy(lane => lane.Port).ThenBy(lane => lane.Item).ToLookup(lane => lane.Instance);
 
+    private readonly ILookup<int, string> _extremes = plan.Campaign.Measures
+        .Where(measure => measure.Extreme is not null)
+        .ToLookup(m => plan.WiringVariants.ResolveMeasure(m, settings).Instance, m => $"{m.Name} {m.Extreme}");
+
     /// <summary>Returns the key of what all instances of a block have in common.</summary>
     public static ContentKey CreateBlockKey(Campaign campaign, ScenarioBlock block)
     {
@@ -95,6 +99,7 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
         key.AddNumbers([.. instance.Lanes.Select(lanes => (double)lanes.Length)]);
         key.AddNumbers([.. instance.AllLanes.Select(lane => (double)lane.Rows)]);
         AddLanes(key, measures);
+        key.AddText(string.Join(' ', _extremes[index]));
         AddWiring(key, index);
         AddShocks(key, instance.Name);
         AddFactors(key, index);

@@ -24,6 +24,9 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
 
     private readonly double _share = (double)(percent / 100);
 
+    /// <summary>The share of paths at or below the quantile.</summary>
+    public double Level => _share;
+
     public override double TailShare => Math.Min(_share, 1 - _share);
 
     public override string Definition =>

@@ -37,13 +37,10 @@ internal static class RunSummaries
         {
             RunStatus.Pass => "the current configuration meets every limit",
             RunStatus.Conditional when cell.IsConditional =>
-                $"the limits hold {ConditionText.Describe(campaign, cell.Assumptions!)}",
+                $"the limits hold {ConditionText.Describe(campaign, cell)}",
             RunStatus.Conditional when campaign.IsDraft => "the limits hold, but the campaign is a draft",
-            RunStatus.Conditional => "the limits hold only because prices recover from the peak of bad debt",
-            RunStatus.NotTested when cell.NeededHorizon is { } horizon =>
-                $"losses follow the end of the scenario; set a horizon of {Continuation.FormatHorizon(horizon)}",
-            RunStatus.NotTested =>
-                $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
+            RunStatus.NotTested when HiddenLossText.FindReason(assessment) is { } reason =>
+                HiddenLossText.Summarise(reason),
             _ when problems.Length > 0 => problems,
             _ => "the check of the time step or of an attacker's tactics prevents a pass; see the report of the run",
         };
@@ -83,8 +80,8 @@ internal static class RunSummaries
             return $"{axis.Name} from {axis.FormatValue(change.Current)} to {axis.FormatValue(change.Recommended)}";
         });
         var caveat = recommendation.IsProvisional ? "; a wider range could contain a better configuration" : "";
-        var condition = recommendation.Cell is { IsConditional: true, Assumptions: { } check }
-            ? $"; the limits then hold {ConditionText.Describe(state.Campaign, check)}"
+        var condition = recommendation.Cell is { IsConditional: true } conditional
+            ? $"; the limits then hold {ConditionText.Describe(state.Campaign, conditional)}"
             : "";
         return $"change {string.Join(" and ", changes)}{condition}{caveat}";
     }
@@ -125,7 +122,7 @@ internal static class RunSummaries
         var measure = $"{campaign.Measures[limit.Measure].Name}.{limit.Statistic}";
         var symbol = unit.IsCompatibleWith(Fraction.Info) ? "fraction" : unit.Symbol;
         var text = MonitorRules.Shorten(limit.Text, MaxTextLength);
-        var reading = new LimitReading(text, measure, limit.Sign, limit.Limit, symbol, Judge(worst).Verdict)
+        var reading = new LimitReading(text, measure, limit.Symbol, limit.Limit, symbol, Judge(worst).Verdict)
         {
             Label = MeasureLabels.Get(campaign, limit.Measure, limit.Statistic),
             Case = worst.Name is null ? null : MonitorRules.Shorten(worst.Name, MaxTextLength),

@@ -41,7 +41,7 @@ public static class CampaignComparison
         foreach (var limits in campaign.Limits.GroupBy(t => $"{campaign.Measures[t.Measure].Name}.{t.Statistic}"))
         {
             settings[$"limit on {limits.Key}"] = string.Join(", ", limits.Select(
-                l => $"{l.Sign} {Figures.FormatExact(l.Limit, campaign.GetUnit(l.Measure, l.Statistic))}"));
+                l => $"{l.Symbol} {Figures.FormatExact(l.Limit, campaign.GetUnit(l.Measure, l.Statistic))}"));
         }
 
         return settings;

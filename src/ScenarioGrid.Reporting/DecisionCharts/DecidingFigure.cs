@@ -36,7 +36,7 @@ internal sealed class DecidingFigure
 
     /// <summary>The limit, such as "limit &lt; 8M USD", or null.</summary>
     public string? LimitText =>
-        Limit is { } limit ? $"limit {limit.Sign} {Figures.FormatExact(limit.Limit, Unit)}" : null;
+        Limit is { } limit ? $"limit {limit.Symbol} {Figures.FormatExact(limit.Limit, Unit)}" : null;
 
     /// <summary>Chooses the figure that decides a run.</summary>
     /// <remarks>This is the limit that the current configuration misses, otherwise the limit that most configurations

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Statistics;
 using static ScenarioGrid.Reporting.Formats.JsonValues;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -43,9 +44,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
         var isObvious = context.GetRole(cell) is "Current" or "Scenario" or "Proposed";
         var subject = isObvious ? Subject : $"{Prose.Capitalise(context.Name(cell))} holds";
-        return cell.IsConditional
-            ? $"{subject} {ConditionText.Describe(context.Campaign, cell.Assumptions!)}"
-            : $"{subject} only because prices recover";
+        return $"{subject} {ConditionText.Describe(context.Campaign, cell)}";
     }
 
     public IReadOnlyList<string> GetSentences() => (_reason.Code, Cell?.Assumptions) switch
@@ -93,9 +92,13 @@ internal sealed class ConditionalVerdict(MemoContext context)
             .MinBy(cell => (MemoContext.Rank(cell.Verdict), cell.Margin))!;
         var settings = MemoContext.Shorten(context.DescribeDifferences(worst, context.Cells[0]), maxWords: 16);
         yield return $"{settings}: {MemoContext.FormatVerdict(worst).Text}.";
-        yield return worst.IsConditional
-            ? DescribeResult(context, worst.Assumptions!)
-            : $"{context.DescribeTightestLimit(worst.Limits)}.";
+        yield return worst switch
+        {
+            { HiddenLoss: { } hidden } => $"{Prose.Capitalise(HiddenLossText.Summarise(hidden))}.",
+            { IsConditional: true, Assumptions: { Holds: false } check } => DescribeResult(context, check),
+            { IsConditional: true } => $"{Subject} {ConditionText.Describe(context.Campaign, worst)}.",
+            _ => $"{context.DescribeTightestLimit(worst.Limits)}.",
+        };
     }
 
     private string DescribeRemedy()

@@ -73,7 +73,7 @@ internal sealed class Criterion
     public bool IsLimited => _limitValues.Length > 0;
 
     /// <summary>The limit with its sign, such as "&lt; 8M USD". It is empty for an objective.</summary>
-    public string LimitText => Limit is null ? "" : $"{Limit.Sign} {Figures.FormatExact(Limit.Limit, Unit)}";
+    public string LimitText => Limit is null ? "" : $"{Limit.Symbol} {Figures.FormatExact(Limit.Limit, Unit)}";
 
     /// <summary>Returns the <see cref="Label"/> of any statistic of a measure.</summary>
     public static string GetLabel(Campaign campaign, int measure, string statistic) =>
@@ -96,7 +96,7 @@ internal sealed class Criterion
         new Criterion(campaign, limit.Measure, limit.Statistic, index)
         {
             Limit = limit,
-            IsHigherBetter = limit.Sign[0] == '>',
+            IsHigherBetter = !limit.IsUpper,
         })];
 
     /// <summary>Formats a value without rounding it across a limit on the same statistic.</summary>

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -133,6 +134,13 @@ internal sealed class ImpactBlock(MemoContext context)
             var reason = isOpen && !limit.Limit!.CoversEveryPath() ? " The paths are too few to bound it." : "";
             yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}{reason}");
         }
+    }
+
+    private static bool IsCondition(EvaluatedCell cell, Criterion limit)
+    {
+        var failsAssumptions = cell.Assumptions is { Holds: false } check && check.Limit == limit.Position;
+        var failsAtPeak = cell.FindReason(CaseOutcome.Conditional) is { } peak && peak.Subject == limit.Limit?.Text;
+        return cell.IsConditional && (failsAssumptions || failsAtPeak);
     }
 
     /// <summary>Notes the peak of each limited bad debt, unless it equals the final value as shown.</summary>
@@ -285,7 +293,7 @@ internal sealed class ImpactBlock(MemoContext context)
     private MemoValue GetVerdict(EvaluatedCell cell, Row row)
     {
         var limit = row.Criterion;
-        if (cell.IsConditional && cell.Assumptions!.Limit == limit.Position)
+        if (IsCondition(cell, limit))
         {
             return MemoContext.FormatVerdict(cell);
         }

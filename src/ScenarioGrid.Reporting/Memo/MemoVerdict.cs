@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -20,6 +21,8 @@ internal sealed class MemoVerdict(MemoContext context)
 
     private string AllLimits => VerdictText.DescribeAllLimits(context.Limits.Count);
 
+    private Finding? HiddenLoss => HiddenLossText.FindReason(context.Data.Assessment);
+
     private ProposalText? Proposal { get; } = ProposalText.Create(context);
 
     private CapSweepText? CapSweep { get; } = CapSweepText.Create(context);
@@ -40,6 +43,8 @@ internal sealed class MemoVerdict(MemoContext context)
         _ when context.RecommendsChange && Counts.Total > 1 => DescribeChange(context.Proposed!),
         RunStatus.Undecided => "More evidence is needed",
         RunStatus.NotTested when context.Data.Reported!.Change?.Untested is [_, ..] => "A change is not tested",
+        RunStatus.NotTested when HiddenLoss is { Code: not FindingCode.AttackNotTested } reason =>
+            Prose.Capitalise(HiddenLossText.DescribeRemedy(reason)),
         RunStatus.NotTested => "An attack cannot work in this scenario",
         RunStatus.Fail when Counts.Total == 1 => "The scenario breaches a limit",
         RunStatus.Fail when context.Proposed?.Verdict == Verdict.Undecided => "No configuration is shown to pass yet",
@@ -103,8 +108,9 @@ internal sealed class MemoVerdict(MemoContext context)
     {
         var figure = DescribeDecisiveFigure(proposal);
         string[] untested = [.. ProposalText.DescribeUntested(context, proposal)];
-        var horizon = VerdictText.FindNeededHorizon(context.Data.Assessment);
-        var remedy = horizon is null ? null : $"Run again with a horizon of {horizon}.";
+        var remedy = proposal.HiddenLoss is { } hidden
+            ? $"{Prose.Capitalise(HiddenLossText.DescribeRemedy(hidden))}."
+            : null;
         var also = proposal.Verdict == Verdict.Fail ? "also " : "";
         var filled = context.Data.Axes.Any(context.Campaign.IsFilledCap) ? " when its caps are full" : "";
         var baseline = context.Current?.Verdict == Verdict.Fail
@@ -203,7 +209,7 @@ internal sealed class MemoVerdict(MemoContext context)
         return cell switch
         {
             { IsConditional: true } =>
-                $"{subject} holds {ConditionText.Describe(context.Campaign, cell.Assumptions!)}.",
+                $"{subject} holds {ConditionText.Describe(context.Campaign, cell)}.",
             _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} in the base case.",
             _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits in the base case.",
             { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} in the base case.",
@@ -215,7 +221,7 @@ internal sealed class MemoVerdict(MemoContext context)
             { Passes: false } when PassesBaseCase(cell) && cell.StressCases.Any(result => result.IsInconclusive) =>
                 $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
-            { NeededHorizon: not null } => $"{subject} meets {AllLimits}, but the scenario ends before the losses do.",
+            { HiddenLoss: { } hidden } => $"{subject} meets {AllLimits}, but {HiddenLossText.DescribeProblem(hidden)}.",
             { Change.Untested.Count: > 0 } => ProposalText.DescribeUntested(context, cell).First(),
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 =>
@@ -252,6 +258,11 @@ internal sealed class MemoVerdict(MemoContext context)
     /// <summary>States the worst breach or, if there is none, the limit with the least headroom.</summary>
     private string DescribeDecisiveFigure(EvaluatedCell cell)
     {
+        if (cell.HiddenLoss is { } hidden && HiddenLossText.DescribeFigure(context.Campaign, hidden) is { } figure)
+        {
+            return figure;
+        }
+
         var failsBaseCase = cell.Limits.Any(limit => limit.Verdict == Verdict.Fail);
         if (!failsBaseCase && AttackConstraints.FindWorst(cell.AttackCases, null) is { Criteria.Length: > 0 } attack
             && (attack.Verdict == Verdict.Fail || !cell.FailsRequiredCases))
@@ -283,7 +294,7 @@ internal sealed class MemoVerdict(MemoContext context)
                 : Describe(proposed);
         }
 
-        if (context.Cells[0] is { Verdict: Verdict.Undecided } or { NeededHorizon: not null })
+        if (context.Cells[0] is { Verdict: Verdict.Undecided } or { HiddenLoss: not null })
         {
             var showsNoLoss = context.Cells[0].Limits.Any(limit => limit is { Verdict: Verdict.Undecided, Margin: 1 });
             return FindObstacle(context.Cells[0]) ?? (showsNoLoss ? "The paths cannot rule out a rare loss." : null);

@@ -99,8 +99,8 @@ internal sealed class ProposalText
             { Verdict: Verdict.Fail, Change.HasOnlyExistingLoans: true } when areLosses =>
                 $"existing loans still breach {limit}",
             { Verdict: Verdict.Fail } => $"still breaches {limit}",
-            { IsConditional: true } => $"{limit} holds {ConditionText.Describe(campaign, Cell.Assumptions!)}",
-            { NeededHorizon: not null } => $"losses after the end of the scenario still breach {limit}",
+            { IsConditional: true } => $"{limit} holds {ConditionText.Describe(campaign, Cell)}",
+            { HiddenLoss: { } hidden } => HiddenLossText.DescribeProblem(hidden),
             _ => $"may still breach {limit}",
         };
         return $"The proposal lowers the risk, but {rest}.";
@@ -127,10 +127,8 @@ internal sealed class ProposalText
             context.NameParameter(change.Axis!.Value) + (change.Member is null ? "" : $" in {change.Member}");
         var subject = $"The change of {Prose.List(changes.Select(Name))}";
         var first = context.Data.Axes[changes[0].Axis!.Value];
-        var adaptation = first.Field == "initialMargin"
-            ? WellKnownNames.Parameters.TradersAdapt
-            : WellKnownNames.Parameters.BorrowersAdapt;
-        var source = first.Field.EndsWith("Cap", StringComparison.Ordinal) && !context.Campaign.IsFilledCap(first)
+        var term = first.Members[0].Setting?.RiskTerm;
+        var source = term is { IsBound: true } && !context.Campaign.IsFilledCap(first)
             ? "Let the run fill the cap"
             : "Set largestBorrowerDraw, add an attack";
         var (problem, remedy) = reason switch
@@ -139,7 +137,9 @@ internal sealed class ProposalText
                 ("allows new loans that no limit covers", $"{source} or limit an exact figure that it raises"),
             UntestedReason.NoCap => ("leaves no cap to fill", "Test the largest amount that you expect as a cap"),
             UntestedReason.FixedPositions =>
-                ("allows leverage that the simulated positions do not use", $"Set \"{adaptation}: true\""),
+                ("allows leverage that the simulated positions do not use", $"Set \"{term?.UsedIf}: true\""),
+            UntestedReason.BoundNotReached =>
+                ("loosens a bound that no simulated loss reaches", "Add the demand or the attack that would reach it"),
             UntestedReason.Interest =>
                 ("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps"),
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;

@@ -8,6 +8,10 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>Phrases for a configuration that meets its limits only at some values of the assumed inputs.</summary>
 public static class ConditionText
 {
+    /// <summary>Returns the phrase that follows "holds" for a conditional configuration.</summary>
+    public static string Describe(Campaign campaign, EvaluatedCell cell) =>
+        cell.Assumptions is { Holds: false } check ? Describe(campaign, check) : "only because prices recover";
+
     /// <summary>The significant digits of a break-even value, which is only approximate.</summary>
     private const int Digits = 2;
 

@@ -61,7 +61,7 @@ public static class ConfigurationText
         }
 
         var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
-        var isUpperLimit = limit.Sign[0] == '<';
+        var isUpperLimit = limit.IsUpper;
 
         // The margin is the headroom relative to the size of the limit, so the estimate can be recovered from it.
         var headroom = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));

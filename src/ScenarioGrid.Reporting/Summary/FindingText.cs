@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Units;
@@ -124,6 +125,7 @@ internal static class FindingText
         var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
         string Format(string figure) => Figures.Format(finding.Figures[figure], unit, limit.Limit);
         return $"In {data.NameCell(finding.Cell!.Value)}, the limit {limit.Text} holds only because prices recover. "
-            + $"The value is {Format("peak")} at the peak of bad debt, and {Format("value")} at the end.";
+            + $"The value is {Format("peak")} at its worst, and {Format("value")} at the end"
+            + $"{HiddenLossText.DescribePlace(data.Campaign, finding)}.";
     }
 }

@@ -48,7 +48,7 @@ public static class PreliminaryText
         }
 
         var limit = campaign.Limits[criterion - campaign.Objectives.Count];
-        var direction = limit.Sign[0] == '<' ? 1 : -1;
+        var direction = limit.AdverseSign;
 
         var worst = result.StressCases.Zip(campaign.StressCases.All)
             .Where(pair => pair.First.Length > 0 && pair.First[criterion].HasData)
@@ -60,6 +60,6 @@ public static class PreliminaryText
             text += $"; worst stress case {(isMedian ? "median " : "")}{Format(estimates[criterion])}";
         }
 
-        return $"{text}; limit {limit.Sign} {Figures.FormatExact(limit.Limit, unit)}";
+        return $"{text}; limit {limit.Symbol} {Figures.FormatExact(limit.Limit, unit)}";
     }
 }

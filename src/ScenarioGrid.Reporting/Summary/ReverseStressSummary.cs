@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Engine.Statistics;
 
@@ -50,9 +51,10 @@ public static class ReverseStressSummary
             yield return $"{label}: the pass rests on assumptions or placeholders. 'scenariogrid run' names them.";
         }
 
-        if (VerdictText.FindNeededHorizon(assessment) is { } horizon)
+        // A search omits the checks on purpose, because the run that follows it makes them.
+        if (HiddenLossText.FindReason(assessment) is { Code: not FindingCode.NotChecked } hidden)
         {
-            yield return $"{label}: losses follow the end of the scenario. Use a horizon of {horizon}.";
+            yield return $"{label}: {HiddenLossText.Summarise(hidden)}.";
         }
 
         if (assessment.Status == RunStatus.Undecided)
@@ -70,11 +72,6 @@ public static class ReverseStressSummary
         foreach (var warning in TimeStepText.GetWarnings(result.Campaign, assessment))
         {
             yield return warning;
-        }
-
-        foreach (var attack in assessment.Findings.Where(finding => finding.Code == FindingCode.AttackNotTested))
-        {
-            yield return $"{label}: {attack.Subject} cannot work in this scenario. 'scenariogrid run' explains why.";
         }
     }
 }

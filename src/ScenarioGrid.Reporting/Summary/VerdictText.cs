@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
@@ -95,9 +96,8 @@ public static class VerdictText
             (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
             (RunStatus.NotTested, _) when assessment.Findings is [{ Code: FindingCode.ChangeNotTested } change, ..] =>
                 $"the run does not test the change of {change.Subject ?? "any setting"}",
-            (RunStatus.NotTested, _) when FindNeededHorizon(assessment) is { } horizon =>
-                $"losses follow the end of the scenario; run again with a horizon of {horizon}",
-            (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
+            (RunStatus.NotTested, _) when HiddenLossText.FindReason(assessment) is { } reason =>
+                $"{tally}, but {HiddenLossText.Summarise(reason)}",
             _ when assessment.JudgesProposal => $"the proposal {DescribeProposal(assessment, limits)}; {tally}",
             (_, Verdict.Pass) => $"the current configuration passes; {tally}",
             (_, Verdict.Fail) => $"the current configuration fails; {tally}",
@@ -128,10 +128,6 @@ public static class VerdictText
         RunStatus.Fail => "breaches a limit",
         _ => $"may breach a limit; {GetRemedy(assessment)}",
     };
-
-    private static string ListUntestedAttacks(RunAssessment assessment) => Prose.List(assessment.Findings
-        .Where(finding => finding.Code == FindingCode.AttackNotTested)
-        .Select(finding => finding.Subject!));
 
     private static string GetRemedy(RunAssessment assessment)
     {

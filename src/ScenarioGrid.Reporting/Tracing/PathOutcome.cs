@@ -31,7 +31,7 @@ internal static class PathOutcome
     /// <summary>Returns true if a value meets a limit.</summary>
     public static bool Meets(LimitSpec limit, double value)
     {
-        var comparison = StressCaseVerdict.ParseComparison(limit.Sign);
+        var comparison = limit.Comparison;
         var result = LimitVerdict.Evaluate(limit.Text, Estimate.Exact(value, 1), comparison, limit.Limit);
         return result.Verdict == Verdict.Pass;
     }
@@ -44,7 +44,7 @@ internal static class PathOutcome
             + Figures.FormatExact(limit.Limit, port.Unit);
 
         var limits = campaign.Limits.Where(t => t.Measure == measure && AppliesToValues(t) && !double.IsNaN(value))
-            .DistinctBy(t => (t.Sign, t.Limit))
+            .DistinctBy(t => (t.Comparison, t.Limit))
             .ToList();
         var figure = Figures.Format(value, port.Unit, [.. limits.Select(limit => limit.Limit)]);
         var occurred = value > 0 ? ": yes" : ": no";

@@ -217,10 +217,10 @@ public sealed class PathTimeline
     private IEnumerable<PathEvent> FindViolations(RecordedPort source)
     {
         string Describe(LimitSpec limit) =>
-            $"{source.Port.DisplayName} {(limit.Sign[0] == '<' ? "above" : "below")} {Text(limit.Limit, source)}";
+            $"{source.Port.DisplayName} {(limit.IsUpper ? "above" : "below")} {Text(limit.Limit, source)}";
 
         return _campaign.Limits
-            .Where(t => AppliesTo(t, source) && PathOutcome.AppliesToValues(t)).DistinctBy(t => (t.Sign, t.Limit))
+            .Where(t => AppliesTo(t, source) && PathOutcome.AppliesToValues(t)).DistinctBy(t => (t.Comparison, t.Limit))
             .SelectMany(t => FindIntervals(source, v => !PathOutcome.Meets(t, v), Describe(t)));
     }
 

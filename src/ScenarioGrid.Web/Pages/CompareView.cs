@@ -85,7 +85,7 @@ public sealed class CompareView : IPageView
             from entry in run.Campaign.Limits.Index()
             let limit = entry.Item
             where Applies(limit)
-            let text = $"{limit.Sign} {Figures.FormatExact(limit.Limit, measure.Unit)}"
+            let text = $"{limit.Symbol} {Figures.FormatExact(limit.Limit, measure.Unit)}"
             select (text, BadgeView.FromLimit(run.Evaluation!, run.Evaluation!.Limits[entry.Index].Verdict));
         double[] bounds = [.. run.Campaign.Limits.Where(Applies).Select(limit => limit.Limit)];
         var value = Figures.FormatPrecise(estimate.Value, measure.Unit, bounds);

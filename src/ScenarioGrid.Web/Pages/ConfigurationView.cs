@@ -74,7 +74,7 @@ public sealed class ConfigurationView
             {
                 var bound = Figures.FormatExact(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
                 var row = CreateResultRow(
-                    campaign.Objectives.Count + i, limit.Measure, limit.Statistic, $"{limit.Sign} {bound}");
+                    campaign.Objectives.Count + i, limit.Measure, limit.Statistic, $"{limit.Symbol} {bound}");
                 yield return row with { Verdict = BadgeView.FromLimit(_cell, _cell.Limits[i].Verdict) };
             }
         }

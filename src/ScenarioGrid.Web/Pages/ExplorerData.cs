@@ -108,7 +108,7 @@ internal sealed class ExplorerData(ExplorerModel model)
             ? _data.ObjectiveUnits[index]
             : DisplayUnit.Choose(_campaign.GetUnit(measure, statistic), values);
         var limits = _campaign.Limits.Where(limit => limit.Measure == measure && limit.Statistic == statistic).ToList();
-        var isHigherBetter = isObjective ? _campaign.Objectives[index].Maximise : limits[0].Sign[0] == '>';
+        var isHigherBetter = isObjective ? _campaign.Objectives[index].Maximise : !limits[0].IsUpper;
         var better = isHigherBetter ? "high" : "low";
         var id = $"{_campaign.Measures[measure].Name}.{statistic}";
         var label = MeasureLabels.Get(_campaign, measure, statistic);

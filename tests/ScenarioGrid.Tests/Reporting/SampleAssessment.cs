@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Tests.Analysis;
 
 namespace ScenarioGrid.Tests.Reporting;
 
@@ -14,7 +15,7 @@ internal static class SampleAssessment
     {
         var state = new DecisionState(campaign, results, evidence ?? DecisionEvidence.None);
         var frontier = Frontier.Compute(state.Campaign, state.Grid, state.Results, state.Evidence);
-        var assessment = RunAssessor.Assess(state, isFinished: true, disputedCells: 0);
+        var assessment = AssumedChecks.Assess(state);
         var provenance = new Provenance($"{campaign.Name}-01", "", "", "", "");
         return new RunOutcome(state.Campaign, state.Grid, state.Results, frontier, assessment, provenance)
         {
@@ -29,6 +30,6 @@ internal static class SampleAssessment
         {
             Frontier = outcome.Frontier,
         };
-        return outcome with { Assessment = RunAssessor.Assess(state, isFinished, disputedCells) };
+        return outcome with { Assessment = AssumedChecks.Assess(state, isFinished, disputedCells) };
     }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Reporting;

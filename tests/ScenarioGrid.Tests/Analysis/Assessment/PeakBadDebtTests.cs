@@ -1,8 +1,10 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Analysis.Refinement;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
@@ -17,7 +19,8 @@ public class PeakBadDebtTests
         var file = Path.Combine(Corpus.Root, "tests", "cases", "short-squeeze", "campaign.yaml");
         var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog) with { StressCases = StressCaseSet.None };
 
-        var data = new ReportData(CampaignRuns.RunAllCells(campaign));
+        var state = new StepRig(campaign).Apply(PassCheckStep.HiddenLosses);
+        var data = new ReportData(SampleAssessment.CreateOutcome(campaign, state.Results, state.Evidence));
 
         var finding = Assert.Single(data.Assessment.Findings, f => f.Code == FindingCode.PeakExceedsLimit);
         Assert.Equal(0, finding.Figures["value"]);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
@@ -115,9 +116,9 @@ public class RunAssessorTests
             'u' => Verdict.Undecided,
             _ => Verdict.Pass,
         };
-        return new EvaluatedCell(result.Cell, [], [], [new LimitVerdict("limit", verdict, 0, 0)])
+        return AssumedChecks.Complete(new EvaluatedCell(result.Cell, [], [], [new LimitVerdict("limit", verdict, 0, 0)])
         {
             InfeasibleAttacks = letter == 'i' ? ["attack"] : [],
-        };
+        });
     }
 }

@@ -44,7 +44,7 @@ public class AssumptionStepTests
         runner ?? new LocalCaseRunner(campaign, new ParallelOptions()),
         CancellationToken.None);
 
-    private static RunStatus GetStatus(DecisionState state) => RunAssessor.Assess(state, true, 0).Status;
+    private static RunStatus GetStatus(DecisionState state) => AssumedChecks.Assess(state).Status;
 
     [Fact]
     public void A_pass_that_rests_on_a_default_is_conditional_and_names_the_break_even_value()

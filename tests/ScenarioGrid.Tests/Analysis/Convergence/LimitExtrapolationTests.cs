@@ -128,6 +128,7 @@ public class LimitExtrapolationTests
     private static LimitComparison Compare(string statistic, double limit, double[] run, PairedValues values)
     {
         var estimate = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(run));
-        return new LimitExtrapolation(new LimitSpec(0, statistic, "<", limit, "limit"), estimate, values).Compare();
+        var spec = new LimitSpec(0, statistic, Comparison.Less, limit, "limit");
+        return new LimitExtrapolation(spec, estimate, values).Compare();
     }
 }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;

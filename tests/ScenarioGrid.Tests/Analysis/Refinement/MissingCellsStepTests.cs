@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
@@ -63,7 +64,7 @@ public sealed class MissingCellsStepTests
     }
 
     private static RunAssessment Assess(DecisionState state) =>
-        RunAssessor.Assess(state, isFinished: true, disputedCells: 0);
+        AssumedChecks.Assess(state);
 
     private static Campaign Create(string rest) => TestCampaigns.Parse($$"""
         version: 1

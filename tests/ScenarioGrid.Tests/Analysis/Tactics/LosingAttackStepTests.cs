@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Tactics;

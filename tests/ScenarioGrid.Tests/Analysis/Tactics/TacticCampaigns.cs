@@ -71,7 +71,7 @@ internal static class TacticCampaigns
     }
 
     public static RunAssessment Assess(DecisionState state, RunAssessor? omitted = null) =>
-        RunAssessor.Assess(state, isFinished: true, disputedCells: 0, omitted);
+        AssumedChecks.Assess(state, isFinished: true, disputedCells: 0, omitted);
 
     public static ICaseRunner CreateRunner(Campaign campaign, int workers = 2) =>
         new LocalCaseRunner(campaign, new ParallelOptions { MaxDegreeOfParallelism = workers });

@@ -1,6 +1,8 @@
 using System.Collections.ObjectModel;
+using System.Text.Json.Serialization;
+using ScenarioGrid.Kernel.Text;
 
-namespace ScenarioGrid.Analysis.Assessment;
+namespace ScenarioGrid.Analysis.Checks;
 
 /// <summary>The severity of a finding.</summary>
 public enum FindingSeverity
@@ -58,6 +60,8 @@ public enum FindingCode
     PeakExceedsLimit,
     Draft,
     ChangeNotTested,
+    BufferExhausted,
+    NotChecked,
 
     /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>
     ProposalOmitted,
@@ -78,8 +82,13 @@ public sealed record Finding(FindingCode Code, FindingSeverity Severity)
     public long? Cell { get; init; }
 
     /// <summary>Named figures in base units (USD, seconds, fractions), in alphabetical order. All are finite.</summary>
+    [JsonInclude]
     public IReadOnlyDictionary<string, double> Figures { get; private init; } =
         ReadOnlyDictionary<string, double>.Empty;
+
+    /// <summary>Creates the finding that a check has no result.</summary>
+    internal static Finding ForMissing(PassCheck check) =>
+        new(FindingCode.NotChecked, FindingSeverity.Error) { Subject = KebabCase.From(check.ToString()) };
 
     /// <summary>Returns a copy with one more figure. A value that is missing or not finite is left out.</summary>
     public Finding With(string name, double? value)

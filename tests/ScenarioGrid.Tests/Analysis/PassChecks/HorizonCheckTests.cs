@@ -1,14 +1,15 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Tests.Analysis.Refinement;
 
-namespace ScenarioGrid.Tests.Analysis.Refinement;
+namespace ScenarioGrid.Tests.Analysis.PassChecks;
 
-public sealed class HorizonStepTests
+public sealed class HorizonCheckTests
 {
     private const string Loans = "debt: 60M USD, policy: passive, cohorts: 8";
     private const string Cdp = "cdp-lending, liquidationThreshold: 83 %, " + Loans;
@@ -25,6 +26,7 @@ public sealed class HorizonStepTests
     [InlineData(Cdp, EarlyCrash, ", osmDelay: 6h", Realised)]
     [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: chain-halt, chain: l1, for: 9h}", "", Realised)]
     [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: pause, target: book, for: 9h}", "", Realised)]
+    [InlineData(Cdp, "{at: 50m, shock: chain-halt, chain: l1, for: 2h}", "", "limits: [l1.downtime.p75 < 30m]")]
     [InlineData("compound-lending, " + Loans, Crash + "at: 58m, fall: 1h}", "", Limit)]
     [InlineData("maker-lending, " + Loans, SlowCrash, ", osmDelay: 1h", Limit)]
     [InlineData("perpetual-margin", Crash + "at: 59m, fall: 20m}", "", Limit)]
@@ -43,7 +45,7 @@ public sealed class HorizonStepTests
     [InlineData(Crash + "at: 0s, fall: 12h, wait: 1d}", Limit)]
     [InlineData("{at: 59m, shock: volatility, market: eth, multiple: 20}", Limit)]
     [InlineData("{at: 59m, shock: whipsaw, market: eth, volatility: 2000 %/yr}", Limit)]
-    [InlineData("{at: 50m, shock: chain-halt, chain: l1, for: 2h}", "limits: [l1.downtime.p75 < 30m]")]
+    [InlineData("{at: 50m, shock: chain-halt, chain: l1, for: 20m}", "limits: [l1.downtime.p75 < 30m]")]
     public void Harmless_shocks_and_risks_that_grow_with_time_leave_a_pass(string stress, string limits)
     {
         Assert.Equal(RunStatus.Pass, Assess(Apply(Create(Cdp, stress, limits))).Status);
@@ -65,7 +67,7 @@ public sealed class HorizonStepTests
         const string Rest = Limit + "sweep: {feed.deviation: [0.1 %, 0.2 %, 0.3 %, 0.4 %, 0.5 %, 0.6 %, 0.7 %]}";
         var state = Apply(Create(Cdp, SlowCrash, Rest));
 
-        Assert.Equal(CellChecks.MaxRejections + 1, state.Evidence.HorizonChecks.Count);
+        Assert.Equal(CandidateSearch.MaxRejections + 1, state.Evidence.Checks.Count);
         Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
         Assert.Equal(RunStatus.NotTested, Assess(state).Status);
     }
@@ -84,26 +86,47 @@ public sealed class HorizonStepTests
         const string Rest = "limits: [bridge.stolen.p75 < 30M USD]\nassumptions: {bridge.detectionTime: [2d]}";
         var rig = new StepRig(CreateTheft("10m", Rest));
 
-        rig.Apply(new HorizonStep());
+        rig.Apply(PassCheckStep.HiddenLosses);
 
-        Assert.InRange(rig.Requests[^1].Continuation!.Horizon / 86_400, 10, 11);
+        Assert.InRange(rig.Requests.Max(request => request.Continuation?.Horizon ?? 0) / 86_400, 10, 11);
+    }
+
+    [Theory]
+    [InlineData("2h", RunStatus.Pass)]
+    [InlineData("2d", RunStatus.NotTested)]
+    public void A_continued_sum_counts_its_losses_but_not_its_running_costs(string detectionTime, RunStatus expected)
+    {
+        const string Rest = "measures: {cost: bridge.stolen + 10000 * bridge.keyCost}\nlimits: [cost.p75 < 45M USD]";
+        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, Rest))).Status);
     }
 
     [Fact]
-    public void A_continued_sum_contains_only_its_losses()
+    public void A_wait_of_any_length_is_simulated_to_its_end()
     {
-        const string Rest = "measures: {cost: book.badDebt + book.debt}\nlimits: [cost.p75 < 90M USD]";
-        var rig = new StepRig(Create(Cdp, "", Rest));
-        rig.Apply(new HorizonStep());
-
-        var continued = rig.Run([rig.Requests[^1]])[0];
-        Assert.Equal(0, continued.GetBaseCriteria(rig.Swept.Campaign)[0].Value);
+        var campaign = Create(Cdp, EarlyCrash + ", {at: 10m, shock: pause, target: book, for: 90d}", Realised);
+        Assert.Contains(Assess(Apply(campaign)).Findings, finding => finding.Code == FindingCode.HorizonTooShort);
     }
 
-    private static DecisionState Apply(Campaign campaign) => new StepRig(campaign).Apply(new HorizonStep());
+    [Theory]
+    [InlineData("-50 %", RunStatus.Conditional)]
+    [InlineData("-3 %", RunStatus.Pass)]
+    public void Every_circumstance_of_a_sweep_is_continued(string size, RunStatus expected)
+    {
+        var rest = Limit + $"sweep: {{crash.size: [-1 %, {size}]}}";
+        Assert.Equal(expected, Assess(Apply(Create(Cdp, SlowCrash, rest))).Status);
+    }
+
+    [Fact]
+    public void A_check_that_cannot_be_simulated_withholds_the_pass()
+    {
+        var rig = new StepRig(Create(Cdp, "", Limit)) { Error = "numeric-fault" };
+        Assert.Equal(RunStatus.NotTested, Assess(rig.Apply(PassCheckStep.HiddenLosses)).Status);
+    }
+
+    private static DecisionState Apply(Campaign campaign) => new StepRig(campaign).Apply(PassCheckStep.HiddenLosses);
 
     private static RunAssessment Assess(DecisionState state) =>
-        RunAssessor.Assess(state, isFinished: true, disputedCells: 0);
+        AssumedChecks.Assess(state);
 
     private static Campaign Create(string book, string stress, string rest, string feed = "", int horizon = 3600) =>
         TestCampaigns.Parse($$"""

@@ -1,18 +1,18 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Tests.Analysis.Refinement;
 using Xunit.Abstractions;
 
-namespace ScenarioGrid.Tests.Analysis.Refinement;
+namespace ScenarioGrid.Tests.Analysis.PassChecks;
 
 /// <summary>Tests on a choice among 20 configurations with independent losses of the same distribution.</summary>
-public sealed class ConfirmationStepTests(ITestOutputHelper output)
+public sealed class ConfirmationCheckTests(ITestOutputHelper output)
 {
     // The 99th percentile of the loss is exp(1.5 * 0.8416) = 3.534. On 0.3 % of the paths, the loss exceeds 10.3.
     private const double Breaching = 3.534 / 1.1;
@@ -25,7 +25,7 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
     public void Twenty_alternatives_that_breach_a_limit_rarely_give_a_recommendation()
     {
         var runs = Decide(Breaching, seeds: 400);
-        var chosen = runs.Count(state => state.Evidence.Confirmations.Count > 0);
+        var chosen = runs.Count(state => FindFirst(state) is not null);
         var recommended = runs.Count(state => state.Frontier.Recommendation!.Action == RecommendedAction.Change);
 
         output.WriteLine($"Of 400 runs, {chosen} had a passing candidate and {recommended} recommended one.");
@@ -37,7 +37,7 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
     [Trait("Length", "Long")]
     public void A_sound_candidate_is_rarely_lost()
     {
-        var confirmed = Decide(Sound, seeds: 100).Count(state => state.Evidence.Confirmations is [{ Holds: true }, ..]);
+        var confirmed = Decide(Sound, seeds: 100).Count(state => FindFirst(state) is { Rejection: null });
 
         output.WriteLine($"Of 100 first candidates, {confirmed} were confirmed.");
         Assert.InRange(confirmed, 95, 100);
@@ -47,9 +47,10 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
     public void A_bounded_number_of_candidates_is_tried_and_none_passes_without_confirmation()
     {
         var rig = new StepRig(Create(limit: 1000)) { Error = "numeric-fault" };
-        var state = rig.Apply(new ConfirmationStep());
+        var state = rig.Apply(PassCheckStep.Confirmation);
 
-        Assert.Equal(CellChecks.MaxRejections + 1, rig.Requests.Count);
+        const int HalvingsOfTheRest = 4;
+        Assert.Equal(CandidateSearch.MaxRejections + HalvingsOfTheRest, rig.Requests.Count);
         Assert.All(rig.Requests, request => Assert.NotEqual(0u, request.SeedOffset));
         Assert.All(state.Frontier.Cells, cell => Assert.Equal(Verdict.Undecided, cell.Verdict));
     }
@@ -61,9 +62,12 @@ public sealed class ConfirmationStepTests(ITestOutputHelper output)
     {
         var rig = new StepRig(Create(limit: 1000, statistic));
 
-        Assert.True(rig.Apply(new ConfirmationStep()).Frontier.Recommendation!.Passes);
+        Assert.True(rig.Apply(PassCheckStep.Confirmation).Frontier.Recommendation!.Passes);
         Assert.Equal(requests, rig.Requests.Count);
     }
+
+    private static CellCheck? FindFirst(DecisionState state) =>
+        state.Evidence.Checks.FirstOrDefault(check => check.Step == PassCheck.Confirmation);
 
     private static List<DecisionState> Decide(double limit, int seeds)
     {

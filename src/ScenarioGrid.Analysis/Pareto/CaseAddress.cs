@@ -1,9 +1,8 @@
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Analysis.Refinement;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>The base case or one stress case of a cell.</summary>
 /// <param name="Cell">The number of the cell.</param>

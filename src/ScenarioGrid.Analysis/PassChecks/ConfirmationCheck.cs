@@ -1,17 +1,20 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Analysis.Refinement;
+namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The test of a chosen configuration on paths that had no part in the choice.</summary>
 /// <remarks>
 /// Among many alternatives that breach a limit, one is likely to pass by chance. The limits whose pass could be such a
 /// chance must pass again. An undecided test is repeated with more paths, so that sound candidates are rarely lost.
 /// </remarks>
-internal sealed class ConfirmationStep : IDecisionStep
+internal sealed class ConfirmationCheck : IPassCheck
 {
     private const uint SeedOffset = 0xC0F1_0000;
 
@@ -19,29 +22,28 @@ internal sealed class ConfirmationStep : IDecisionStep
     private const int Growth = 3;
 
     /// <inheritdoc/>
-    public string Name => "confirmation";
+    public PassCheck Check => PassCheck.Confirmation;
 
     /// <inheritdoc/>
-    public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
+    public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases)
     {
-        var campaign = state.Campaign;
-        var checks = state.Evidence.Confirmations;
-        var chosen = state.Frontier.FindReported(campaign.Current);
-        var alternatives = state.Grid.Count - (campaign.Current is null ? 0 : 1);
-        if (alternatives < 2 || chosen?.Index == campaign.Current || chosen?.Index == campaign.Proposal
-            || checks.FindNext([chosen], state.Frontier.Cells) is not { } cell)
-        {
-            return null;
-        }
+        var campaign = inspector.Campaign;
+        var cell = inspector.Cell.Index;
+        var alternatives = inspector.CellCount - (campaign.Current is null ? 0 : 1);
+        var isChosen = alternatives >= 2 && cell != campaign.Current && cell != campaign.Proposal;
 
-        var cases = PassedCase.FindAll(state, state.GetResult(cell.Index));
-        var tests = cases.Select(c => new Test(c, FindDoubtful(campaign, c, cases, alternatives), c.Request.Paths));
-        var holds = Confirm(campaign, cell, [.. tests.Where(test => test.Limits.Length > 0)], runner);
-        return state.Evidence with { Confirmations = [.. checks, new CellCheck(cell.Index, holds)] };
+        // The result of a tactic already comes from paths that neither the sweep nor its search used.
+        var stated = cases.FindAll(required => isChosen && required.Tactic is null);
+        var tests = stated.ConvertAll(
+            required => new Test(required, FindDoubtful(campaign, required, stated, alternatives)));
+        tests.RemoveAll(test => test.Limits.Length == 0);
+        var clear = cases.Except(tests.Select(test => test.Case));
+        return clear.Select(required => required.Hold(Check)).Concat(Confirm(inspector, tests));
     }
 
     /// <summary>Returns the limits that are not shown to pass a case after a Bonferroni correction.</summary>
-    private static int[] FindDoubtful(Campaign campaign, PassedCase passed, List<PassedCase> cases, long alternatives)
+    private static int[] FindDoubtful(
+        Campaign campaign, RequiredCase passed, List<RequiredCase> cases, long alternatives)
     {
         var corrected = StressCaseVerdict.Evaluate(
             campaign, Array.ConvertAll(passed.Criteria, estimate => estimate.WidenForSelection(alternatives)));
@@ -53,19 +55,29 @@ internal sealed class ConfirmationStep : IDecisionStep
         return [.. limits.Where(limit => corrected[limit].Verdict != Verdict.Pass || IsTightestPercentile(limit))];
     }
 
-    private static bool Confirm(Campaign campaign, EvaluatedCell cell, List<Test> tests, ICaseRunner runner)
+    private IEnumerable<CaseCheck> Confirm(CellInspector inspector, List<Test> tests)
     {
-        var lost = new List<PassedCase>();
-        while (tests.Count > 0 && !PassedCase.AreRequired(campaign, cell, lost))
+        while (tests.Count > 0)
         {
-            var requests = tests.ConvertAll(t => t.Case.Request with { Paths = t.Paths, SeedOffset = SeedOffset });
-            var outcomes = tests.Zip(runner.Run(requests), (test, result) => (test, Judge(campaign, test, result)))
-                .ToLookup(pair => pair.Item2, pair => pair.test);
-            lost.AddRange(outcomes[Verdict.Fail].Select(test => test.Case));
-            tests = [.. outcomes[Verdict.Undecided].Select(test => test with { Paths = Growth * test.Paths })];
-        }
+            var repeats = new List<Test>();
+            foreach (var (test, result) in tests.Zip(inspector.Run(tests.Select(test => test.Request))))
+            {
+                switch (Judge(inspector.Campaign, test, result))
+                {
+                    case Verdict.Pass:
+                        yield return test.Case.Hold(Check);
+                        break;
+                    case Verdict.Fail:
+                        yield return new CaseCheck(test.Case.Id, Check, CaseOutcome.Undecided);
+                        break;
+                    default:
+                        repeats.Add(test with { Paths = Growth * test.Paths });
+                        break;
+                }
+            }
 
-        return !PassedCase.AreRequired(campaign, cell, lost);
+            tests = repeats;
+        }
     }
 
     /// <summary>Returns the outcome of a test. It is undecided only if the test is worth repeating.</summary>
@@ -90,5 +102,11 @@ internal sealed class ConfirmationStep : IDecisionStep
         return isPromising && fits ? Verdict.Undecided : Verdict.Fail;
     }
 
-    private sealed record Test(PassedCase Case, int[] Limits, int Paths);
+    private sealed record Test(RequiredCase Case, int[] Limits)
+    {
+        public int Paths { get; init; } = Case.Request.Paths;
+
+        public CaseRequest Request =>
+            Case.Request with { Paths = Paths, SeedOffset = SeedOffset, MeasuresOnlyCriteria = true };
+    }
 }

@@ -1,0 +1,26 @@
+namespace ScenarioGrid.Analysis.Checks;
+
+/// <summary>The checks that every pass needs in every required case, in the order in which they are made.</summary>
+public enum PassCheck
+{
+    /// <summary>The scenario lets every attack take effect.</summary>
+    Attacks,
+
+    /// <summary>No limit holds merely because a fund has nothing left to pay.</summary>
+    Buffers,
+
+    /// <summary>No limit holds merely because the scenario ends before its losses.</summary>
+    Horizon,
+
+    /// <summary>No limit holds merely because a loss shrinks again.</summary>
+    Peak,
+
+    /// <summary>The limits hold when the assumed inputs vary.</summary>
+    Assumptions,
+
+    /// <summary>A configuration that was chosen among many also passes on fresh paths.</summary>
+    Confirmation,
+
+    /// <summary>The verdict is the same at a shorter time step.</summary>
+    TimeStep,
+}

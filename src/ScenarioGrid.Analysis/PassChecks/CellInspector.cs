@@ -1,0 +1,65 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Tactics;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.PassChecks;
+
+/// <summary>The simulations that the checks of one cell share. No request is simulated twice.</summary>
+internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
+{
+    /// <summary>The paths that show whether a case needs a closer look (assumed).</summary>
+    public const int ScreeningPaths = 16;
+
+    private readonly Dictionary<string, CellResult> _known = [];
+
+    public Campaign Campaign => state.Campaign;
+
+    public EvaluatedCell Cell => cell;
+
+    /// <summary>The number of cells, including those that were added after the sweep.</summary>
+    public long CellCount => state.Grid.Count;
+
+    /// <summary>Returns the result of a check whose simulation ended in an error.</summary>
+    public static CaseCheck ReportError(RequiredCase required, PassCheck check) =>
+        required.Withhold(check, CaseOutcome.NotTested, Finding.ForMissing(check));
+
+    /// <summary>Returns the request for the first paths of a case, with the limited losses at their peaks.</summary>
+    public CaseRequest CreateRequest(RequiredCase required, int paths) => required.Request with
+    {
+        Paths = Math.Min(paths, required.Request.Paths),
+        SkipsSplitting = paths < required.Request.Paths,
+        MeasuresOnlyCriteria = !Campaign.Instances.Any(instance => instance.Kind.IsAttack),
+        MeasuresPeaks = true,
+        KeepsPathValues = true,
+    };
+
+    /// <summary>Returns the paths of a first look for a loss that may occur only in the tail.</summary>
+    /// <remarks>Tactics that were carried over from other searches are numerous, so they are only screened.</remarks>
+    public int GetTailPaths(RequiredCase required) =>
+        required.Tactic is null || state.Evidence.IsBestTactic(required.Tactic)
+            ? Campaign.InitialPaths
+            : ScreeningPaths;
+
+    /// <summary>Simulates the requests that are new, in one batch.</summary>
+    public CellResult[] Run(params IEnumerable<CaseRequest> requests)
+    {
+        var keyed = requests.Select(request => (Key: request.ToJson(), Request: request)).ToList();
+        var missing = keyed.Where(entry => !_known.ContainsKey(entry.Key)).DistinctBy(entry => entry.Key).ToList();
+        var results = missing.Count == 0 ? [] : runner.Run(missing.ConvertAll(entry => entry.Request));
+        foreach (var (entry, result) in missing.Zip(results))
+        {
+            _known[entry.Key] = result;
+        }
+
+        return [.. keyed.Select(entry => _known[entry.Key])];
+    }
+
+    /// <summary>Returns true if the tactic of a case loses more in a result than its attacker accepts.</summary>
+    public bool IsRefusedByAttacker(RequiredCase required, CellResult result) => required.Tactic is { } tactic
+        && ExcludingRunner.GetProfit(Campaign, result, tactic.Attack).High < -tactic.MaxLoss;
+}

@@ -1,0 +1,111 @@
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.PassChecks;
+
+/// <summary>The comparison of the first paths of a case at the horizon and at the end of a continuation.</summary>
+/// <remarks>
+/// Fees and random thefts grow with any horizon. If a figure moves, a control without stress is therefore continued
+/// too, and its growth is subtracted. Credit losses get no such allowance.
+/// </remarks>
+internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, Continuation Continuation, int Paths)
+{
+    /// <summary>The case at the horizon, and at the end of the continuation.</summary>
+    public CaseRequest[] Requests => [Stated, Stated with { Continuation = Continuation }];
+
+    private Campaign Campaign => Inspector.Campaign;
+
+    private CaseRequest Stated => Inspector.CreateRequest(Case, Paths);
+
+    private IEnumerable<int> Limits => Enumerable.Range(0, Campaign.Limits.Count);
+
+    /// <summary>Returns the control at both times, or nothing if no limit needs it.</summary>
+    public CaseRequest[] GetControlRequests()
+    {
+        if (Run(Requests) is not { } stressed || !Limits.Any(limit => NeedsControl(limit, stressed)))
+        {
+            return [];
+        }
+
+        var creditLosses = Limits.SelectMany(GetTerms).Where(IsCreditLoss);
+        var control = Continuation with { IsControl = true, OmittedTerms = [.. creditLosses] };
+        var atHorizon = control with { Horizon = Campaign.Grid.Horizon };
+        return [Stated with { Continuation = atHorizon }, Stated with { Continuation = control }];
+    }
+
+    /// <summary>Returns the change of each limit, or null if the case could not be simulated.</summary>
+    public List<LaterChange>? Measure()
+    {
+        if (Run(Requests) is not { } stressed)
+        {
+            return null;
+        }
+
+        var control = Run(GetControlRequests());
+        return [.. Limits.Select(limit => control is not null && NeedsControl(limit, stressed)
+            ? CompareWithControl(limit, stressed, control)
+            : Compare(limit, stressed))];
+    }
+
+    /// <summary>Returns true if the completed tactic loses more than its attacker accepts.</summary>
+    public bool IsRefusedByAttacker() => Inspector.IsRefusedByAttacker(Case, Inspector.Run(Requests)[^1]);
+
+    private ResultPair? Run(CaseRequest[] requests) =>
+        Inspector.Run(requests) is [{ Error: null } before, { Error: null } after] ? new(before, after) : null;
+
+    /// <remarks>In a sum, an income can offset a later loss, so that the figure does not move.</remarks>
+    private bool NeedsControl(int limit, ResultPair stressed) =>
+        !GetTerms(limit).All(IsCreditLoss) && (IsSum(limit) || Compare(limit, stressed).Moves);
+
+    private LaterChange Compare(int limit, ResultPair pair) =>
+        Compare(limit, GetEstimate(limit, pair.Before), GetEstimate(limit, pair.After));
+
+    private LaterChange Compare(int limit, Estimate before, Estimate after)
+    {
+        var spec = Campaign.Limits[limit];
+        return new LaterChange(Case.Limits[limit].Margin, spec.Evaluate(before), spec.Evaluate(after), after.Value);
+    }
+
+    private LaterChange CompareWithControl(int limit, ResultPair stressed, ResultPair control)
+    {
+        var after = SubtractControl(limit, stressed.After, control);
+        var accrues = Compare(limit, after, GetEstimate(limit, stressed.After)).Moves;
+        return Compare(limit, GetEstimate(limit, stressed.Before), after) with { Accrues = accrues };
+    }
+
+    /// <summary>Subtracts path by path, so that random thefts on some paths cannot hide an attack on others.</summary>
+    private Estimate SubtractControl(int limit, CellResult after, ResultPair control)
+    {
+        var spec = Case.GetLimit(Campaign, limit);
+        double GetAccrual(double atHorizon, double atEnd)
+        {
+            var growth = atEnd - atHorizon;
+            return double.IsFinite(growth) && (IsSum(limit) || spec.AdverseSign * growth > 0) ? growth : 0;
+        }
+
+        // Importance splitting replaces paths, so that they cannot be paired.
+        if (Campaign.RareEvent is not null && !Stated.SkipsSplitting)
+        {
+            var accrual = GetAccrual(GetEstimate(limit, control.Before).Value, GetEstimate(limit, control.After).Value);
+            return Estimate.Exact(GetEstimate(limit, after).Value - accrual, after.Paths);
+        }
+
+        var accruals = control.Before.PathValues[limit].Zip(control.After.PathValues[limit], GetAccrual);
+        double[] values = [.. after.PathValues[limit].Zip(accruals, (value, accrual) => value - accrual)];
+        return StatisticCatalog.Find(spec.Statistic)!.Evaluate(new Sample(values));
+    }
+
+    private Estimate GetEstimate(int limit, CellResult result) =>
+        result.GetBaseCriteria(Campaign)[Campaign.Objectives.Count + limit];
+
+    private IReadOnlyList<int> GetTerms(int limit) => Campaign.GetTerms(Campaign.Limits[limit]);
+
+    private bool IsSum(int limit) => GetTerms(limit).Count > 1;
+
+    private bool IsCreditLoss(int measure) => Campaign.Measures[measure].Port.IsCreditLoss;
+
+    private sealed record ResultPair(CellResult Before, CellResult After);
+}

@@ -1,0 +1,67 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.PassChecks;
+
+/// <summary>The check that a limit on a final loss also holds at the peak of that loss.</summary>
+/// <remarks>
+/// Open accounts are valued at the end of a run. After a recovery, a lender whose keepers failed to act can therefore
+/// show less bad debt than one whose keepers acted.
+/// </remarks>
+internal sealed class PeakCheck : IPassCheck
+{
+    /// <summary>The share of the headroom that must remain on some paths, or else all paths decide (assumed).</summary>
+    private const double SafeShare = 0.5;
+
+    /// <inheritdoc/>
+    public PassCheck Check => PassCheck.Peak;
+
+    /// <inheritdoc/>
+    public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases)
+    {
+        var campaign = inspector.Campaign;
+        bool HasPeak(int limit) => WorstValues.FindTermsWithPeaks(campaign, campaign.Limits[limit]).Any();
+        int[] limits = [.. Enumerable.Range(0, campaign.Limits.Count).Where(HasPeak)];
+        if (limits.Length == 0)
+        {
+            return cases.Select(required => required.Hold(Check));
+        }
+
+        var screened = inspector.Run(cases.Select(c => inspector.CreateRequest(c, inspector.GetTailPaths(c))));
+        return cases.Zip(screened, (required, result) => Examine(inspector, required, limits, result));
+    }
+
+    private CaseCheck Examine(CellInspector inspector, RequiredCase required, int[] limits, CellResult screened)
+    {
+        var campaign = inspector.Campaign;
+        bool IsSafe(int limit) =>
+            screened.EvaluateBaseLimits(campaign)[limit].Margin >= SafeShare * required.Limits[limit].Margin;
+        if (screened.Error is null && limits.All(IsSafe))
+        {
+            return required.Hold(Check);
+        }
+
+        var result = inspector.Run(inspector.CreateRequest(required, required.Request.Paths))[0];
+        if (result.Error is not null)
+        {
+            return CellInspector.ReportError(required, Check);
+        }
+
+        var atPeak = result.EvaluateBaseLimits(campaign);
+        var tightest = limits.MinBy(limit => atPeak[limit].Margin);
+        if (atPeak[tightest].Margin >= 0 || inspector.IsRefusedByAttacker(required, result))
+        {
+            return required.Hold(Check);
+        }
+
+        var row = campaign.Objectives.Count + tightest;
+        var reason = new Finding(FindingCode.PeakExceedsLimit, FindingSeverity.Error)
+            .With("limit", campaign.Limits[tightest].Limit)
+            .With("value", required.Criteria[row].Value)
+            .With("peak", result.GetBaseCriteria(campaign)[row].Value);
+        return required.Withhold(Check, CaseOutcome.Conditional, reason with { Subject = atPeak[tightest].Text });
+    }
+}

@@ -1,0 +1,133 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Cases;
+
+/// <summary>The times until which one case can cause losses, from what its kinds declare. All are in seconds.</summary>
+internal sealed class LossTiming
+{
+    private readonly Campaign _campaign;
+    private readonly ScenarioPlan _plan;
+    private readonly double[] _settings;
+    private readonly InstanceDelays[] _instances;
+
+    /// <param name="single">A campaign whose only cell is the case.</param>
+    public LossTiming(Campaign single)
+    {
+        _campaign = single;
+        _plan = new ScenarioPlan(single with { RareEvent = null, Measures = [] }, Vec.MaxWidth);
+        _settings = _plan.Cells.Settings(0);
+        var instances = ScenarioFactory.CreateInstances(_plan);
+        ScenarioFactory.StartBlock(_plan, _settings, instances, blockIndex: 0, last: null);
+        _instances = [.. _plan.WiringVariants.ResolveSlots(_settings).Zip(instances, ReadDelays)];
+    }
+
+    /// <summary>Returns the time that the system needs to respond to a change.</summary>
+    public double GetResponseDelay()
+    {
+        var system = _instances.Where(instance => !instance.Spec.Kind.IsAttack);
+        return 2 * _campaign.Grid.BaseTick + Combine(system, instance => instance.Response);
+    }
+
+    /// <summary>Returns the time by which all shocks, attacks and thefts have ended, or negative infinity.</summary>
+    public double GetEndOfStress()
+    {
+        var end = double.NegativeInfinity;
+        foreach (var shock in _plan.GetShocks(_settings).Where(shock => shock.Timing.Severity > 0))
+        {
+            end = Math.Max(end, GetEnd(shock));
+        }
+
+        var schedule = _plan.GetSchedule(_settings);
+        foreach (var attack in _instances.Where(instance => instance.Spec.Kind.IsAttack))
+        {
+            if (schedule.Of(attack.Spec.Name) is { Severity: > 0 } timing)
+            {
+                var theft = Combine(_instances.Where(attack.Uses), victim => victim.AfterAttack);
+                end = Math.Max(end, timing.Onset + attack.Response + attack.AfterAttack + theft);
+            }
+        }
+
+        return end;
+    }
+
+    /// <summary>Adds up delays. Instances of one kind respond side by side, and others wait for each other.</summary>
+    private static double Combine(IEnumerable<InstanceDelays> instances, Func<InstanceDelays, double> getDelay) =>
+        instances.GroupBy(instance => instance.Spec.Kind.Name).Sum(kind => kind.Max(getDelay));
+
+    /// <summary>Returns the end of a shock and of any theft that it enables, on the path where it is latest.</summary>
+    private double GetEnd(ShockSchedule.Entry shock)
+    {
+        var horizon = _campaign.Grid.Horizon;
+        var onset = shock.Jitters.Any(delay => delay.IsWait)
+            ? horizon
+            : shock.Timing.Onset + shock.Jitters.Sum(delay => delay.Seconds);
+        var target = _instances.First(instance => instance.Spec.Name == shock.Target);
+        if (target.Spec.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true })
+        {
+            return onset;
+        }
+
+        // A shock without declared breakpoints is assumed to last for as long as the scenario.
+        var breakpoints = shock.Shock.GetBreakpoints(shock.Timing.Severity) ?? [horizon];
+        var lastChange = onset + shock.Timing.Scale * breakpoints.Where(double.IsFinite).Append(0).Max();
+        if (target.Spec.Kind.Family == Family.Markets)
+        {
+            return lastChange;
+        }
+
+        var victims = _instances.Where(instance => instance == target || instance.Uses(target));
+        return lastChange + Combine(victims, victim => victim.AfterAttack);
+    }
+
+    private InstanceDelays ReadDelays(InstanceSpec spec, Instance instance)
+    {
+        var responseTime = instance.Component.GetResponseTime(_campaign.BlockSeconds);
+        var response = double.IsFinite(responseTime) ? responseTime : 0;
+        var afterAttack = 0.0;
+        foreach (var (parameter, value) in spec.Kind.Parameters.Zip(RaiseToAssumptions(spec, instance)))
+        {
+            if (parameter.LossDelay is not { } delay || !double.IsFinite(value))
+            {
+                continue;
+            }
+
+            if (delay.FollowsAttack)
+            {
+                afterAttack += value * delay.Multiple;
+            }
+            else
+            {
+                response += value * delay.Multiple;
+            }
+        }
+
+        return new InstanceDelays(spec, response, afterAttack);
+    }
+
+    /// <summary>Raises values to the highest listed assumptions, whose check uses the same horizon.</summary>
+    private double[] RaiseToAssumptions(InstanceSpec spec, Instance instance)
+    {
+        double[] values = [.. instance.ParameterValues];
+        foreach (var axis in _campaign.Assumptions)
+        {
+            foreach (var member in axis.Members)
+            {
+                if (_plan.FindParameter(member, spec, _settings) is >= 0 and var index)
+                {
+                    values[index] = Math.Max(values[index], member.Factor * axis.Bounds.High);
+                }
+            }
+        }
+
+        return values;
+    }
+
+    /// <summary>The delay of an instance after any change, and the further delay after an attack on it.</summary>
+    private sealed record InstanceDelays(InstanceSpec Spec, double Response, double AfterAttack)
+    {
+        public bool Uses(InstanceDelays other) => Spec.Slots.Values.Any(names => names.Contains(other.Spec.Name));
+    }
+}

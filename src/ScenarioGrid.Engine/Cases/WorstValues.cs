@@ -1,0 +1,51 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Cases;
+
+/// <summary>The replacement of final values by the worst values of any tick.</summary>
+public static class WorstValues
+{
+    /// <summary>Returns the indices of the measures within a limit that are worse at their declared peaks.</summary>
+    public static IEnumerable<int> FindTermsWithPeaks(Campaign campaign, LimitSpec limit)
+    {
+        var measure = campaign.Measures[limit.Measure];
+        foreach (var (position, term) in measure.GetMeasuredTerms(limit.Measure).Index())
+        {
+            var factor = measure.IsSum ? measure.Factors[position] : 1;
+            var adverse = limit.AdverseSign * factor > 0 ? Aggregation.Max : Aggregation.Min;
+            if (campaign.Measures[term].Port.Peak?.Aggregation == adverse)
+            {
+                yield return term;
+            }
+        }
+    }
+
+    /// <summary>Returns the campaign with the replacements that a request asks for.</summary>
+    internal static Campaign Apply(Campaign campaign, CaseRequest request)
+    {
+        if (request is { MeasuresPeaks: false, ObservedBalance: null })
+        {
+            return campaign;
+        }
+
+        MeasureSpec[] measures = [.. campaign.Measures];
+        LimitSpec[] limits = [.. campaign.Limits];
+        if (request.MeasuresPeaks)
+        {
+            foreach (var term in limits.SelectMany(limit => FindTermsWithPeaks(campaign, limit)))
+            {
+                measures[term] = measures[term] with { Extreme = measures[term].Port.Peak };
+            }
+        }
+
+        if (request.ObservedBalance is { } balance)
+        {
+            var lowest = new PortPeak(measures[balance].Port.Name, Aggregation.Min);
+            measures[balance] = measures[balance] with { Extreme = lowest };
+            limits[0] = limits[0] with { Measure = balance, Statistic = "p50" };
+        }
+
+        return campaign with { Measures = measures, Limits = limits };
+    }
+}

@@ -1,0 +1,99 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Analysis.Gating;
+
+public sealed class GateTests
+{
+    private static readonly LimitVerdict[] Met = [new("limit", Verdict.Pass, 0, 1)];
+    private static readonly CaseId Thin = new("thin");
+    private static readonly CaseId ThinUnderAttack = new("thin", Tactic: 0);
+    private static readonly CaseId Deep = new("deep");
+
+    private static readonly EvaluatedCell Sound = AssumedChecks.Complete(new EvaluatedCell(0, [], [], Met)
+    {
+        StressCases = [new("thin", [], Met, IsAccepted: true), new("deep", [], Met, IsAccepted: true)],
+        AttackCases = [new(0, "push", "thin", [], [Estimate.Exact(0, 8)], Estimate.Exact(0, 8), Verdict.Pass)],
+    });
+
+    [Fact]
+    public void A_cell_passes_only_with_every_check_in_every_case()
+    {
+        Assert.Equal(4 * Enum.GetValues<PassCheck>().Length, Sound.Checks.Count);
+        Assert.Equal(RunStatus.Pass, GetStatus(Sound));
+        Assert.All(Sound.Checks, row =>
+            Assert.Equal(RunStatus.NotTested, GetStatus(Sound with { Checks = [.. Sound.Checks.Except([row])] })));
+    }
+
+    [Theory]
+    [InlineData(CaseOutcome.NotChecked, RunStatus.NotTested)]
+    [InlineData(CaseOutcome.Covered, RunStatus.NotTested)]
+    [InlineData(CaseOutcome.NotTested, RunStatus.NotTested)]
+    [InlineData(CaseOutcome.Conditional, RunStatus.Conditional)]
+    [InlineData(CaseOutcome.Undecided, RunStatus.Undecided)]
+    public void Any_open_row_decides_the_status(CaseOutcome outcome, RunStatus expected) =>
+        Assert.All(Sound.Checks, row => Assert.Equal(expected, GetStatus(Replace(row with { Outcome = outcome }))));
+
+    [Fact]
+    public void A_case_is_covered_only_by_one_that_was_checked()
+    {
+        static CaseCheck Cover(CaseId id, CaseId by) => new(id, PassCheck.Peak, CaseOutcome.Covered) { CoveredBy = by };
+
+        Assert.Equal(RunStatus.Pass, GetStatus(Replace(Cover(Deep, Thin))));
+        Assert.Equal(RunStatus.NotTested, GetStatus(Replace(Cover(Deep, Thin), Cover(Thin, Deep))));
+        Assert.Equal(RunStatus.NotTested, GetStatus(Replace(Cover(Deep, new CaseId("unknown")))));
+    }
+
+    [Fact]
+    public void All_checks_share_the_allowed_failures_and_a_stress_case_counts_once()
+    {
+        static CaseCheck Lose(CaseId id, PassCheck check = PassCheck.Horizon) => new(id, check, CaseOutcome.NotTested);
+        static RunStatus AllowOne(params CaseCheck[] rows) => GetStatus(Replace(rows) with { MaxFailures = 1 });
+
+        Assert.Equal(RunStatus.Pass, AllowOne(Lose(Thin), Lose(ThinUnderAttack), Lose(Thin, PassCheck.Buffers)));
+        Assert.Equal(RunStatus.NotTested, AllowOne(Lose(Thin), Lose(Deep, PassCheck.Buffers)));
+        Assert.Equal(RunStatus.NotTested, AllowOne(Lose(CaseId.Base)));
+    }
+
+    [Fact]
+    public void A_pass_needs_the_comparison_of_a_proposal_and_the_checks_of_the_recommendation()
+    {
+        var run = new RunFacts(Sound, HasLimits: true, HasErrors: false) { JudgesProposal = true };
+        var withoutChecks = Sound with { Index = 1, Checks = [] };
+
+        Assert.Equal(RunStatus.Pass, Gate.GetStatus(run));
+        Assert.Equal(RunStatus.NotTested, Gate.GetStatus(run with { Judged = Sound with { Change = null } }));
+        Assert.Equal(RunStatus.NotTested, Gate.GetStatus(run with { Recommended = withoutChecks }));
+    }
+
+    [Theory]
+    [InlineData(5)]
+    [InlineData(53)]
+    [InlineData(99)]
+    public void The_bisection_finds_the_tightest_candidate_that_holds(int tightest)
+    {
+        var cells = Enumerable.Range(0, 100).Select(i => new EvaluatedCell(i, [], [], [Met[0] with { Margin = i }]));
+        CellCheck Check(EvaluatedCell cell) => new(cell.Index, PassCheck.Horizon, [])
+        {
+            Rejection = cell.Index < tightest ? new(CaseId.Base, PassCheck.Horizon, CaseOutcome.NotTested) : null,
+        };
+
+        var checks = cells.Take(CandidateSearch.MaxRejections).Select(Check).ToList();
+        while (new CandidateSearch(checks).FindNextProbe(cells) is { } next)
+        {
+            checks.Add(Check(next));
+        }
+
+        Assert.Equal(tightest, checks.Where(check => check.Rejection is null).Min(check => check.Cell));
+        Assert.InRange(checks.Count - CandidateSearch.MaxRejections, 1, 7);
+    }
+
+    private static EvaluatedCell Replace(params CaseCheck[] rows) =>
+        Sound with { Checks = [.. rows.Concat(Sound.Checks).DistinctBy(row => (row.Case, row.Check))] };
+
+    private static RunStatus GetStatus(EvaluatedCell cell) =>
+        Gate.GetStatus(new RunFacts(cell, HasLimits: true, HasErrors: false));
+}
