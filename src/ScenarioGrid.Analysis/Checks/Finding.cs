@@ -1,6 +1,6 @@
 using System.Collections.ObjectModel;
+using System.Text.Json;
 using System.Text.Json.Serialization;
-using ScenarioGrid.Kernel.Text;
 
 namespace ScenarioGrid.Analysis.Checks;
 
@@ -87,8 +87,10 @@ public sealed record Finding(FindingCode Code, FindingSeverity Severity)
         ReadOnlyDictionary<string, double>.Empty;
 
     /// <summary>Creates the finding that a check has no result.</summary>
-    internal static Finding ForMissing(PassCheck check) =>
-        new(FindingCode.NotChecked, FindingSeverity.Error) { Subject = KebabCase.From(check.ToString()) };
+    internal static Finding ForMissing(PassCheck check) => new(FindingCode.NotChecked, FindingSeverity.Error)
+    {
+        Subject = JsonNamingPolicy.KebabCaseLower.ConvertName(check.ToString()),
+    };
 
     /// <summary>Returns a copy with one more figure. A value that is missing or not finite is left out.</summary>
     public Finding With(string name, double? value)

@@ -127,7 +127,7 @@ internal sealed class ProposalText
             context.NameParameter(change.Axis!.Value) + (change.Member is null ? "" : $" in {change.Member}");
         var subject = $"The change of {Prose.List(changes.Select(Name))}";
         var first = context.Data.Axes[changes[0].Axis!.Value];
-        var term = first.Members[0].Setting?.RiskTerm;
+        var term = first.Members.First().Setting?.RiskTerm;
         var source = term is { IsBound: true } && !context.Campaign.IsFilledCap(first)
             ? "Let the run fill the cap"
             : "Set largestBorrowerDraw, add an attack";

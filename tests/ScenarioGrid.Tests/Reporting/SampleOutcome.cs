@@ -177,7 +177,8 @@ internal static class SampleOutcome
                     IndexOfPort("badDebt"), "p99", Comparison.Less, limit,
                     $"{owner}.badDebt.p99 < {QuantityFormat.Text(limit, Usd.Info)}"),
                 new LimitSpec(
-                    IndexOfPort("capitalEfficiency"), "mean", Comparison.Greater, 0.6, $"{owner}.capitalEfficiency.mean > 60 %"),
+                    IndexOfPort("capitalEfficiency"), "mean", Comparison.Greater, 0.6,
+                    $"{owner}.capitalEfficiency.mean > 60 %"),
             ],
             Measures = measures,
             Statistics = Statistics,

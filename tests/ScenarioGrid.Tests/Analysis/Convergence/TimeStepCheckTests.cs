@@ -2,11 +2,13 @@ using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Analysis.Refinement;
 
 namespace ScenarioGrid.Tests.Analysis.Convergence;
 
@@ -92,12 +94,12 @@ public class TimeStepCheckTests
     }
 
     [Fact]
-    public async Task A_case_that_could_not_be_checked_prevents_a_pass()
+    public void A_case_that_could_not_be_checked_prevents_a_pass()
     {
-        var campaign = Read("limits: [eth.price.mean > 1 USD]", "horizon: 1m, tick: 12s");
-        var passed = (await CampaignRunner.RunAsync(campaign)).Assessment;
+        var rig = new StepRig(Read("limits: [eth.price.mean > 1 USD]", "horizon: 1h, tick: 10m")) { Error = "NaN" };
+        var passed = AssumedChecks.Assess(rig.Swept);
 
-        var assessment = passed.Given(campaign, new TimeStepCheck(1, 1, 64, [new CheckedCase(0, null, [], [], "NaN")]));
+        var assessment = AssumedChecks.Assess(rig.Swept.With(DecisionProcess.CheckTimeStep(rig.Swept, rig)));
 
         Assert.Equal((RunStatus.Pass, RunStatus.Undecided), (passed.Status, assessment.Status));
         Assert.Equal(FindingCode.TimeStepNotChecked, assessment.Findings[0].Code);

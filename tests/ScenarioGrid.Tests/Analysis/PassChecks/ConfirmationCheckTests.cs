@@ -1,5 +1,7 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
