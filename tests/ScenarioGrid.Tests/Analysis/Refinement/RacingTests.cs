@@ -80,12 +80,12 @@ public sealed class RacingTests
     }
 
     [Theory]
-    [InlineData("max", ">", 0.9999)]
-    [InlineData("min", "<", 0.0001)]
-    public void An_extreme_that_further_paths_can_reach_stops_no_cell(string statistic, string sign, double limit)
+    [InlineData("max", Comparison.Greater, 0.9999)]
+    [InlineData("min", Comparison.Less, 0.0001)]
+    public void An_extreme_that_further_paths_can_reach_stops_no_cell(string statistic, Comparison sign, double limit)
     {
         var campaign = Create("uncertainties: {}", "64k", statistic: statistic, levels: "1 USD, 1.00001 USD");
-        campaign = campaign with { Limits = [campaign.Limits[0] with { Sign = sign, Limit = limit }] };
+        campaign = campaign with { Limits = [campaign.Limits[0] with { Comparison = sign, Limit = limit }] };
 
         Assert.All(Sweep(campaign).Frontier.Cells, cell => Assert.True(cell.Passes));
     }
