@@ -25,7 +25,6 @@ scenario:
       oracles: {ETH: eth-feed, STETH: steth-feed}
       routers: {ETH: eth-venue, STETH: steth-venue}
       policy: passive
-      initialInsuranceFund: 1M USD
   stress:
     - {at: 6h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 12h, recovery: 0s}
     - {at: 6h, shock: liquidity-flight, venue: steth-venue, fraction: 50 %, halfLife: 2h}

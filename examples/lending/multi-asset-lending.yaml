@@ -39,7 +39,6 @@ scenario:
       oracles: {ETH: eth-feed, STETH: steth-feed, BTC: btc-feed, ALT: link-feed}
       routers: {ETH: eth-depth, STETH: steth-depth, BTC: btc-depth, ALT: link-depth}
       policy: passive
-      initialInsuranceFund: 1M USD
   correlations:
     - {between: [eth, btc], correlation: 0.8}
     - {between: [eth, link], correlation: 0.7}

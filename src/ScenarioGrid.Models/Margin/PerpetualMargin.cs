@@ -279,7 +279,6 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
             var shorts = Positions.GetOpenInterest(isLong: false);
             var meanValue = (longs + shorts) / Positions.Positions.Sum(position => (double)position.Count);
             changes.SetDefault("positionSize", Math.Clamp(meanValue, 100, 1e9));
-            changes.SetDefault("initialInsuranceFund", Math.Min(0.01 * Math.Max(longs, shorts), 1e12));
             changes.SetDefault("responsiveShare", 0);
         }
     }

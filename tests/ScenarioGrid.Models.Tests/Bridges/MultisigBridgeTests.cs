@@ -123,6 +123,7 @@ public class MultisigBridgeTests
                 KeyCompromise = new(20),
             },
             Theft = new() { DetectionTime = new(86_400) },
+            Escrow = new() { Limits = new() { Limit = Limiter.Both } },
         };
         var run = new Run(p, seconds: 600, paths: 8, seed: 7).Ticks(144 * 40);
         Assert.Equal(28436491.548534602, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Testing.Convergence;
 
 namespace ScenarioGrid.Models.Tests.Convergence;
@@ -7,6 +8,8 @@ internal static class ConvergenceSetups
 {
     private const string LongestTick = nameof(ConvergenceSetup.LongestTick);
 
+    private static readonly (string, double) BothLimiters = ("limit", (int)Limiter.Both);
+
     private static readonly ILookup<string, ConvergenceSetup> Setups = new[]
     {
         // The request-by-request simulation is too slow for these horizons. Its own tests compare it with this one.
@@ -14,8 +17,8 @@ internal static class ConvergenceSetups
         Setup("service-pool", ("resolution", 2), (LongestTick, 60)),
 
         // Under the rules of Compound v2, an account needs many calls.
-        Setup("cdp-lending"),
-        Setup("cdp-lending", ("rules", 3)),
+        Setup("cdp-lending", ("initialInsuranceFund", 1e6)),
+        Setup("cdp-lending", ("initialInsuranceFund", 1e6), ("rules", 3)),
 
         // The scripted market is a pegged token, whose default price of 1 USD would contradict the venue's.
         Setup("stolen-funds-sale", ("market.price", 2000), ("market.parPrice", 2000), ("market.fairPrice", 2000)),
@@ -25,8 +28,24 @@ internal static class ConvergenceSetups
 
         // A governor only acts if the outflow can exceed its limit, and signers only matter if they can lack a quorum.
         // With both at once, ticks of 8 h understate the queue by a tenth and overstate thefts.
-        Setup("multisig-bridge"),
-        Setup("multisig-bridge", ("dailyLimit", 3e6), ("availability", 0.75), (LongestTick, 3600)),
+        Setup("multisig-bridge", BothLimiters),
+        Setup("multisig-bridge", BothLimiters, ("dailyLimit", 3e6), ("availability", 0.75), (LongestTick, 3600)),
+
+        // Safeguards are off by default.
+        Setup("optimistic-bridge", BothLimiters),
+        Setup("light-client-bridge", BothLimiters),
+        Setup("council-treasury", BothLimiters),
+        Setup("compound-lending", ("initialInsuranceFund", 1e6)),
+        Setup("maker-lending", ("initialInsuranceFund", 5e5), ("mintCapacity", 3e8)),
+        Setup("perpetual-margin", ("initialInsuranceFund", 5e6)),
+        Setup("portfolio-margin", ("initialInsuranceFund", 5e6)),
+        Setup("pool-perpetuals", ("openInterestCap", 3e7)),
+        Setup("insurance-fund", ("capital", 2e7)),
+        Setup("exchange-rate-oracle", ("maxRateGrowth", 0.0968)),
+        Setup("security-council", ("upgradeDelay", 259_200)),
+        Setup("optimistic-rollup", ("airgap", 302_400)),
+        Setup("validity-rollup", ("executionDelay", 75_600)),
+        Setup("token-governance", ("votingDelay", 157_680), ("timelock", 172_800), ("guardians", 8)),
 
         // With a delay of a few slots, several apps move within one tick.
         Setup("sharded-chain"),

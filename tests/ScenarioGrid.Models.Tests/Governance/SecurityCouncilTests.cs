@@ -12,6 +12,7 @@ public class SecurityCouncilTests
     {
         Keys = new() { Signers = new(12), Threshold = new(9), KeyCompromise = new(0), CommonCause = new(1) },
         MissProbability = new(0),
+        UpgradeDelay = new(259_200),
     };
 
     [Theory]

@@ -196,8 +196,11 @@ public class TokenGovernanceTests
 
     /// <summary>The voting delay and period are 32,850 blocks, or 4.5625 days. The timelock takes two days.</summary>
     [Fact]
-    public void A_decision_takes_as_long_as_at_Compound() => Assert.Equal(
-        (4.5625 + 2) * 24 * Hour, Run(new()).Dao.DecisionTime.Span.ToArray().Min());
+    public void A_decision_takes_as_long_as_at_Compound()
+    {
+        var (dao, _) = Run(new() { VotingDelay = new(157_680), Timelock = new(48 * Hour) });
+        Assert.Equal((4.5625 + 2) * 24 * Hour, dao.DecisionTime.Span.ToArray().Min());
+    }
 
     [Theory]
     [InlineData(633_636, 72)]

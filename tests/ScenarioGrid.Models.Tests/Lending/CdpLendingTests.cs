@@ -184,7 +184,7 @@ public class CdpLendingTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        var rig = new LendingRig(new CdpLending.Parameters(), count: 60);
+        var rig = new LendingRig(new CdpLending.Parameters().With(new { InitialInsuranceFund = 1e6 }), count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;

@@ -12,7 +12,7 @@ public class CompoundLendingTests
     private static readonly CompoundLending.Parameters InstantKeepers = new CompoundLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, KeeperLatency = 0, RateElasticity = 0, KeeperCapital = 1e12,
-        LiquidationsPerBlock = 10_000, MinInitialHealthFactor = 1.001,
+        LiquidationsPerBlock = 10_000, MinInitialHealthFactor = 1.001, InitialInsuranceFund = 1e6,
     });
 
     [Fact]

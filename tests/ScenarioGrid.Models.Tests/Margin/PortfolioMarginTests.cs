@@ -70,7 +70,8 @@ public class PortfolioMarginTests
     [Fact]
     public void A_fund_held_in_tokens_loses_value_in_a_price_fall()
     {
-        var (exchange, harness) = Run(new() { Accounts = new() { TokenCollateral = new(1) } });
+        var (exchange, harness) =
+            Run(new() { Accounts = new() { TokenCollateral = new(1), InitialInsuranceFund = new(5e6) } });
         harness.Set(exchange.Halted, 1);
         Step(exchange, harness, ticks: 1, 0.6 * InitialPrice);
         Assert.Equal(0.6 * 5e6, Value(exchange.OptionAccounts.InsuranceFund), 1e-3);

@@ -36,7 +36,7 @@ public class ExchangeRateOracleTests
     [Fact]
     public void A_yield_below_the_cap_is_passed_on()
     {
-        var (oracle, harness) = Start(new() { RateGrowth = new(0.04) });
+        var (oracle, harness) = Start(new() { MaxRateGrowth = new(0.0968), RateGrowth = new(0.04) });
 
         harness.Step(365);
 
@@ -46,7 +46,7 @@ public class ExchangeRateOracleTests
     [Fact]
     public void A_snapshot_that_is_too_low_undervalues_the_token_from_the_start()
     {
-        var (oracle, _) = Start(new() { SnapshotRate = new(1.15), SnapshotAge = new(0) });
+        var (oracle, _) = Start(new() { MaxRateGrowth = new(0.0968), SnapshotRate = new(1.15), SnapshotAge = new(0) });
 
         Assert.Equal(2300, oracle.OracleAnswer.Price.Span[0], 1e-9);
         Assert.Equal(Math.Log(1.15 / 1.2), oracle.OracleAnswer.Error.Span[0], 1e-12);

@@ -286,6 +286,7 @@ public class OptimisticRollupTests
     {
         var p = new OptimisticRollup.Parameters
         {
+            Airgap = new(302_400),
             Disputes = new()
             {
                 FraudRate = new(3000),

@@ -13,6 +13,7 @@ public class ValidityRollupTests
     private static readonly ValidityRollup.Parameters NoFlows = new()
     {
         Exits = new() { Tvl = new(Tvl), ExitRate = new(0), EntryRate = new(0) },
+        Forgeries = new() { ExecutionDelay = new(21 * Hour) },
     };
 
     /// <summary>

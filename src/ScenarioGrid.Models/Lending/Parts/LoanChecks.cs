@@ -96,11 +96,9 @@ internal static class LoanChecks
         }
     }
 
-    /// <summary>Removes the default funds that cover losses, and sets the utilisation if the book shows it.</summary>
+    /// <summary>Sets the utilisation if the book shows it.</summary>
     public static void SetPoolDefaults(ParameterChanges changes, double? utilisation)
     {
-        changes.SetDefault("initialInsuranceFund", 0);
-        changes.SetDefault("mintCapacity", 0);
         if (utilisation is { } known)
         {
             changes.ExtendRange("initialUtilisation", known);

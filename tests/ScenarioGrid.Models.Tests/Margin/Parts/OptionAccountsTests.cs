@@ -80,7 +80,7 @@ public class OptionAccountsTests
 
     private static Exchange Open(OptionAccountParameters p)
     {
-        var exchange = new Exchange(p);
+        var exchange = new Exchange(p with { InitialInsuranceFund = new(5e6) });
         var accounts = exchange.Accounts;
         var smile = exchange.Book.Smile;
         var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, InitialPrice);

@@ -51,10 +51,10 @@ public class AttackHorizonScenarioTests
             + "lender: {kind: cdp-lending, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %}",
             "speed: 0 USD/s", "{at: 1h, shock: host-takeover, host: host, for: 1d}"),
         new("stolen-funds-sale", "target: bridge, venue: pool, market: token",
-            $"{Pool}, {Host}, {Chain}, bridge: {{kind: multisig-bridge, chain: chain, host: host}}",
+            $"{Pool}, {Host}, {Chain}, bridge: {{kind: multisig-bridge, chain: chain, host: host, market: token}}",
             "severity: 0", "{at: 4h, shock: host-takeover, host: host, for: 1d}"),
         new("stolen-funds-sale", "target: bridge, venue: pool, market: token, lenders: [lender], pace: 0 USD/s",
-            $"{Pool}, {Host}, {Chain}, bridge: {{kind: optimistic-bridge, chain: chain, host: host}}, "
+            $"{Pool}, {Host}, {Chain}, bridge: {{kind: optimistic-bridge, chain: chain, host: host, market: token}}, "
             + "feed: {kind: push-feed, market: token}, lender: {kind: cdp-lending, oracle: feed, router: pool}",
             "severity: 0", "{at: 4h, shock: host-takeover, host: host, for: 1d}"),
         new("twap-manipulation",

@@ -185,7 +185,10 @@ public sealed class StolenTokenScenarioTests : IDisposable
     [Fact]
     public void Only_holders_lose_if_the_locked_asset_is_stolen()
     {
-        var mean = CampaignRun.Means(Load(Text.Replace("bridge: bridge, ", "", StringComparison.Ordinal)));
+        var text = Text.Replace("bridge: bridge, ", "", StringComparison.Ordinal)
+            .Replace("multisig-bridge, ", "multisig-bridge, market: wrapped, ", StringComparison.Ordinal);
+
+        var mean = CampaignRun.Means(Load(text));
 
         Assert.Equal((0, 0), (mean("thief.lenderLoss"), mean("thief.liquidityLoss")));
         AssertNear(100e6, mean("thief.holderLoss"), tolerance: 1e-3);

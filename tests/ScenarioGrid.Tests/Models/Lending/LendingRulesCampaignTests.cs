@@ -107,7 +107,7 @@ public sealed class LendingRulesCampaignTests : IDisposable
     public void A_default_that_the_rules_replace_is_not_an_input(string sections, bool isInput)
     {
         var inputs = new CampaignInputs(Load(Pair + Morpho, sections));
-        Assert.Equal(isInput, inputs.Find("lender", "initialInsuranceFund") is not null);
+        Assert.Equal(isInput, inputs.Find("lender", "safetyShare") is not null);
     }
 
     [Fact]

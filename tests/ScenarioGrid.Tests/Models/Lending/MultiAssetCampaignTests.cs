@@ -145,7 +145,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
             sweep:
               aave.oracles.STETH: [steth-feed, eth-feed]
               aave.oracles.STETH.deviation: [0.5 %]
-            """);
+            """, stakedMarket: "kind: peg-market, underlying: eth, spot: 2500 USD, par: 2500 USD");
         var results = CellRunner.Run(new ScenarioPlan(campaign), [0, 1]).OrderBy(result => result.Cell);
         var liquidated =
             results.Select(r => r.At(campaign.IndexOfMeasure("aave.liquidated"), 0, campaign.Statistics.Count).Value);
