@@ -19,6 +19,8 @@ namespace ScenarioGrid.Testing;
 /// <item>Every balance changes by its inflows minus its outflows.</item>
 /// <item>A step allocates no memory.</item>
 /// <item>Every parameter affects an output in some scenario.</item>
+/// <item>Every duration, bound, final loss and buffer declares its effect on risk.</item>
+/// <item>A loss that is declared cumulative never shrinks.</item>
 /// <item>Results do not depend on the length of the tick. See <see cref="ConvergenceCheck"/>.</item>
 /// </list>
 /// <para>

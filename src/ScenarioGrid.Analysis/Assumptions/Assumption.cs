@@ -160,7 +160,7 @@ internal sealed class Assumption
             && input.Value is < 0 and > -FailedPegDiscount
             && input.Kind.Shock?.StressInput == WellKnownNames.Ports.LogShift
             && campaign.Sweep.Axes.All(axis => !axis.Sets(input.Key));
-        var oracles = campaign.Instances.Where(spec => spec.Kind.Name == WellKnownNames.Kinds.FixedPriceOracle);
+        var oracles = campaign.Instances.Where(spec => spec.Kind.HasConstantPrice);
         return isMildFall
             && GetMarkets(oracles).Intersect(campaign.Shocks.First(s => s.Name == input.Owner).Targets).Any();
     }

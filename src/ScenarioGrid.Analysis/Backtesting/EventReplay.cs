@@ -54,7 +54,7 @@ public sealed class EventReplay
     public InstanceSpec Lender { get; }
 
     private IEnumerable<string> ReplayedMarkets =>
-        _markets.Where(market => market.Kind.Name == ReplayKind).Select(market => market.Name);
+        _markets.Where(market => market.Kind.Replay is not null).Select(market => market.Name);
 
     /// <summary>Checks that a campaign can replay events. Returns null after reporting at least one error.</summary>
     /// <param name="file">The name of the campaign's file in messages.</param>

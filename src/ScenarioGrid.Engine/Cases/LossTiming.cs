@@ -87,42 +87,40 @@ internal sealed class LossTiming
         var responseTime = instance.Component.GetResponseTime(_campaign.BlockSeconds);
         var response = double.IsFinite(responseTime) ? responseTime : 0;
         var afterAttack = 0.0;
-        foreach (var (parameter, value) in spec.Kind.Parameters.Zip(RaiseToAssumptions(spec, instance)))
+        foreach (var (parameter, delay) in spec.Kind.Parameters.Zip(GetLongestDelays(spec, instance)))
         {
-            if (parameter.LossDelay is not { } delay || !double.IsFinite(value))
+            if (parameter.LossDelay is { FollowsAttack: true })
             {
-                continue;
-            }
-
-            if (delay.FollowsAttack)
-            {
-                afterAttack += value * delay.Multiple;
+                afterAttack += delay;
             }
             else
             {
-                response += value * delay.Multiple;
+                response += delay;
             }
         }
 
         return new InstanceDelays(spec, response, afterAttack);
     }
 
-    /// <summary>Raises values to the highest listed assumptions, whose check uses the same horizon.</summary>
-    private double[] RaiseToAssumptions(InstanceSpec spec, Instance instance)
+    /// <summary>Returns each parameter's longest delay under the listed assumptions, which share the horizon.</summary>
+    private double[] GetLongestDelays(InstanceSpec spec, Instance instance)
     {
-        double[] values = [.. instance.ParameterValues];
+        var parameters = spec.Kind.Parameters;
+        double[] delays = [.. parameters.Zip(instance.ParameterValues, (p, value) => p.GetLossDelay(value))];
         foreach (var axis in _campaign.Assumptions)
         {
             foreach (var member in axis.Members)
             {
                 if (_plan.FindParameter(member, spec, _settings) is >= 0 and var index)
                 {
-                    values[index] = Math.Max(values[index], member.Factor * axis.Bounds.High);
+                    var atLow = parameters[index].GetLossDelay(member.Factor * axis.Bounds.Low);
+                    var atHigh = parameters[index].GetLossDelay(member.Factor * axis.Bounds.High);
+                    delays[index] = Math.Max(delays[index], Math.Max(atLow, atHigh));
                 }
             }
         }
 
-        return values;
+        return delays;
     }
 
     /// <summary>The delay of an instance after any change, and the further delay after an attack on it.</summary>

@@ -40,5 +40,8 @@ internal sealed class CalmPeriod : Shock
     /// <summary>Returns true for a market, unless it replays recorded prices from their first bar.</summary>
     private static bool IsRandomMarket(InstanceSpec spec) =>
         spec.Kind.Family == Family.Markets && spec.Kind.Ports.Any(port => port.Name == VolatilityInput)
-        && !(spec.Kind.Name == "replay-market" && spec.Values[spec.Kind.IndexOf("startAt")] == 0);
+        && !IsFixedReplay(spec);
+
+    private static bool IsFixedReplay(InstanceSpec spec) => spec.Kind.Replay is { } replay
+        && !spec.Kind.Parameters.Zip(spec.Values).Any(p => p.First.Name == replay.RandomIf && p.Second != 0);
 }

@@ -22,8 +22,6 @@ internal sealed class GridScheduler
     /// <summary>The default tick as a multiple of the limit under stress, for random market moves.</summary>
     private const int CalmTickMultiple = 10;
 
-    private const string ReplayKind = "replay-market";
-
     private readonly Campaign _campaign;
     private readonly double _horizon;
     private readonly List<(InstanceNeeds Attack, OnsetRange Onsets)> _attacks;
@@ -55,7 +53,7 @@ internal sealed class GridScheduler
     public bool HasStress => Shocks.Count + _attacks.Count > 0;
 
     /// <summary>True if recorded prices are replayed. They are a stress that lasts for the whole horizon.</summary>
-    public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Name == ReplayKind);
+    public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Replay is not null);
 
     /// <summary>Returns a changed campaign with the grid that loading it from a file would give.</summary>
     /// <returns>Null if that grid would have more than <see cref="MaxTicks"/> ticks.</returns>

@@ -88,6 +88,12 @@ public sealed class ComponentKind
     /// <summary>True if the kind is driven by historical prices.</summary>
     public bool ReadsSeries => typeof(ISeriesReader).IsAssignableFrom(Type);
 
+    /// <summary>The declaration of a market that replays recorded prices, or null for other kinds.</summary>
+    public ReplaysPricesAttribute? Replay => Type.GetCustomAttribute<ReplaysPricesAttribute>();
+
+    /// <summary>True if the kind has a <see cref="ConstantPriceAttribute"/>.</summary>
+    public bool HasConstantPrice => Type.IsDefined(typeof(ConstantPriceAttribute));
+
     /// <summary>Pairs of slot chains that must resolve to the same instance.</summary>
     public IReadOnlyList<SameInstanceAttribute> SameInstances { get; }
 

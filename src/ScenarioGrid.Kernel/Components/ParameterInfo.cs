@@ -77,6 +77,13 @@ public sealed record ParameterInfo(
 
     private ClassDefaultAttribute? ClassDefault { get; init; }
 
+    /// <summary>Returns the seconds by which a value postpones losses, or 0 if the awaited event never comes.</summary>
+    public double GetLossDelay(double value)
+    {
+        var seconds = Unit == PerYear.Info ? Tick.SecondsPerYear / value : value;
+        return LossDelay is { } delay && seconds < Quantity.None ? delay.Multiple * seconds : 0;
+    }
+
     /// <summary>Returns all parameters of a kind with the risk terms that their properties declare.</summary>
     internal static List<ParameterInfo> WithRiskTerms(IReadOnlyList<ParameterInfo> parameters)
     {

@@ -2,8 +2,8 @@ namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>Marks a loss that can shrink again. A limit on its final value must also hold at its peak.</summary>
 /// <param name="port">
-/// The lane that measures the peak. If it is null, the peak is the port's own worst value of any tick, so the port
-/// must be written in every tick.
+/// The lane of the same class that measures the peak. If it is null, the peak is the port's own worst value of any
+/// tick, so the port must be written in every tick.
 /// </param>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class PeakAttribute(string? port = null) : Attribute

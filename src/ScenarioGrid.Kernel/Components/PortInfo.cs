@@ -104,7 +104,8 @@ public sealed record PortInfo(
             }
 
             var suffix = Key is null ? "" : $".{Key}";
-            var port = peak.Port is null ? Name : GetSiblingName(PropertyChain, peak.Port) + suffix;
+            var lane = Property.ReflectedType?.GetProperty(peak.Port ?? Property.Name);
+            var port = lane is null ? $"{peak.Port}" : GetName([.. PropertyChain.SkipLast(1), lane]) + suffix;
             return new PortPeak(port, peak.IsLowest ? Aggregation.Min : Aggregation.Max);
         }
     }

@@ -16,9 +16,6 @@ public static class WellKnownNames
         /// <summary>The shock that halts a chain.</summary>
         public const string ChainHalt = "chain-halt";
 
-        /// <summary>The oracle that returns a constant.</summary>
-        public const string FixedPriceOracle = "fixed-price-oracle";
-
         /// <summary>The shock that withdraws liquidity from a venue.</summary>
         public const string LiquidityFlight = "liquidity-flight";
 

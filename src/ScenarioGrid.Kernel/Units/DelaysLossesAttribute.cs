@@ -4,6 +4,7 @@ namespace ScenarioGrid.Kernel.Units;
 /// Marks a duration by which a component can postpone losses, in addition to its response time. An example is the
 /// length of a pause. The check for losses beyond the horizon waits for it.
 /// </summary>
+/// <remarks>On an annual rate, it marks the mean wait for the event.</remarks>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class DelaysLossesAttribute : Attribute
 {

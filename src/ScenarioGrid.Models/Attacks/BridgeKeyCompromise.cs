@@ -65,7 +65,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         [Bounds(0, 100_000), AttackResource] public Quantity<PerYear> AddedBreachRate { get; init; } = new(5);
 
         /// <summary>Longest duration of the attack, including repeats (unverified).</summary>
-        [DelaysLosses]
+        [DelaysNoLosses]
         [Bounds(0, MaxDuration), Tactic] public Quantity<Second> For { get; init; } = new(7_776_000);
 
         /// <summary>Cost of sustaining the added breach rate. The default is 20,000 USD a day (unverified).</summary>
@@ -132,7 +132,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attack began.</summary>
-    [Cumulative]
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>

@@ -173,7 +173,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attacker's first claim.</summary>
-    [Cumulative]
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

@@ -153,7 +153,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value that the attacker took from the target.</summary>
-    [Cumulative]
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>

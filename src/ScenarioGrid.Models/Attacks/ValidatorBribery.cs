@@ -145,7 +145,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value that the attack stole from the chain's users.</summary>
-    [Cumulative]
+    [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     private bool IsBought => p.Source == StakeSource.Bought;

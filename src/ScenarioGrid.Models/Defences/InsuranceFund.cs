@@ -133,7 +133,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
     /// <summary>Users' remaining shortfall after the fund has paid.</summary>
     [BorneBy("the insured users", "linked.badDebt", "linked.peakBadDebt", "linked.shortfallShare", "linked.haircut",
-        "linked.stolen", "linked.lossRate", "linked.expectedLoss")]
+        "linked.uninsuredLoss", "linked.stolen", "linked.lossRate", "linked.expectedLoss")]
     [DisplayName("loss that users bear")] [Bounds(0)] [Peak] [CreditLoss]
     [HasExposure] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

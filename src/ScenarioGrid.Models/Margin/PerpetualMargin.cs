@@ -395,7 +395,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         [LiquidationTicks.GetMarginLimit(blockSeconds)];
 
     /// <inheritdoc/>
-    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+    public override double GetResponseTime(double blockSeconds) =>
+        Math.Max(LiquidationTicks.CascadeTime, 4 * blockSeconds / p.ClosePerBlock);
 
     /// <inheritdoc/>
     public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)

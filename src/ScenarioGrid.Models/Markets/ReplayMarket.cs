@@ -35,6 +35,7 @@ namespace ScenarioGrid.Models.Markets;
 ///   eth: {kind: replay-market, series: may-2021, spot: 3375 USD}
 /// </code></example>
 [Component("replay-market", Family.Markets)]
+[ReplaysPrices(RandomIf = "startAt")]
 [MainParameters("spot", "startAt", "begin", "scale")]
 [MainMeasures("price", "drawdown", "volatility")]
 public sealed class ReplayMarket(ReplayMarket.Parameters p)

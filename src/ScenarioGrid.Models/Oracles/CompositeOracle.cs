@@ -168,7 +168,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     public Lane<Second> TimeSinceOutage { get; } = Lane.State<Second>();
 
     /// <inheritdoc/>
-    public override double GetResponseTime(double blockSeconds) => p.GracePeriod;
+    public override double GetResponseTime(double blockSeconds) => p.GracePeriod + p.Answer.CatchUpTime;
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)

@@ -119,6 +119,9 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     /// <summary>Yield used for discounting.</summary>
     [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Aggregation.Max);
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => p.Answer.CatchUpTime;
+
     protected override void Start(in Tick tick, int i)
     {
         InitialFaceValue[i] = FaceValue[i];

@@ -83,7 +83,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) =>
-        4 * p.HalfLife + PoolObservations.GetResponseTime(blockSeconds);
+        4 * p.HalfLife + PoolObservations.GetResponseTime(blockSeconds) + p.Answer.CatchUpTime;
 
     protected override void Start(in Tick tick, int i)
     {

@@ -130,6 +130,9 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
     [DisplayName("share of time at the cap")]
     public FlagLane IsCapped { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => p.Answer.CatchUpTime;
+
     protected override void Start(in Tick tick, int i)
     {
         InitialRate[i] = p.ExchangeRate.IsNone ? MarketPrice[i] / UnderlyingPrice[i] : p.ExchangeRate.Value;

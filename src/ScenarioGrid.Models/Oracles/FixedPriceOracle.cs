@@ -21,6 +21,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </code></example>
 [Component("fixed-price-oracle", Family.Oracles)]
 [Slot("market", "Market of the token that is priced, against which the error is measured.")]
+[ConstantPrice]
 [MainParameters("price", "falseLimit")]
 [MainMeasures("lag", "lagMax", "falseShare")]
 public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component

@@ -138,7 +138,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>
-    public override double GetResponseTime(double blockSeconds) => 2 * p.Disputes.Window;
+    public override double GetResponseTime(double blockSeconds) => 2 * p.Disputes.Window + p.Answer.CatchUpTime;
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>

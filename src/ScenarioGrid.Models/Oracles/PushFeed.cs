@@ -362,7 +362,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) =>
-        3 * p.NodeDelay + 2 * p.Latency + 2 * p.OsmDelay + p.GracePeriod;
+        3 * p.NodeDelay + 2 * p.Latency + 2 * p.OsmDelay + p.GracePeriod + p.Answer.CatchUpTime;
 
     protected override void Start(in Tick tick, int i)
     {

@@ -198,7 +198,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) =>
-        p.Window + PoolObservations.GetResponseTime(blockSeconds);
+        p.Window + PoolObservations.GetResponseTime(blockSeconds) + p.Answer.CatchUpTime;
 
     protected override void Start(in Tick tick, int i)
     {

@@ -122,7 +122,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0.001, 10)] public Quantity<PerYear> RequiredYield { get; init; } = new(DefaultRequiredYield);
 
         /// <summary>Unbonding period, excluding the exit queue (Ethereum: 27 h, Cosmos: 21 days).</summary>
-        [Sourced("Ethereum")] [DelaysLosses]
+        [Sourced("Ethereum")] [DelaysLosses(Multiple = 3)]
         [Bounds(0, 31_536_000)] public Quantity<Second> UnbondingTime { get; init; } = new(98_304);
 
         /// <summary>Largest share of the stake that leaves in a year (Ethereum 0.17 % a day).</summary>

@@ -276,6 +276,7 @@ internal static class KindPages
                 + "unless the campaign declares its own uncertainties"));
         }
 
+        facts.AddRange(RiskFacts.List(kind, parameter));
         return new Explanation($"{kind.Name}.{parameter.Name}", "parameter", XmlDocs.Summary(parameter.Property),
             XmlDocs.Remarks(parameter.Property), facts, []);
     }
@@ -297,6 +298,7 @@ internal static class KindPages
             facts.Add(new Fact("value if the slot is not set", CellValues.Quantity(fallback, port.Unit)));
         }
 
+        facts.AddRange(RiskFacts.List(port));
         return new Explanation($"{kind.Name}.{port.Name}", port.Aggregation == Aggregation.None ? "port" : "measure",
             XmlDocs.Summary(port), XmlDocs.Remarks(port.Property), facts, []);
     }

@@ -16,6 +16,8 @@ internal abstract class ComponentProperty
         new ValueIsConserved(),
         new StepAllocatesNothing(),
         new EveryParameterMatters(),
+        new RisksAreDeclared(),
+        new CumulativeLossesNeverShrink(),
     ];
 
     /// <summary>The name of the property in test output.</summary>

@@ -24,6 +24,7 @@ public class BrokenComponentsTests
     [InlineData("broken-conservation", "value is conserved")]
     [InlineData("broken-allocation", "no allocation in a step")]
     [InlineData("broken-parameters", "every parameter matters")]
+    [InlineData("broken-declarations", "risks are declared", "cumulative losses never shrink")]
     public void Each_property_check_detects_its_broken_component(string kind, params string[] properties)
     {
         var violations = CommonProperties.FindViolations(Catalog.Components[kind], Catalog, checksConvergence: false);
@@ -39,6 +40,26 @@ public class BrokenComponentsTests
     {
         var violations = CommonProperties.FindViolations(Catalog.Shocks[kind], Catalog);
         Assert.Equal(properties, violations.Select(violation => violation.Property));
+    }
+
+    [Fact]
+    public void Only_missing_and_wrong_declarations_are_reported()
+    {
+        var kind = Catalog.Components["broken-declarations"];
+        var members = kind.Parameters.Select(p => p.Name).Concat(kind.Ports.Select(p => p.Name));
+        var violation = CommonProperties.FindViolations(kind, Catalog, checksConvergence: false)[0];
+        var reported = violation.Details.Split('\n').Select(line => line.Trim().Split(' ')[0]);
+        Assert.Equal(members.Where(name => name.StartsWith("bad", StringComparison.Ordinal)).Order(), reported.Order());
+    }
+
+    [Fact]
+    public void An_undeclared_duration_delays_losses_and_an_undeclared_loss_has_a_peak()
+    {
+        var kind = Catalog.Components["broken-declarations"];
+        Assert.NotNull(kind.Parameters[kind.IndexOf("badWait")].LossDelay);
+        Assert.Null(kind.Parameters[kind.IndexOf("wait")].LossDelay);
+        Assert.Equal(new PortPeak("badLoss", Aggregation.Max), kind.FindPort("badLoss")?.Peak);
+        Assert.Null(kind.FindPort("unpaid")?.Peak);
     }
 
     [Fact]

@@ -37,7 +37,7 @@ public sealed record SpotManipulationParameters : PartParameters
     /// Time for which the manipulated price is held, in whole blocks. Use 0 for the oracle's whole window, or for the
     /// time that the nodes of a feed need to report a price.
     /// </summary>
-    [DelaysLosses]
+    [DelaysNoLosses]
     [Bounds(0, 604_800), Tactic] public Quantity<Second> HoldTime { get; init; } = new(600);
 
     /// <summary>Way in which the manipulated price is arbitraged back to the fair price.</summary>

@@ -73,7 +73,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         [Bounds(0, 5)] public Quantity<Number> TokenBeta { get; init; } = new(1.5);
     }
 
-    [PaidFrom("insurance", "minted", "haircut", Port = nameof(Waterfall.InsuranceDraw))]
+    [PaidFrom("insurance", "minted", "uninsuredLoss", Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
 
     /// <summary>Depositors' shortfall and the external insurance that covers it.</summary>
@@ -123,15 +123,15 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     [HasExposure] [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Combined balance of the reserve and the insurance fund.</summary>
-    [Peak(IsLowest = true)] [CreditLoss] [PaidFrom("insurance", "minted", "haircut")]
+    [Peak(IsLowest = true)] [CreditLoss] [PaidFrom("insurance", "minted", "uninsuredLoss")]
     [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Amount that selling the slashable stake and the mintable tokens would raise now.</summary>
-    [CreditLoss] [PaidFrom("backstop", "haircut")]
+    [CreditLoss] [PaidFrom("backstop", "uninsuredLoss")]
     [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Cumulative losses covered by minting governance tokens.</summary>
-    [Peak(nameof(PeakMinted))] [CreditLoss] [PaidFrom("backstop", "haircut")]
+    [Peak(nameof(PeakMinted))] [CreditLoss] [PaidFrom("backstop", "uninsuredLoss")]
     [BorneBy("holders of the governance token", "badDebt", "peakBadDebt", "shortfallShare", "badDebtRealised",
         "backstop")]
     [HasExposure] [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -139,8 +139,15 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Value of minted had bad debt stayed at its peak. It is set in the last tick.</summary>
     public Lane<Usd> PeakMinted { get; } = Lane.Output<Usd>();
 
+    /// <summary>Bad debt that falls on depositors or stablecoin holders after all funds have paid.</summary>
+    [Peak(nameof(PeakUninsuredLoss))] [CreditLoss]
+    [BorneBy("depositors", "badDebt", "peakBadDebt", "shortfallShare", "haircut", "isCovered", "linked.unpaid")]
+    [HasExposure] [Bounds(0)] public Lane<Usd> UninsuredLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Value of uninsuredLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakUninsuredLoss { get; } = Lane.Output<Usd>();
+
     /// <summary>Share of deposits lost after reserve and insurance.</summary>
-    [BorneBy("depositors", "badDebt", "peakBadDebt", "shortfallShare", "isCovered", "linked.unpaid")]
     [Peak(nameof(PeakHaircut))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -294,6 +301,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
         InsuranceCover.Shortfall[i] = Vec.Max(Uncovered[i], 0) * debtUnitPrice;
+        UninsuredLoss[i] = InsuranceCover.Shortfall[i];
         IsCovered[i] = Uncovered[i] <= 0;
         if (rules.BadDebt != BadDebtRule.Socialised)
         {
@@ -314,6 +322,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         var loss = Waterfall.PublishPeakDraw(Insurance[i] + Stake[i] * tokenPrice, i);
         PeakMinted[i] = Minted[i] + Waterfall.Pay(ref loss, MintLeft[i] * tokenPrice);
         Waterfall.Pay(ref loss, Vec.Max(InsuranceCover.CoverLeft[i] - InsuranceCover.Shortfall[i], 0));
+        PeakUninsuredLoss[i] = UninsuredLoss[i] + loss;
         PeakHaircut[i] = AddToHaircut(Haircut[i], loss, Deposits[i] * debtUnitPrice);
         return loss;
     }

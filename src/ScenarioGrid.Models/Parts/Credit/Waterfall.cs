@@ -15,7 +15,7 @@ public sealed class Waterfall : Part
     /// </summary>
     [Peak(nameof(PeakBadDebt))] [CreditLoss]
     [BorneBy("the protocol's reserves and then its depositors", "peakBadDebt", "shortfallShare", "badDebtRealised",
-        "haircut", "adlLoss", "socialisedLoss", "unpaidLoss", "linked.unpaid")]
+        "haircut", "uninsuredLoss", "adlLoss", "socialisedLoss", "unpaidLoss", "linked.unpaid")]
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

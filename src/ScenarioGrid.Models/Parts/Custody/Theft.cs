@@ -9,6 +9,7 @@ public sealed record TheftParameters : PartParameters
     /// Annual rate at which an attacker who holds enough keys starts a theft, when it is clearly profitable
     /// (unverified).
     /// </summary>
+    [DelaysLosses(Multiple = 3, FollowsAttack = true)]
     [Bounds(0, 1e9)] public Quantity<PerYear> LaunchRate { get; init; } = new(365);
 
     /// <summary>Cost of a theft to the attacker, such as laundering and the risk of prosecution (unverified).</summary>

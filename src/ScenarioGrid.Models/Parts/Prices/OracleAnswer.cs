@@ -16,6 +16,11 @@ public sealed record OracleAnswerParameters : PartParameters
     /// </summary>
     [Bounds(0.0001, 1e6, AllowsNone = true)] [RiskTerm(Looser.Neither)]
     public Quantity<Fraction> MaxHourlyChange { get; init; } = new(Quantity.None);
+
+    /// <summary>Time in seconds that the rate limit needs to follow a halving of the price.</summary>
+    internal double CatchUpTime => MaxHourlyChange.Value is > 0 and < Quantity.None
+        ? TimeSpan.SecondsPerHour * LaneMath.Log(2) / LaneMath.Log(1 + MaxHourlyChange.Value)
+        : 0;
 }
 
 /// <summary>The state of an oracle in one tick, as masks over the paths.</summary>

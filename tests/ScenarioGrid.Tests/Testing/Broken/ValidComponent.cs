@@ -13,6 +13,7 @@ public sealed class ValidComponent(ValidComponent.Parameters p) : Component
     {
         [Bounds(0, 1e6)] public Quantity<Usd> OpeningBalance { get; init; } = new(1000);
 
+        [RiskTerm(Looser.Higher)]
         [Bounds(0, 100)] public Quantity<PerYear> MaxPayoutRate { get; init; } = new(10);
     }
 
