@@ -18,6 +18,15 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <summary>The number of longer ticks that cover the rest of a long wait (assumed).</summary>
     private const int MaxLongTicks = 500;
 
+    /// <summary>The base ticks that follow a long wait, because a response takes several ticks (assumed).</summary>
+    private const int ClosingTicks = 100;
+
+    /// <summary>The factor that lets each stage of a long wait end a long tick late (assumed).</summary>
+    private const double LongWaitMargin = 1.01;
+
+    /// <summary>The time in seconds until which markets keep moving, if that is later than the horizon.</summary>
+    public double EndOfConditions { get; init; }
+
     /// <summary>True to omit every shock and attack, and to calm the markets from the start.</summary>
     /// <remarks>The control shows what grows merely because time passes, on the same random numbers.</remarks>
     public bool IsControl { get; init; }
@@ -36,10 +45,19 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
         var endOfStress = timing.GetEndOfStress();
         var delay = timing.GetResponseDelay();
 
+        var wait = Math.Max(0, endOfStress - grid.Horizon) + delay;
+        if (wait > Math.Max(grid.Horizon, MaxDetailedTicks * grid.BaseTick))
+        {
+            wait *= LongWaitMargin;
+        }
+
         var unit = grid.Horizon < TimeSpan.SecondsPerHour ? TimeSpan.SecondsPerMinute : TimeSpan.SecondsPerHour;
-        var end = Math.Ceiling((Math.Max(grid.Horizon, endOfStress) + delay) / unit) * unit;
+        var end = Math.Ceiling((grid.Horizon + wait) / unit) * unit;
         var baseTicks = Math.Min(Math.Ceiling(end / grid.BaseTick - 1e-9), int.MaxValue);
-        return new Continuation(baseTicks * grid.BaseTick, endOfStress + delay > grid.Horizon);
+        return new Continuation(baseTicks * grid.BaseTick, endOfStress + delay > grid.Horizon)
+        {
+            EndOfConditions = timing.GetEndOfConditions(),
+        };
     }
 
     /// <summary>Formats a horizon so that it can be copied into a campaign file without rounding.</summary>
@@ -51,7 +69,7 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     internal Campaign ApplyTo(Campaign campaign) => campaign with
     {
         Grid = ExtendGrid(campaign),
-        CalmFrom = IsControl ? 0 : campaign.Grid.Horizon,
+        CalmFrom = IsControl ? 0 : Math.Max(campaign.Grid.Horizon, EndOfConditions),
         OmitsStress = IsControl,
         Measures = [.. campaign.Measures.Select(OmitTerms)],
     };
@@ -70,7 +88,10 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
             detailed = scheduler.Schedule(grid.BaseTick, campaign.StressTick)?.Grid ?? detailed;
         }
 
-        return grid.Extend(detailed).ExtendCoarsely(allTicks - detailedTicks, MaxLongTicks);
+        var closingTicks = Math.Min(allTicks - detailedTicks, ClosingTicks);
+        return grid.Extend(detailed)
+            .ExtendCoarsely(allTicks - detailedTicks - closingTicks, MaxLongTicks)
+            .ExtendCoarsely(closingTicks, ClosingTicks);
     }
 
     private MeasureSpec OmitTerms(MeasureSpec measure)

@@ -8,6 +8,10 @@ namespace ScenarioGrid.Engine.Cases;
 /// <summary>The times until which one case can cause losses, from what its kinds declare. All are in seconds.</summary>
 internal sealed class LossTiming
 {
+    /// <summary>The share of the horizon after which a market condition counts as tested (assumed).</summary>
+    /// <remarks>Its end is not awaited, because the risk of a volatile market grows with any horizon.</remarks>
+    private const double ConditionShare = 0.5;
+
     private readonly Campaign _campaign;
     private readonly ScenarioPlan _plan;
     private readonly double[] _settings;
@@ -24,6 +28,12 @@ internal sealed class LossTiming
         _instances = [.. _plan.WiringVariants.ResolveSlots(_settings).Zip(instances, ReadDelays)];
     }
 
+    private IEnumerable<ShockSchedule.Entry> Shocks =>
+        _plan.GetShocks(_settings).Where(shock => shock.Timing.Severity > 0);
+
+    /// <summary>Returns the time by which every market condition has lasted long enough, or 0.</summary>
+    public double GetEndOfConditions() => Shocks.Where(IsCondition).Select(GetEnd).DefaultIfEmpty().Max();
+
     /// <summary>Returns the time that the system needs to respond to a change.</summary>
     public double GetResponseDelay()
     {
@@ -35,7 +45,7 @@ internal sealed class LossTiming
     public double GetEndOfStress()
     {
         var end = double.NegativeInfinity;
-        foreach (var shock in _plan.GetShocks(_settings).Where(shock => shock.Timing.Severity > 0))
+        foreach (var shock in Shocks)
         {
             end = Math.Max(end, GetEnd(shock));
         }
@@ -61,18 +71,22 @@ internal sealed class LossTiming
     private double GetEnd(ShockSchedule.Entry shock)
     {
         var horizon = _campaign.Grid.Horizon;
-        var onset = shock.Jitters.Any(delay => delay.IsWait)
-            ? horizon
-            : shock.Timing.Onset + shock.Jitters.Sum(delay => delay.Seconds);
-        var target = _instances.First(instance => instance.Spec.Name == shock.Target);
-        if (target.Spec.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true })
-        {
-            return onset;
-        }
 
         // A shock without declared breakpoints is assumed to last for as long as the scenario.
         var breakpoints = shock.Shock.GetBreakpoints(shock.Timing.Severity) ?? [horizon];
-        var lastChange = onset + shock.Timing.Scale * breakpoints.Where(double.IsFinite).Append(0).Max();
+        var length = shock.Timing.Scale * breakpoints.Where(double.IsFinite).Append(0).Max();
+        if (IsCondition(shock))
+        {
+            var needed = ConditionShare * horizon;
+            var isPermanent = length == 0;
+            return shock.Timing.Onset + (isPermanent ? needed : Math.Min(length, needed));
+        }
+
+        var onset = shock.Jitters.Any(delay => delay.IsWait)
+            ? horizon
+            : shock.Timing.Onset + shock.Jitters.Sum(delay => delay.Seconds);
+        var lastChange = onset + length;
+        var target = GetTarget(shock);
         if (target.Spec.Kind.Family == Family.Markets)
         {
             return lastChange;
@@ -81,6 +95,12 @@ internal sealed class LossTiming
         var victims = _instances.Where(instance => instance == target || instance.Uses(target));
         return lastChange + Combine(victims, victim => victim.AfterAttack);
     }
+
+    private InstanceDelays GetTarget(ShockSchedule.Entry shock) =>
+        _instances.First(instance => instance.Spec.Name == shock.Target);
+
+    private bool IsCondition(ShockSchedule.Entry shock) =>
+        GetTarget(shock).Spec.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true };
 
     private InstanceDelays ReadDelays(InstanceSpec spec, Instance instance)
     {

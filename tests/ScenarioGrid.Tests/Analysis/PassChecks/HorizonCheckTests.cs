@@ -28,6 +28,7 @@ public sealed class HorizonCheckTests
     [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: chain-halt, chain: l1, for: 9h}", "", Realised)]
     [InlineData(Cdp, EarlyCrash + ", {at: 10m, shock: pause, target: book, for: 9h}", "", Realised)]
     [InlineData(Cdp, "{at: 50m, shock: chain-halt, chain: l1, for: 2h}", "", "limits: [l1.downtime.p75 < 30m]")]
+    [InlineData(Cdp, "{at: 59m, shock: volatility, market: eth, multiple: 30}", "", Limit)]
     [InlineData("compound-lending, " + Loans, Crash + "at: 58m, fall: 1h}", "", Limit)]
     [InlineData("maker-lending, " + Loans, SlowCrash, ", osmDelay: 1h", Limit)]
     [InlineData("perpetual-margin", Crash + "at: 59m, fall: 20m}", "", Limit)]
@@ -44,8 +45,8 @@ public sealed class HorizonCheckTests
     [Theory]
     [InlineData(Crash + "at: 45m, fall: 2h, severity: 0.1}", Limit)]
     [InlineData(Crash + "at: 0s, fall: 12h, wait: 1d}", Limit)]
-    [InlineData("{at: 59m, shock: volatility, market: eth, multiple: 20}", Limit)]
-    [InlineData("{at: 59m, shock: whipsaw, market: eth, volatility: 2000 %/yr}", Limit)]
+    [InlineData("{at: 59m, shock: volatility, market: eth, multiple: 2}", Limit)]
+    [InlineData("{at: 59m, shock: whipsaw, market: eth, volatility: 100 %/yr}", Limit)]
     [InlineData("{at: 50m, shock: chain-halt, chain: l1, for: 20m}", "limits: [l1.downtime.p75 < 30m]")]
     public void Harmless_shocks_and_risks_that_grow_with_time_leave_a_pass(string stress, string limits)
     {
