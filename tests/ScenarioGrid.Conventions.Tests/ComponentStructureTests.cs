@@ -18,10 +18,12 @@ public class ComponentStructureTests
     private static IEnumerable<Type> BaseClasses =>
         Components.Select(type => type.BaseType!).Distinct().Where(type => !IsKernelBase(type));
 
+    /// <summary>The base class of venues forwards one call to its ports, so that no venue can omit it.</summary>
     [Fact]
     public void A_base_class_declares_ports_but_no_equations() => Violations.AssertNone(
         from type in BaseClasses
-        let hasMethods = type.GetMethods(DeclaredMembers).Any(method => !method.IsSpecialName || method.IsVirtual)
+        let methods = type.GetMethods(DeclaredMembers).Where(m => m.Name != nameof(IDepthProvider.PublishClaims))
+        let hasMethods = methods.Any(method => !method.IsSpecialName || method.IsVirtual)
         where hasMethods || !IsKernelBase(type.BaseType!)
         select $"{type.Name}: move the shared behaviour into a part");
 

@@ -42,7 +42,7 @@ internal sealed class TickOrder
         ReadsClose(wire) || GetStepOrder(wire.From.Instance) == GetStepOrder(wire.To.Instance);
 
     /// <summary>Returns the phases of a tick in order.</summary>
-    public IReadOnlyList<TickPhase> GetPhases()
+    public IReadOnlyList<TickPhase> GetPhases(SharedDepth depth)
     {
         var isCloseRead = _inputs.Any(w => ReadsClose(w) && GetStage(w.From.Instance) != Stage.Venue);
         return
@@ -51,10 +51,34 @@ internal sealed class TickOrder
             .. GetQuotes(PhaseAction.Quote, Stage.Balancer, Stage.Venue),
             .. GetSteps(Stage.Oracle, Stage.Oracle),
             .. GetQuotes(PhaseAction.Quote, Stage.Protocol, Stage.Protocol),
-            .. GetSteps(Stage.Protocol, Stage.Venue),
+            .. AddClaims([.. GetSteps(Stage.Protocol, Stage.Venue)], depth),
             .. isCloseRead ? GetQuotes(PhaseAction.QuoteClose, Stage.Balancer, Stage.Route) : [],
             .. GetSteps(Stage.Defence, Stage.Defence),
         ];
+    }
+
+    /// <summary>Precedes each step of claimants by claims that flow to the venues, and totals that flow back.</summary>
+    private static IEnumerable<TickPhase> AddClaims(TickPhase[] steps, SharedDepth depth)
+    {
+        static TickPhase Select(TickPhase step, PhaseAction action, IReadOnlySet<int> instances) =>
+            new(action, [.. step.Instances.Where(instances.Contains)]);
+
+        List<TickPhase> phases = [];
+        foreach (var (index, step) in steps.Index())
+        {
+            if (depth.Claimants.Overlaps(step.Instances))
+            {
+                var later = steps.Skip(index + 1).ToList();
+                phases.Add(Select(step, PhaseAction.ClaimDepth, depth.Claimants));
+                phases.AddRange(later.Select(next => Select(next, PhaseAction.PassClaims, depth.Relays)));
+                later.Reverse();
+                phases.AddRange(later.Select(next => Select(next, PhaseAction.PublishClaims, depth.Providers)));
+            }
+
+            phases.Add(step);
+        }
+
+        return phases.Where(phase => !phase.Instances.IsEmpty);
     }
 
     private static bool Reaches(ILookup<int, int> readers, int start, int target)

@@ -13,6 +13,15 @@ public enum PhaseAction
 
     /// <summary>They publish the prices after this tick's orders.</summary>
     QuoteClose,
+
+    /// <summary>They claim depth for the orders of the step that follows.</summary>
+    ClaimDepth,
+
+    /// <summary>They pass their senders' claims on to their venues.</summary>
+    PassClaims,
+
+    /// <summary>They publish the total claims on their depth.</summary>
+    PublishClaims,
 }
 
 /// <summary>A part of a tick. Its instances do not read each other's new values, so they have no order.</summary>

@@ -66,7 +66,7 @@ public sealed class Wiring
         }
 
         var order = new TickOrder(instances, _inputs);
-        Phases = order.GetPhases();
+        Phases = order.GetPhases(new SharedDepth(instances, _pushes));
         _inputs = [.. _inputs.Select(w => w with { Delayed = order.IsDelayed(w) })];
         _pushes = [.. _pushes.Select(w => w with { Delayed = order.IsDelayed(w) })];
         var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);

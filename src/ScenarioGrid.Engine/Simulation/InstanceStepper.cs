@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The work of one instance in a tick, as a numbered sequence of actions.</summary>
-/// <remarks>The actions are the instance's quotes and its step. The last action accumulates its measures.</remarks>
+/// <remarks>The actions are the instance's quotes, claims and step. The last one accumulates its measures.</remarks>
 internal sealed class InstanceStepper
 {
     private readonly ScenarioBlock _block;
@@ -15,7 +15,7 @@ internal sealed class InstanceStepper
 
     /// <param name="block">The block that contains the instance.</param>
     /// <param name="index">The position of the instance.</param>
-    /// <param name="actions">Its quotes and its step, in order.</param>
+    /// <param name="actions">Its quotes, claims and step, in order.</param>
     /// <param name="measures">The indices of its measures.</param>
     public InstanceStepper(ScenarioBlock block, int index, PhaseAction[] actions, int[] measures)
     {

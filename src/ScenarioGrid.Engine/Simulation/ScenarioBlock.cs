@@ -20,6 +20,8 @@ public sealed class ScenarioBlock
     private readonly CorrelatedFactors _factors;
     private readonly InboxSum[][] _inboxes;
     private readonly InboxSum[][] _quoteInboxes;
+    private readonly InboxSum[][] _claimInboxes;
+    private readonly bool[] _claimsDepth;
     private readonly List<DelayedOutput> _delays = [];
     private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
@@ -50,10 +52,13 @@ public sealed class ScenarioBlock
             LaneAt(wire.To).Attach(GetSourceLane(wire));
         }
 
-        var inboxes = wiring.Inboxes
-            .Select(box => (box.To.Instance,
-                Sum: new InboxSum(LaneAt(box.To), [.. box.Wires.Select(GetSourceLane)], box.Shares)))
-            .ToLookup(b => b.Instance, b => b.Sum);
+        var boxes = wiring.Inboxes.ToLookup(
+            box => SharedDepth.IsClaim(instances[box.To.Instance].Kind.Ports[box.To.Port]));
+        var inboxes = boxes[false].ToLookup(box => box.To.Instance, CreateSum);
+        var claims = boxes[true].ToLookup(box => box.To.Instance, CreateSum);
+        var claimPhases = wiring.Phases.Where(phase => phase.Action == PhaseAction.ClaimDepth).ToList();
+        _claimsDepth = [.. instances.Select((_, i) => claimPhases.Exists(phase => phase.Instances.Contains(i)))];
+        _claimInboxes = [.. instances.Select((_, i) => claims[i].ToArray())];
         _quoteInboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => IsReadByQuote(i, b)).ToArray())];
         _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
         Phases = [.. wiring.Phases];
@@ -381,13 +386,33 @@ public sealed class ScenarioBlock
             return;
         }
 
-        foreach (var inbox in action == PhaseAction.Quote ? _quoteInboxes[instance] : [])
+        foreach (var inbox in GetInboxes(action, instance))
         {
             inbox.Sum();
         }
 
-        ((QuotingComponent)_instances[instance].Component).Quote(CreateTick(instance, index));
+        var component = _instances[instance].Component;
+        if (action is PhaseAction.Quote or PhaseAction.QuoteClose)
+        {
+            ((QuotingComponent)component).Quote(CreateTick(instance, index));
+        }
+        else
+        {
+            ClaimExchange.Perform(action, component, CreateTick(instance, index));
+        }
     }
+
+    /// <summary>Returns the inboxes to sum before an action. A claim needs those of the step that follows it.</summary>
+    private InboxSum[] GetInboxes(PhaseAction action, int instance) => action switch
+    {
+        PhaseAction.Step when !_claimsDepth[instance] => _inboxes[instance],
+        PhaseAction.ClaimDepth => _inboxes[instance],
+        PhaseAction.Quote => _quoteInboxes[instance],
+        PhaseAction.PassClaims or PhaseAction.PublishClaims => _claimInboxes[instance],
+        _ => [],
+    };
+
+    private InboxSum CreateSum(InboxWires box) => new(LaneAt(box.To), [.. box.Wires.Select(GetSourceLane)], box.Shares);
 
     private bool IsReadByQuote(int instance, InboxSum inbox) =>
         inbox.IsStressInput && _instances[instance].Kind.IsQuoting;
@@ -400,13 +425,18 @@ public sealed class ScenarioBlock
             return;
         }
 
-        foreach (var inbox in _inboxes[instance])
+        foreach (var inbox in GetInboxes(PhaseAction.Step, instance))
         {
             inbox.Sum();
         }
 
         var tick = CreateTick(instance, index);
         _instances[instance].Component.Step(tick);
+        if (_claimsDepth[instance])
+        {
+            ClaimExchange.Confirm((IDepthClaimant)_instances[instance].Component, tick);
+        }
+
         foreach (var check in _conservationChecks[instance])
         {
             check.Check(tick, CellPathCount);

@@ -44,6 +44,9 @@ public static class WellKnownNames
         /// <summary>Buy orders that a venue receives.</summary>
         public const string Buy = "buy";
 
+        /// <summary>Claims of buyers on the depth of a venue.</summary>
+        public const string BuyClaim = "buyClaim";
+
         /// <summary>Largest amount of money that an attacker has committed at one time.</summary>
         public const string Capital = "capital";
 
@@ -97,6 +100,9 @@ public static class WellKnownNames
 
         /// <summary>Sell orders that a venue receives.</summary>
         public const string Sell = "sell";
+
+        /// <summary>Claims of sellers on the depth of a venue.</summary>
+        public const string SellClaim = "sellClaim";
 
         /// <summary>Indicator that a pause lasts beyond the horizon.</summary>
         public const string StillPaused = "stillPaused";

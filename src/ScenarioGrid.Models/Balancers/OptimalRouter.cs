@@ -46,6 +46,10 @@ namespace ScenarioGrid.Models.Balancers;
 /// so does the router.
 /// </para>
 /// <para>
+/// A router that shares a venue with other routers, lenders or exchanges uses a share of its depth, in proportion to
+/// their orders. The slippage limits therefore hold for these orders together.
+/// </para>
+/// <para>
 /// The optimal policy drops legs whose benefit is less than their gas cost. The model assumes that a policy sees only
 /// the most recently refreshed quotes, and that all orders of one tick and class form a single order.
 /// </para>
@@ -72,7 +76,7 @@ namespace ScenarioGrid.Models.Balancers;
     "policy", "slippageLimit", "quoteInterval", "capacityPerBlock", "legGas", "retryPerBlock", "userSlippageLimit",
     "userPatience")]
 [MainMeasures("slippage", "backlog", "regret", "lateLiquidations")]
-public sealed class OptimalRouter : QuotingComponent
+public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 {
     private const int RetryDraw = VenueQuotes.MaxVenues;
 
@@ -255,6 +259,38 @@ public sealed class OptimalRouter : QuotingComponent
             var longest = Math.Max(_p.QuoteInterval / TicksPerQuoteInterval, blockSeconds);
             const string Reason = "its quotes become stale only between ticks";
             yield return new TickLimit(longest, Reason) { AppliesOnlyUnderStress = true };
+        }
+    }
+
+    /// <inheritdoc/>
+    public void PassClaims(int i)
+    {
+        MergedVenues.Claim(i, isSell: true, MergedVenues.ClaimPorts.SellClaim[i]);
+        MergedVenues.Claim(i, isSell: false, MergedVenues.ClaimPorts.BuyClaim[i]);
+    }
+
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => MergedVenues.ClaimPorts.Publish(
+        MergedVenues.GetShare(i, isSell: true), MergedVenues.GetShare(i, isSell: false), i);
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        var retry = DrawRetriedShare(tick, i);
+        var (sell, buy) = RoutedOrders.AmountsToSend(i, ChainIsUp[i], retry);
+        var (userSell, userBuy) = User.AmountsToSend(i, ChainIsUp[i], retry);
+        var retryWhileUp = Vec.Where(ChainIsUp[i], retry);
+        MergedVenues.Claim(i, isSell: true, sell + userSell + retryWhileUp * Sales.GetUnfilled(i));
+        MergedVenues.Claim(i, isSell: false, buy + userBuy + retryWhileUp * Purchases.GetUnfilled(i));
+    }
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i)
+    {
+        for (var v = 0; v < Venues.Count; v++)
+        {
+            Venues.SellClaim[v][i] = Sales.Order[v][i];
+            Venues.BuyClaim[v][i] = Purchases.Order[v][i];
         }
     }
 
@@ -528,7 +564,7 @@ public sealed class OptimalRouter : QuotingComponent
         }
 
         var limit = orders == User ? _p.UserSlippageLimit : _p.SlippageLimit;
-        var maxPerBlock = MergedVenues.InputWithin(i, isSell, limit);
+        var maxPerBlock = MergedVenues.InputWithin(i, isSell, limit) * MergedVenues.GetShare(i, isSell);
         if (!_p.CapacityPerBlock.IsNone)
         {
             var capacity = _p.CapacityPerBlock * (RoutingPolicy.IgnoresPrices ? 1 : Venues.Count);

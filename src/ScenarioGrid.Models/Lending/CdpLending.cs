@@ -97,7 +97,7 @@ public enum ToxicRule
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
-public sealed class CdpLending : Component, IPositionHolder
+public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
 {
     /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>
     internal const int MaxLiquidations = 40;
@@ -456,6 +456,13 @@ public sealed class CdpLending : Component, IPositionHolder
     /// <inheritdoc/>
     public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
         Loans.GetNewlyLiquidatable(((CdpLending)current).Loans);
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i) =>
+        Loans.ClaimDepth(tick, Loans.GetLiquidatableCollateral(i), auctioned: 0, i);
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
 
     protected override void Start(in Tick tick, int i)
     {

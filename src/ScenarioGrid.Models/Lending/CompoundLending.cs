@@ -65,7 +65,7 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
     "initialInsuranceFund", "keeperCapital", "responsiveShare")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
-public sealed class CompoundLending : Component, IPositionHolder
+public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
 {
     private readonly Parameters _p;
 
@@ -314,6 +314,16 @@ public sealed class CompoundLending : Component, IPositionHolder
     public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
         Loans.GetNewlyLiquidatable(((CompoundLending)current).Loans);
 
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        var onSale = Vec.Where(GetReserves(i) * Loans.DebtUnitPrice(i) < _p.TargetReserves, Inventory[i]);
+        Loans.ClaimDepth(tick, onSale + Loans.GetLiquidatableCollateral(i), auctioned: 0, i);
+    }
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
+
     protected override void Start(in Tick tick, int i)
     {
         Loans.Start(tick, i);
@@ -379,12 +389,15 @@ public sealed class CompoundLending : Component, IPositionHolder
         Loans.EndLiquidations(context, i);
     }
 
+    /// <summary>Returns the reserves that the store front compares with its target, in units of debt.</summary>
+    private Vec GetReserves(int i) => Loans.LoanPool.Waterfall.Fund[i] + Loans.LoanPool.Reserve[i] - InventoryCost[i];
+
     /// <summary>Sells seized collateral to keepers that can resell it at a profit.</summary>
     private void Sell(in Tick tick, int i)
     {
         var keepers = Loans.Liquidators;
         var pool = Loans.LoanPool;
-        var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i] - InventoryCost[i];
+        var reserves = GetReserves(i);
         var canSell = (Inventory[i] > 0) & Loans.IsOpen(i) & keepers.Sales.IsUp[i]
             & (reserves * Loans.DebtUnitPrice(i) < _p.TargetReserves);
         if (canSell.None)

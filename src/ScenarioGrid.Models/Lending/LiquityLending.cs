@@ -76,7 +76,7 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
     "gasCompensation", "responsiveShare", "keeperLatency")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "redistributed", "recoveryMode")]
-public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder
+public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder, IDepthClaimant
 {
     private const int CoinDraw = Loans.FirstProtocolDraw;
     private const int RedeemDraw = Loans.FirstProtocolDraw + 1;
@@ -322,6 +322,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         var recoveryRatio = Vec.Where(value < debt * p.CriticalRatio, value / debt);
         return Loans.GetNewlyLiquidatable(present.Loans, recoveryRatio, present.GetRecoveryRatio(0));
     }
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i) => Loans.ClaimDepth(tick, offered: 0, auctioned: 0, i);
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
 
     protected override void Start(in Tick tick, int i)
     {

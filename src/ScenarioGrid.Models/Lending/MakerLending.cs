@@ -52,7 +52,7 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
     "keeperCapital")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "zeroBidShare", "capitalEfficiency")]
-public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder
+public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder, IDepthClaimant
 {
     /// <summary>Largest limit on open auctions, which no book reaches.</summary>
     private const double MaxHole = 1e12;
@@ -167,6 +167,17 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     /// <inheritdoc/>
     public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
         Loans.GetNewlyLiquidatable(((MakerLending)current).Loans);
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        // The last tick also forecasts the sale of the backlog.
+        var auctioned = tick.IsLast ? GetBacklog(i).Tokens : Auctions.GetTokensOnSale(tick, Loans, i);
+        Loans.ClaimDepth(tick, offered: 0, Vec.Where(auctioned > 0, auctioned), i);
+    }
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
 
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
 

@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Lending;
 /// rata liquidation are derived for this model.
 /// </para>
 /// </remarks>
-internal sealed class MultiAssetCdpLending : Component
+internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
 {
     private readonly CdpLending.Parameters _p;
     private readonly CallPlanner _planner;
@@ -64,6 +64,12 @@ internal sealed class MultiAssetCdpLending : Component
         [LoanTicks.GetLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i) => MultiAssetLoans.Claims.Claim(tick, sellsInventory: false, i);
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => MultiAssetLoans.Claims.Confirm(i);
 
     protected override void Start(in Tick tick, int i) => MultiAssetLoans.Start(tick, i);
 

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral).</para>
 /// </remarks>
-internal sealed class MultiAssetCompoundLending : Component
+internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
 {
     private readonly CompoundLending.Parameters _p;
     private readonly int _debtAsset;
@@ -79,6 +79,13 @@ internal sealed class MultiAssetCompoundLending : Component
         [LoanTicks.GetLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i) =>
+        MultiAssetLoans.Claims.Claim(tick, GetReserves(i) * MultiAssetLoans.DebtUnitPrice(i) < _p.TargetReserves, i);
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => MultiAssetLoans.Claims.Confirm(i);
 
     protected override void Start(in Tick tick, int i) => MultiAssetLoans.Start(tick, i);
 
@@ -190,6 +197,19 @@ internal sealed class MultiAssetCompoundLending : Component
         loans.RecordLiquidation(ref position, share, closed, loans.RowHoldings.All, badDebt * debtPrice, i);
     }
 
+    /// <summary>Returns the reserves that the store front compares with its target, in units of debt.</summary>
+    private Vec GetReserves(int i)
+    {
+        var pool = MultiAssetLoans.LoanPool;
+        var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i];
+        for (var factor = 0; factor < _purchases.Length; factor++)
+        {
+            reserves -= InventoryCost[factor, i];
+        }
+
+        return reserves;
+    }
+
     /// <summary>Sells the seized collateral of a factor to keepers that can resell it at a profit.</summary>
     private void Sell(ref RowScan scan, int factor, int i)
     {
@@ -197,12 +217,7 @@ internal sealed class MultiAssetCompoundLending : Component
         var pool = loans.LoanPool;
         var keepers = _p.Loans.Liquidators;
         var debtPrice = loans.DebtUnitPrice(i);
-        var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i];
-        for (var other = 0; other < _purchases.Length; other++)
-        {
-            reserves -= InventoryCost[other, i];
-        }
-
+        var reserves = GetReserves(i);
         ref var held = ref Factors.Balances[factor].Held[i];
         var ask = GetAsk(factor, i);
         var offer = new Exchange(_purchases[factor], held, ask);

@@ -85,7 +85,7 @@ namespace ScenarioGrid.Models.Margin;
     "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",
     "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]
 [MainMeasures("badDebt", "insuranceDraw", "adlLoss", "socialisedLoss", "liquidated")]
-public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, IPositionHolder
+public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, IPositionHolder, IDepthClaimant
 {
     private const int KeeperDraw = 0;
     private const double FundingPeriodsPerYear = 1095;
@@ -328,6 +328,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
     [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
+    /// <summary>Claims of these orders on the venue's depth.</summary>
+    public VenueClaims VenueClaims { get; } = new("router");
+
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
     public MarginCalls MarginCalls { get; } = new(
@@ -416,6 +419,17 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
 
         return (liquidatable, present._book.Notional);
     }
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        PriceCheck.Update(tick, i);
+        Backstop.Begin(tick);
+        VenueClaims.Set(GetTokensToClose(isLong: true, i), GetTokensToClose(isLong: false, i) * Sales.Spot[i], i);
+    }
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => VenueClaims.Set(Sales.Order[i], Purchases.Order[i], i);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -561,12 +575,22 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         return Vec.Max(-fundChange, 0);
     }
 
+    /// <summary>Returns the size of one side that liquidations and the backstop vault may close in this tick.</summary>
+    private Vec GetTokensToClose(bool isLong, int i)
+    {
+        var liquidatable = Vec.Where(PriceCheck.IsAccepted(i), Accounts.GetLiquidatable(isLong, _maintenanceRate, i));
+        return Vec.Where(Keepers.IsOpen(i) & Sales.IsUp[i], liquidatable + Backstop.GetTokensToUnwind(isLong, i));
+    }
+
     /// <summary>Sends the liquidation orders and the backstop vault's orders to the venue.</summary>
     private void PlaceOrders(in Tick tick, in Attempts attempts, int i)
     {
         var recovery = Sales.GetRecovery(tick, i);
-        var sales = new SlicedSales { Consumed = Sales.Consumed[i] };
-        var purchases = new SlicedSales { Consumed = Purchases.Consumed[i] / Vec.Max(Sales.Spot[i], MinSpot) };
+        var bidShare = VenueClaims.SaleClaim.GetShare(i);
+        var askShare = VenueClaims.PurchaseClaim.GetShare(i);
+        var consumedAsks = Purchases.Consumed[i] / Vec.Max(Sales.Spot[i], MinSpot);
+        var sales = new SlicedSales { Consumed = Sales.Consumed[i] * bidShare };
+        var purchases = new SlicedSales { Consumed = consumedAsks * askShare };
         if (Accounts.HasLiquidatable(_maintenanceRate, i).Any)
         {
             var rounds = new KeeperRounds(attempts, tick.Uniform(KeeperDraw, i));
@@ -580,16 +604,16 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         }
 
         Sales.Order[i] = sales.Total;
-        Sales.Slice(tick, i, sales.Slices);
+        Sales.Slice(tick, i, sales.Slices, bidShare);
         if ((purchases.Total > 0).Any)
         {
-            var asks = Purchases.Ladder(i, stackalloc Vec[LiquidityLadder.ExtendedMemorySize]);
+            var asks = Purchases.Ladder(i, stackalloc Vec[LiquidityLadder.ExtendedMemorySize], askShare);
             var slices = Vec.Max(purchases.Slices, 1);
             var cost = slices * asks.AmountIn(purchases.Total / slices) / (1 - Sales.Fee[i]);
             Purchases.Order[i] = Vec.Where(purchases.Total > 0, cost);
         }
 
-        Purchases.Slice(tick, i, purchases.Slices);
+        Purchases.Slice(tick, i, purchases.Slices, askShare);
     }
 
     /// <summary>Adds the backstop vault's trades, which use the depth that liquidations leave in the tick.</summary>
@@ -752,7 +776,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
     {
         var feeFactor = 1 - Sales.Fee[i];
         Span<Vec> memory = stackalloc Vec[LiquidityLadder.ExtendedMemorySize];
-        var ladder = isSale ? Sales.Ladder(i, memory) : Purchases.Ladder(i, memory);
+        var ladder = GetLadder(isSale, memory, i);
         var total = displacement + tokens;
         var value = isSale
             ? ladder.AmountOut(feeFactor * total) - ladder.AmountOut(feeFactor * displacement)
@@ -772,11 +796,17 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
     {
         var price = Vec.Max(limitPrice, MinLimitRatio * Sales.Spot[i]);
         Span<Vec> memory = stackalloc Vec[LiquidityLadder.ExtendedMemorySize];
-        var ladder = isSale ? Sales.Ladder(i, memory) : Purchases.Ladder(i, memory);
+        var ladder = GetLadder(isSale, memory, i);
         var input = ladder.InputUntilPrice(price);
         var spot = Vec.Max(Sales.Spot[i], MinSpot);
         var root = Vec.Sqrt(isSale ? spot / price : price / spot);
-        var excess = Sales.EquivalentReserve(i, LiquidityLadder.OnePercentIndex) * Vec.Where(root < 1, 1 - root);
+        var reserve = Sales.EquivalentReserve(i, LiquidityLadder.OnePercentIndex) * VenueClaims.GetShare(isSale, i);
+        var excess = reserve * Vec.Where(root < 1, 1 - root);
         return (isSale ? input / (1 - Sales.Fee[i]) : ladder.AmountOut(input)) - excess;
     }
+
+    /// <summary>Returns the ladder of the exchange's share of the depth on one side of the venue.</summary>
+    private LiquidityLadder GetLadder(bool isSale, Span<Vec> memory, int i) => isSale
+        ? Sales.Ladder(i, memory, VenueClaims.SaleClaim.GetShare(i))
+        : Purchases.Ladder(i, memory, VenueClaims.PurchaseClaim.GetShare(i));
 }

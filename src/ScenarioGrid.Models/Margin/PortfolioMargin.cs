@@ -63,7 +63,7 @@ namespace ScenarioGrid.Models.Margin;
     "marginModel", "openInterest", "priceRange", "volatilityShock", "initialInsuranceFund", "optionShare", "buffer",
     "auctionTime", "discount", "shortfall")]
 [MainMeasures("badDebt", "insuranceDraw", "socialisedLoss", "capitalPerNotional")]
-public sealed class PortfolioMargin : Component, IPositionHolder
+public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthClaimant
 {
     /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>
     private const int TwoPercentDepthIndex = 3;
@@ -153,6 +153,9 @@ public sealed class PortfolioMargin : Component, IPositionHolder
     [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
+    /// <summary>Claims of these orders on the venue's depth.</summary>
+    public VenueClaims VenueClaims { get; } = new("router");
+
     public PriceCheck PriceCheck { get; }
 
     public ForcedClosures ForcedClosures { get; } = new();
@@ -224,6 +227,25 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         return (liquidatable * scale, total * scale);
     }
 
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        var isOpen = IsOpen(i);
+        var hedged = _isHedgeDue ? PlanHedge(i, isOpen).Bought : Vec.Zero;
+        var takenOver = Vec.Zero;
+        for (var a = 0; a < OptionAccounts.Balance.Rows; a++)
+        {
+            takenOver -= GetTakenShare(i, a, isOpen) * OptionAccounts.Delta(i, a);
+        }
+
+        var sold = Vec.Max(-hedged, 0) + Vec.Max(-takenOver, 0);
+        var bought = Vec.Max(hedged, 0) + Vec.Max(takenOver, 0);
+        VenueClaims.Set(sold, bought * Purchases.Spot[i], i);
+    }
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => VenueClaims.Set(Sales.Order[i], Purchases.Order[i], i);
+
     protected override void Start(in Tick tick, int i)
     {
         Book.Open(tick, i, OptionAccounts.OraclePrice[i]);
@@ -257,19 +279,24 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         Margin.Begin(Book);
     }
 
-    protected override void Step(in Tick tick, int i)
+    /// <summary>Marks the accounts. The exchange trades after lenders, whose orders add to its price impact.</summary>
+    protected override void Quote(in Tick tick, int i)
     {
-        Sales.Settle(i);
-        Purchases.Settle(i);
         PriceCheck.Update(tick, i);
-        ForcedClosures.Reset(i);
         OptionAccounts.Mark(i, Book);
         if (_isMarginUpdateDue)
         {
             UpdateMargins(i, stackalloc Vec[Maintenance.Rows]);
         }
+    }
 
-        var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];
+    protected override void Step(in Tick tick, int i)
+    {
+        Sales.Settle(i);
+        Purchases.Settle(i);
+        ForcedClosures.Reset(i);
+        OptionAccounts.AdlNotional[i] = 0;
+        var isOpen = IsOpen(i);
         var hedged = _isHedgeDue ? HedgeMakers(tick, i, isOpen) : Vec.Zero;
         var takenOver = Liquidate(tick, i, isOpen);
         var tokensBought = hedged + takenOver;
@@ -408,9 +435,10 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         Book.ValueAll(i, OptionAccounts.OraclePrice[i]);
     }
 
-    /// <summary>Hedges the market makers' delta with perpetuals.</summary>
-    /// <returns>The number of tokens bought.</returns>
-    private Vec HedgeMakers(in Tick tick, int i, Mask isOpen)
+    private Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];
+
+    /// <summary>Returns the change in the market makers' hedge that removes their delta, and its tokens.</summary>
+    private (Vec Change, Vec Bought) PlanHedge(int i, Mask isOpen)
     {
         var first = _traders.Hedger * _accountsPerKind;
         var remainingShare = Vec.Zero;
@@ -419,11 +447,19 @@ public sealed class PortfolioMargin : Component, IPositionHolder
             remainingShare += OptionAccounts.Share[a, i];
         }
 
-        ref var hedge = ref OptionAccounts.Perpetuals[_traders.Hedger, i];
+        var hedge = OptionAccounts.Perpetuals[_traders.Hedger, i];
         var change = Vec.Where(isOpen, -OptionAccounts.OptionDelta[0, i] - hedge);
-        var bought = change * OptionAccounts.TokensPerInitialDollar[i] * remainingShare;
+        return (change, change * OptionAccounts.TokensPerInitialDollar[i] * remainingShare);
+    }
+
+    /// <summary>Hedges the market makers' delta with perpetuals.</summary>
+    /// <returns>The number of tokens bought.</returns>
+    private Vec HedgeMakers(in Tick tick, int i, Mask isOpen)
+    {
+        var first = _traders.Hedger * _accountsPerKind;
+        var (change, bought) = PlanHedge(i, isOpen);
         var costRate = TradingCostRate(tick, i, bought, blocks: 1);
-        hedge += change;
+        OptionAccounts.Perpetuals[_traders.Hedger, i] += change;
         for (var a = first; a < first + _accountsPerKind; a++)
         {
             var tokens = change * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.Share[a, i];
@@ -438,16 +474,34 @@ public sealed class PortfolioMargin : Component, IPositionHolder
     /// <summary>
     /// Returns the cost of a trade on the venues as a share of the price: the fee plus the average price impact. The
     /// trade is spread evenly over a number of blocks, which is less than 1 if the tick is only a part of a block.
+    /// The orders of others that share the venue add to the impact.
     /// </summary>
     private Vec TradingCostRate(in Tick tick, int i, Vec tokens, Vec blocks)
     {
         var recovery = Sales.GetRecovery(tick, i);
-        var slice = Vec.Abs(tokens) / blocks;
+        var saleMultiple = VenueClaims.SaleClaim.GetMultiple(-tokens, i);
+        var purchaseMultiple = VenueClaims.PurchaseClaim.GetMultiple(tokens * Purchases.Spot[i], i);
+        var slice = Vec.Abs(tokens) * Vec.Select(tokens > 0, purchaseMultiple, saleMultiple) / blocks;
         var consumed = Vec.Select(tokens > 0, Purchases.Consumed[i] / Purchases.Spot[i], Sales.Consumed[i]);
         var beforeRecovery = Vec.Where((recovery.Share < 1) & (consumed > 0), consumed / (1 - recovery.Share));
         var run = recovery.Run(Vec.Max(blocks, 1), slice, beforeRecovery, capacity: double.MaxValue);
         var size = slice + 2 * run.ConsumedBefore;
         return Sales.Fee[i] + Vec.Where(slice > 0, size / (Sales.EquivalentReserve(i, TwoPercentDepthIndex) + size));
+    }
+
+    private Mask IsWrittenOff(int i, int account) => OptionAccounts.MarketEquity(i, account) < _writeOffEquity;
+
+    /// <summary>Returns the share of an account that liquidators take in this tick.</summary>
+    private Vec GetTakenShare(int i, int account, Mask isOpen)
+    {
+        var equity = OptionAccounts.Equity(i, account);
+        var kind = account / _accountsPerKind;
+        var share = OptionAccounts.Share[account, i];
+        var requiredMargin = share * Maintenance[account, i];
+        var targetShare = Margin.GetLiquidationShare(
+            i, equity, requiredMargin, _p.Discount * requiredMargin, share * _traders.Size(kind));
+        var auctionedShare = Vec.Where(isOpen & (share > 1e-6), _auctionProgress * targetShare);
+        return Vec.Select(IsWrittenOff(i, account), 1, auctionedShare);
     }
 
     /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
@@ -460,16 +514,8 @@ public sealed class PortfolioMargin : Component, IPositionHolder
         Mask isWritingOff = false;
         for (var a = 0; a < takenShares.Length; a++)
         {
-            var equity = OptionAccounts.Equity(i, a);
-            var kind = a / _accountsPerKind;
-            var share = OptionAccounts.Share[a, i];
-            var requiredMargin = share * Maintenance[a, i];
-            var targetShare = Margin.GetLiquidationShare(
-                i, equity, requiredMargin, _p.Discount * requiredMargin, share * _traders.Size(kind));
-            var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
-            var auctionedShare = Vec.Where(isOpen & (share > 1e-6), _auctionProgress * targetShare);
-            takenShares[a] = Vec.Select(isWrittenOff, 1, auctionedShare);
-            isWritingOff |= isWrittenOff;
+            takenShares[a] = GetTakenShare(i, a, isOpen);
+            isWritingOff |= IsWrittenOff(i, a);
             isLiquidating |= (takenShares[a] > 0).Any;
             tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
         }

@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Routes;
 /// actual output. In the next tick, the solver sells any surplus and buys back any deficit of either coin, unless it is
 /// worth less than 1 USD. The solver accepts only as much of an order as both ladders can fill. It accepts nothing
 /// after a tick in which a venue left part of the solver's own order unfilled, so a limit at either venue also limits
-/// the route.
+/// the route. If other routes, routers, lenders or exchanges use a venue, the solver quotes on its share of the depth.
 /// </para>
 /// <para>
 /// The first venue's <c>quoteMarket</c> must be the market of the second venue. For a pair such as ETH and BTC, use a
@@ -58,7 +58,7 @@ namespace ScenarioGrid.Models.Routes;
 [Slot("second", "Venue that trades the intermediate coin against dollars.")]
 [MainParameters("margin")]
 [MainMeasures("slippage", "hubShare", "solverProfit")]
-public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
+public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent, IDepthRelay
 {
     /// <summary>Dollar value below which the solver does not close an inventory position.</summary>
     private const double NegligibleValue = 1;
@@ -104,6 +104,15 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
 
     /// <summary>Speed at which the depth is restored, which is that of the slower venue.</summary>
     public RefillPorts RefillPorts { get; } = new();
+
+    /// <summary>Division of the depth among the senders.</summary>
+    public ClaimPorts ClaimPorts { get; } = new();
+
+    /// <summary>Claims on the depth of the first venue.</summary>
+    public VenueClaims First { get; } = new("first");
+
+    /// <summary>Claims on the depth of the second venue.</summary>
+    public VenueClaims Second { get; } = new("second");
 
     /// <summary>Base that the first venue holds.</summary>
     [Bounds(0)] public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
@@ -218,6 +227,31 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
     /// <summary>Price of the intermediate coin when the latest legs were sent.</summary>
     public Lane<UsdPerToken> PreviousIntermediatePrice { get; } = Lane.State<UsdPerToken>(1);
 
+    /// <inheritdoc/>
+    public void PassClaims(int i) => Claim(ClaimPorts.SellClaim[i], ClaimPorts.BuyClaim[i], i);
+
+    /// <inheritdoc/>
+    public void PublishClaims(int i)
+    {
+        const int Point = LiquidityLadder.Bins - 1;
+        var firstBids = FirstSales.EquivalentReserve(i, Point) * FirstSales.Spot[i];
+        var secondBids = SecondSales.EquivalentReserve(i, Point) * SecondSales.Spot[i];
+        var firstAsks = FirstPurchases.EquivalentReserve(i, Point);
+        var secondAsks = SecondPurchases.EquivalentReserve(i, Point);
+        ClaimPorts.Publish(
+            GetShare(isSale: true, firstBids, secondBids, i), GetShare(isSale: false, firstAsks, secondAsks, i), i);
+    }
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i) => Claim(Vec.Where(IsUp[i], Sell[i]), Vec.Where(IsUp[i], Buy[i]), i);
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i)
+    {
+        First.Set(FirstSales.Order[i], FirstPurchases.Order[i], i);
+        Second.Set(SecondSales.Order[i], SecondPurchases.Order[i], i);
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         // Venues start later, at the price of their market.
@@ -262,6 +296,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
         {
             first = new VenueLadders(FirstSales, FirstPurchases, i, memory[..VenueLadders.MemorySize]);
             second = new VenueLadders(SecondSales, SecondPurchases, i, memory[VenueLadders.MemorySize..]);
+            first.KeepShare(First, i);
+            second.KeepShare(Second, i);
         }
 
         var recovery = RefillPorts.GetRecovery(tick, i);
@@ -274,6 +310,21 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
         FirstPurchases.SetSchedule(i, purchases.ScaleTo(FirstPurchases.Order[i]));
         SecondPurchases.SetSchedule(i, purchases.ScaleTo(SecondPurchases.Order[i]));
         PreviousIntermediatePrice[i] = IntermediatePrice[i];
+    }
+
+    private void Claim(Vec tokens, Vec dollars, int i)
+    {
+        First.Set(tokens, dollars, i);
+        Second.Set(tokens * FirstSales.Spot[i] / IntermediatePrice[i], dollars, i);
+    }
+
+    /// <summary>Returns the share of its quoted depth that the route owns, given the venues' dollar depths.</summary>
+    /// <remarks>The price impacts of the hops add up, and each is inversely proportional to its depth.</remarks>
+    private Vec GetShare(bool isSale, Vec firstDepth, Vec secondDepth, int i)
+    {
+        var impactAlone = secondDepth + firstDepth;
+        var sharedImpact = secondDepth / First.GetShare(isSale, i) + firstDepth / Second.GetShare(isSale, i);
+        return ClaimPorts.GetShare(impactAlone, sharedImpact);
     }
 
     /// <summary>Records the fills of the previous tick's legs and determines the solver's open positions.</summary>
@@ -434,6 +485,13 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
         public LiquidityLadder Sells { get; } = sales.Ladder(i, memory[..LiquidityLadder.ExtendedMemorySize]);
 
         public LiquidityLadder Buys { get; } = purchases.Ladder(i, memory[LiquidityLadder.ExtendedMemorySize..]);
+
+        /// <summary>Reduces both ladders to the route's share of the depth.</summary>
+        public void KeepShare(VenueClaims claims, int vector)
+        {
+            Sells.Scale(claims.SaleClaim.GetShare(vector));
+            Buys.Scale(claims.PurchaseClaim.GetShare(vector));
+        }
 
         /// <summary>
         /// Returns the coins that a net value buys after earlier sales of <paramref name="sold"/> coins for

@@ -3,8 +3,11 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Venues;
 
 /// <summary>The base class of trading venues. Other components interact with a venue only through its ports.</summary>
-public abstract class Venue(VenuePorts ports) : QuotingComponent
+public abstract class Venue(VenuePorts ports) : QuotingComponent, IDepthProvider
 {
     /// <summary>Ports for orders, execution results and depth.</summary>
     public VenuePorts VenuePorts { get; } = ports;
+
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => VenuePorts.ClaimPorts.Publish(sellShare: 1, buyShare: 1, i);
 }

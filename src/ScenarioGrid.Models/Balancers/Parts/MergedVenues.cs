@@ -69,6 +69,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Speed at which the venues restore their depth, averaged with the weights of their depth.</summary>
     public RefillPorts RefillPorts { get; } = new();
 
+    /// <summary>Division of the depth among the senders.</summary>
+    public ClaimPorts ClaimPorts { get; } = new();
+
     /// <summary>Publishes the aggregate values. Returns the paths on which no venue is up.</summary>
     public Mask Publish(int i, bool hasLadders)
     {
@@ -127,6 +130,41 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         var ladder = new LiquidityLadder(memory, isSell, Spot[i], isSell ? SellDepths : BuyDepths, i);
         return Vec.Select(HasLadder[i], ladder.InputUntil(ladder.Knots[0] * root), input);
     }
+
+    /// <summary>Spreads a claim over the venues that the next order can reach, in proportion to their depth.</summary>
+    public void Claim(int i, bool isSell, Vec amount)
+    {
+        var totalDepth = Vec.Zero;
+        for (var v = 0; v < venues.Count; v++)
+        {
+            totalDepth += GetReachableDepth(v, i, isSell);
+        }
+
+        var claimPerDepth = Vec.Where(totalDepth > 0, amount / totalDepth);
+        for (var v = 0; v < venues.Count; v++)
+        {
+            Lane claim = isSell ? venues.SellClaim[v] : venues.BuyClaim[v];
+            claim[i] = claimPerDepth * GetReachableDepth(v, i, isSell);
+        }
+    }
+
+    /// <summary>Returns the router's share of the merged depth on one side.</summary>
+    public Vec GetShare(int i, bool isSell)
+    {
+        var claimed = Vec.Zero;
+        var granted = Vec.Zero;
+        for (var v = 0; v < venues.Count; v++)
+        {
+            var claim = isSell ? venues.SellClaim[v][i] : venues.BuyClaim[v][i];
+            claimed += claim;
+            granted += claim * venues.GetShare(v, i, isSell);
+        }
+
+        return ClaimPorts.GetShare(granted, claimed);
+    }
+
+    private Vec GetReachableDepth(int v, int i, bool isSell) =>
+        Vec.Where(IsEligible(v, i, allDown: false), venues.GetDepth(v, i, isSell));
 
     private void PublishRefill(int i, Mask allDown)
     {

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Balancers.Parts;
 
@@ -64,6 +65,18 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Quote of earlier purchases whose price impact remains at each venue.</summary>
     public LaneList<Usd> BuyConsumed { get; } = Lane.Inputs<Usd>("venues.buyConsumed");
 
+    /// <summary>Base for which the router claims depth at each venue.</summary>
+    public LaneList<Token> SellClaim { get; } = Lane.Pushes<Token>("venues.sellClaim?");
+
+    /// <summary>Quote for which the router claims depth at each venue.</summary>
+    public LaneList<Usd> BuyClaim { get; } = Lane.Pushes<Usd>("venues.buyClaim?");
+
+    /// <summary>Total of sellers' claims at each venue.</summary>
+    public LaneList<Token> TotalSellClaim { get; } = Lane.Inputs<Token>("venues.totalSellClaim?", fallback: 0);
+
+    /// <summary>Total of buyers' claims at each venue.</summary>
+    public LaneList<Usd> TotalBuyClaim { get; } = Lane.Inputs<Usd>("venues.totalBuyClaim?", fallback: 0);
+
     /// <summary>Base reserves at the last refresh of the quotes.</summary>
     public Lane<Token> QuotedBase { get; } = Lane.State<Token>(rows: p.QuoteInterval > 0 ? MaxVenues : 1);
 
@@ -117,7 +130,8 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
 
     /// <summary>
     /// Loads the venues into a split. It uses their current state if <paramref name="isLatest"/> is true, and the
-    /// quotes of the last refresh otherwise. Each depth is multiplied by the number of times that the order takes it.
+    /// quotes of the last refresh otherwise. Each depth is multiplied by the number of times that the order takes it,
+    /// and by the router's share of it.
     /// </summary>
     public void LoadInto(in OptimalSplit split, int i, bool isSell, bool isLatest, in DepthUse use)
     {
@@ -125,7 +139,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         for (var v = 0; v < split.Venues; v++)
         {
             var recovery = GetRecovery(v, i);
-            var multiple = use.GetMultiple(recovery);
+            var multiple = use.GetMultiple(recovery) * GetShare(v, i, isSell);
             var baseReserve = multiple * (isLatest ? Base[v][i] : QuotedBase[v, i]);
             var quoteReserve = multiple * (isLatest ? Quote[v][i] : QuotedQuote[v, i]);
             var (reserveIn, reserveOut) = isSell ? (baseReserve, quoteReserve) : (quoteReserve, baseReserve);
@@ -146,6 +160,21 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
                 split.SetLimit(v, isSell ? maxValue / Vec.Max(Spot[v][i], 1e-12) : maxValue);
             }
         }
+    }
+
+    /// <summary>Returns the router's share of the depth on one side of a venue.</summary>
+    public Vec GetShare(int v, int i, bool isSell) => isSell
+        ? ClaimPorts.GetShare(SellClaim[v][i], TotalSellClaim[v][i])
+        : ClaimPorts.GetShare(BuyClaim[v][i], TotalBuyClaim[v][i]);
+
+    /// <summary>Returns the input, net of the fee, that moves a venue's price by 10 %.</summary>
+    public Vec GetDepth(int v, int i, bool isSell)
+    {
+        const int Point = Bins - 1;
+        var roots = isSell ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
+        var reserve = isSell ? Base[v][i] : Quote[v][i];
+        var ladderDepth = isSell ? SellDepths[v][Point, i] : BuyDepths[v][Point, i];
+        return Vec.Select(HasLadder[v][i], ladderDepth, reserve * (roots[Point] - 1));
     }
 
     /// <summary>Returns the recovery of a venue's depth in this tick.</summary>

@@ -404,6 +404,25 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         loans.Liquidators.KeeperProfit[i] += reward;
     }
 
+    /// <summary>Returns the collateral of the auctions that may end or become profitable in this tick.</summary>
+    public Vec GetTokensOnSale(in Tick tick, Loans loans, int i)
+    {
+        var marketPrice = Vec.Max(loans.MarketPrice(i), PreviousMarketPrice[i]);
+        var bestPrice = Vec.Max(marketPrice, loans.Liquidators.Sales.Spot[i]) / loans.Liquidators.DebtCost(i);
+        var tokens = Vec.Zero;
+        for (var batch = 0; batch < Batches && (AuctionCollateral[i] > 0).Any; batch++)
+        {
+            var age = AuctionAge[batch, i] + tick.Seconds;
+            var top = AuctionTop[batch, i];
+            var isOnSale = p.Auction == AuctionKind.Flip
+                ? age >= Duration
+                : AuctionRules.PriceAt(p.PriceDecay, top, age, p.Cut, p.StepTime, p.LinearDecayTime) < bestPrice;
+            tokens += Vec.Where(isOnSale, AuctionLot[batch, i]);
+        }
+
+        return tokens;
+    }
+
     /// <summary>Advances all open auctions by one tick.</summary>
     public void Advance(in Tick tick, Loans loans, out Sale sale, int i)
     {

@@ -309,7 +309,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             && book.Rows.Any(row => row.Debt > 0 && IsOwn(book.GetChosenHealth(row)));
     }
 
-    private Vec GetChosenHealth(int row, int i) => _hasOwnTargets ? CohortHealth[row, i] : p.TargetHealth;
+    internal Vec GetChosenHealth(int row, int i) => _hasOwnTargets ? CohortHealth[row, i] : p.TargetHealth;
 
     /// <summary>Returns the initial collateral of synthetic borrowers in dollars.</summary>
     internal static double GetSyntheticCollateral(Parameters p, LoanRules rules) =>

@@ -33,8 +33,8 @@ internal enum DepthScope
 /// market ratio   M / max(P0, M0)
 /// </code>
 /// <para>
-/// Keepers expect the prices of a constant-product pool with the venue's depth, after the orders that the lender's
-/// keepers and borrowers have already placed in the tick.
+/// Keepers expect the prices of a constant-product pool with their share of the venue's depth, after the orders that
+/// the lender's keepers and borrowers have already placed in the tick.
 /// </para>
 /// </remarks>
 /// <param name="factor">Name of the factor.</param>
@@ -65,6 +65,9 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     /// <summary>Purchases of borrowed tokens by keepers and borrowers, and of collateral by bots.</summary>
     [FeedbackLoop(nameof(LoanMarket.Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new(GetRouter(factor));
+
+    /// <summary>Claim of these purchases on the venue's depth.</summary>
+    public DepthClaim<Usd> PurchaseClaim { get; } = new(GetRouter(factor));
 
     /// <summary>Price at which the protocol values the assets of the factor.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>(GetOracle(factor) + ".price");
@@ -112,7 +115,7 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     {
         SendSales(tick, i);
         ToSpend[i] -= Purchases.Send(i, ToSpend[i]);
-        Purchases.Slice(tick, i, Slices[i]);
+        Purchases.Slice(tick, i, Slices[i], PurchaseClaim.GetShare(i));
         var sales = Sales.Order[i] + Sales.Open[i] + InFlight[i] + Spent[i];
         return (sales > 0) | (Purchases.Open[i] + ToSpend[i] > 0);
     }
@@ -191,8 +194,9 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
 
     private Pool GetPurchasePool(Vec slices, int i)
     {
-        var quote = Vec.Max(Purchases.EquivalentReserve(i, LiquidityLadder.Bins - 1), MinReserve) * slices;
-        var restored = Vec.Min((slices - 1) * Purchases.Consumed[i], MaxRestoredShare * quote);
+        var share = PurchaseClaim.GetShare(i);
+        var quote = Vec.Max(Purchases.EquivalentReserve(i, LiquidityLadder.Bins - 1), MinReserve) * slices * share;
+        var restored = Vec.Min((slices - 1) * Purchases.Consumed[i] * share, MaxRestoredShare * quote);
         return new Pool(quote - restored, quote * quote / Vec.Max(Purchases.Spot[i], MinReserve), slices);
     }
 

@@ -17,6 +17,9 @@ public abstract class KeeperSales(string slot) : Part
     [FeedbackLoop(nameof(LoanMarket.Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Token> Sales { get; } = new(slot);
 
+    /// <summary>Claim of these sales on the venue's depth.</summary>
+    public DepthClaim<Token> SaleClaim { get; } = new(slot);
+
     /// <summary>Quote reserve of the venue on which collateral is sold.</summary>
     public Lane<Usd> ReserveQuote { get; } = Lane.Input<Usd>(slot + ".reserveQuote");
 
@@ -48,6 +51,12 @@ public abstract class KeeperSales(string slot) : Part
     public Vec GetTurnover(in KeeperRounds rounds, int i) =>
         Vec.Select(Sales.Latency[i] < 1.5, 1, 1 / (1 + rounds.Attempts.PerBlock));
 
+    /// <summary>Claims depth for tokens that may come up for sale in this tick, and for those still unsold.</summary>
+    public void ClaimSales(Vec tokens, int i) => SaleClaim.Amount[i] = Vec.Where(Sales.IsUp[i], tokens + Unsold[i]);
+
+    /// <inheritdoc cref="IDepthClaimant.ConfirmClaims"/>
+    public void ConfirmSales(int i) => SaleClaim.Amount[i] = Sales.Order[i];
+
     /// <summary>
     /// Settles the filled part of earlier sales. Keepers' capital stays tied up in the unfilled part.
     /// </summary>
@@ -78,7 +87,7 @@ public abstract class KeeperSales(string slot) : Part
     public void SendSales(in Tick tick, int i)
     {
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
-        Sales.Slice(tick, i, Slices[i]);
+        Sales.Slice(tick, i, Slices[i], SaleClaim.GetShare(i));
     }
 
     /// <summary>Returns the profit in dollars that unsettled sales would make at a price.</summary>
@@ -89,7 +98,7 @@ public abstract class KeeperSales(string slot) : Part
     /// Returns the constant-product reserves that keepers expect after pending sales have executed. If the venue
     /// reports its depth at several prices (a liquidity ladder), these are the reserves of a pool with the same depth
     /// down to 10 % below the spot price. The pool offers that depth once per slice, and the slices after
-    /// the first also get the depth that earlier ticks have consumed.
+    /// the first also get the depth that earlier ticks have consumed. Keepers count only on their share of the depth.
     /// </summary>
     public (Vec Base, Vec Quote) GetExpectedReserves(Vec debtCost, Vec slices, int i)
     {
@@ -97,8 +106,9 @@ public abstract class KeeperSales(string slot) : Part
         var quoteReserve = ReserveQuote[i] / debtCost;
         var hasLadder = Sales.HasLadder[i];
         var equivalentReserve = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
-        baseReserve = Vec.Select(hasLadder, equivalentReserve, baseReserve) * slices;
-        quoteReserve = Vec.Select(hasLadder, equivalentReserve * Sales.Spot[i] / debtCost, quoteReserve) * slices;
+        var multiple = slices * SaleClaim.GetShare(i);
+        baseReserve = Vec.Select(hasLadder, equivalentReserve, baseReserve) * multiple;
+        quoteReserve = Vec.Select(hasLadder, equivalentReserve * Sales.Spot[i] / debtCost, quoteReserve) * multiple;
         var unsold = Unsold[i] - Vec.Min((slices - 1) * GetRestored(i), MaxRestoredShare * baseReserve);
         var baseAfterSales = baseReserve + unsold * (1 - Sales.Fee[i]);
         var hasUnsold = Vec.Abs(unsold) > 0;
@@ -107,8 +117,8 @@ public abstract class KeeperSales(string slot) : Part
     }
 
     /// <summary>
-    /// Returns the tokens by which a refilled venue is deeper than it is now. After a sale, arbitrageurs restore a pool
-    /// only to the lower edge of its fee band, so the result can be negative.
+    /// Returns the tokens by which keepers' share of a refilled venue is deeper than it is now. After a sale,
+    /// arbitrageurs restore a pool only to the lower edge of its fee band, so the result can be negative.
     /// </summary>
     public Vec GetRestored(int i)
     {
@@ -118,6 +128,6 @@ public abstract class KeeperSales(string slot) : Part
         var atEdge = Vec.Sqrt(reserve * ReserveQuote[i] / (VenueMarketPrice[i] * feeFactor));
         var hasBand = !Sales.HasLadder[i] & (VenueMarketPrice[i] > 0) & (refilled > 0);
         var withinBand = Vec.Where(hasBand, Vec.Clamp(atEdge, refilled, refilled / feeFactor) - refilled);
-        return Sales.Consumed[i] - withinBand / feeFactor;
+        return (Sales.Consumed[i] - withinBand / feeFactor) * SaleClaim.GetShare(i);
     }
 }

@@ -31,6 +31,9 @@ public enum KeeperGasPolicy
 /// router. A venue returns the unfilled part of an order, and keepers offer it again. A router retries by itself.
 /// </para>
 /// <para>
+/// Sellers at one venue divide its depth in proportion to the tokens that they have for sale in the tick.
+/// </para>
+/// <para>
 /// Money is measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
 /// </para>
 /// </remarks>

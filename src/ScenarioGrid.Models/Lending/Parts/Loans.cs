@@ -234,6 +234,53 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     private Vec MonitoredPrice(int i) =>
         _p.Borrowers.AnticipatesOracle ? Vec.Min(OraclePrice[i], NextOraclePrice[i]) / DebtUnitPrice(i) : Price(i);
 
+    /// <summary>Returns the collateral of attackers and borrowers that is liquidatable at this tick's price.</summary>
+    public Vec GetLiquidatableCollateral(int i)
+    {
+        var limitPerToken = Price(i) * _rules.Threshold;
+        var tokens = Vec.Where(AttackerCollateral[i] * limitPerToken < AttackerDebt[i], AttackerCollateral[i]);
+        for (var row = 0; row < Borrowers.Rows && IsWeakerThan(1, row, Price(i), i) is { Any: true } isWeak; row++)
+        {
+            tokens += Vec.Where(isWeak, Borrowers.CohortCollateral[row, i]);
+        }
+
+        return tokens;
+    }
+
+    /// <summary>Claims the venue's depth for keepers' sales, and for borrowers who sell to defend a position.</summary>
+    /// <param name="tick">The tick.</param>
+    /// <param name="offered">Tokens that keepers can acquire while the protocol accepts the oracle's price.</param>
+    /// <param name="auctioned">Tokens that they can acquire regardless of the oracle.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void ClaimDepth(in Tick tick, Vec offered, Vec auctioned, int i)
+    {
+        PriceCheck.Update(tick, i);
+        var defending = _p.Borrowers.Policy == BorrowerPolicy.Sell ? GetSellersCollateral(i) : 0;
+        Liquidators.ClaimSales(Vec.Where(IsOpen(i), offered + defending) + Vec.Where(IsUp(i), auctioned), i);
+    }
+
+    /// <summary>Returns the collateral of the cohorts whose owners have reason to sell some of it.</summary>
+    private Vec GetSellersCollateral(int i)
+    {
+        var price = MonitoredPrice(i);
+        var maxHealth = _p.Borrowers.TopUpHealthFactor.Value;
+        var tokens = Vec.Zero;
+        for (var row = 0; row < Borrowers.Rows && IsWeakerThan(maxHealth, row, price, i).Any; row++)
+        {
+            var isWeak = IsWeakerThan(_p.Borrowers.GetDefenceHealth(Borrowers.GetChosenHealth(row, i)), row, price, i);
+            tokens += Vec.Where(isWeak & Borrowers.CohortSells[row, i], Borrowers.CohortCollateral[row, i]);
+        }
+
+        return tokens;
+    }
+
+    /// <summary>Returns the paths on which a cohort is below a health factor. The weakest cohorts come first.</summary>
+    private Mask IsWeakerThan(Vec health, int row, Vec price, int i)
+    {
+        var debt = Borrowers.CohortDebt[row, i] * Borrowers.DebtIndex[i];
+        return Borrowers.CohortCollateral[row, i] * price * _rules.Threshold < debt * health;
+    }
+
     /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
     /// <returns>True if, on any path, a borrower has reason to act or a loan may be liquidatable.</returns>
     public bool Begin(in Tick tick, int i)

@@ -77,6 +77,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         RowShortfalls = new RowShortfalls(book, BookRows, PriceFactors, RowHoldings, AssetReserves);
         CreditLines = new CreditLines(this);
         ReserveRuns = new ReserveRuns(depositors, this);
+        Claims = new FactorClaims(this, borrowersSell: p.Borrowers.Policy == BorrowerPolicy.Sell);
     }
 
     /// <summary>The book under the protocol's terms.</summary>
@@ -95,6 +96,8 @@ internal sealed class MultiAssetLoans : LoanMarket
     public ReserveLosses Losses { get; }
 
     public CreditLines CreditLines { get; }
+
+    public FactorClaims Claims { get; }
 
     public LoanTiers LoanTiers { get; } = new();
 

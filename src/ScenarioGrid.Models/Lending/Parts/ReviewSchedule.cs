@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>The schedule on which the rows of a book are examined, which skips rows while nothing can happen.</summary>
@@ -74,19 +76,7 @@ internal sealed class ReviewSchedule : Part
         _dueClasses = 0;
         for (var index = 0; index < _classes.Length; index++)
         {
-            var highest = Vec.Zero;
-            foreach (var factor in _classes[index].Debts)
-            {
-                highest = Vec.Max(highest, moves[factor]);
-            }
-
-            Vec lowest = Never;
-            foreach (var factor in _classes[index].Collaterals)
-            {
-                lowest = Vec.Min(lowest, moves[factor]);
-            }
-
-            Decline[index, i] += Vec.Min(highest / lowest, MaxDecline) + offset;
+            Decline[index, i] += GetWorstMove(index, moves) + offset;
             if ((Decline[index, i] >= ClassReview[index, i]).Any)
             {
                 // The scan finds the earliest review again.
@@ -148,6 +138,50 @@ internal sealed class ReviewSchedule : Part
         Review[row, i] = Vec.Select(paths, -Never, Review[row, i]);
         ref var earliest = ref ClassReview[_classOfRow[row], i];
         earliest = Vec.Min(earliest, Review[row, i]);
+    }
+
+    /// <summary>Lists the rows that price moves would make due on any path, without recording the moves.</summary>
+    /// <param name="moves">Each factor's oracle price divided by that of the previous tick.</param>
+    /// <param name="rows">The list, whose content is replaced.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void Preview(ReadOnlySpan<Vec> moves, List<(int Row, Mask IsDue)> rows, int i)
+    {
+        rows.Clear();
+        Span<Vec> declines = stackalloc Vec[_classes.Length];
+        var hasDueClass = false;
+        for (var index = 0; index < _classes.Length; index++)
+        {
+            declines[index] = Decline[index, i] + (GetWorstMove(index, moves) - 1);
+            hasDueClass |= (declines[index] >= ClassReview[index, i]).Any;
+        }
+
+        for (var row = 0; hasDueClass && row < _classOfRow.Length; row++)
+        {
+            var isDue = declines[_classOfRow[row]] >= Review[row, i];
+            if (isDue.Any)
+            {
+                rows.Add((row, isDue));
+            }
+        }
+    }
+
+    /// <summary>Returns the largest move of a debt of a class, divided by the smallest move of a collateral.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vec GetWorstMove(int index, ReadOnlySpan<Vec> moves)
+    {
+        var highest = Vec.Zero;
+        foreach (var factor in _classes[index].Debts)
+        {
+            highest = Vec.Max(highest, moves[factor]);
+        }
+
+        Vec lowest = Never;
+        foreach (var factor in _classes[index].Collaterals)
+        {
+            lowest = Vec.Min(lowest, moves[factor]);
+        }
+
+        return Vec.Min(highest / lowest, MaxDecline);
     }
 
     /// <summary>The factors in which the rows of a class can have collateral and debt.</summary>

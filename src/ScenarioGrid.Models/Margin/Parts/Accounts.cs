@@ -236,6 +236,20 @@ public sealed class Accounts(int longRows, int shortRows) : Part
         return found;
     }
 
+    /// <summary>Returns the size of one side that is below a maintenance margin and has no order yet.</summary>
+    public Vec GetLiquidatable(bool isLong, double maintenance, int i)
+    {
+        var tokens = Vec.Zero;
+        for (var row = FirstRow(isLong); row < FirstRow(isLong) + RowCount(isLong); row++)
+        {
+            var size = Vec.Abs(CohortSize[row, i]);
+            var isLiquidatable = Equity(row, NetPrice(i), i) < size * OraclePrice[i] * maintenance;
+            tokens += Vec.Where(isLiquidatable, Vec.Max(size - Ordered[row, i] - OrderedEarlier[row, i], 0));
+        }
+
+        return tokens;
+    }
+
     /// <summary>
     /// Records the market price and the health of a cohort on the paths where a liquidation order is placed. The loss
     /// from the closure is measured against these values when the order is filled.

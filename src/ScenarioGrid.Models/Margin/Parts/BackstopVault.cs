@@ -226,10 +226,16 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
     /// <param name="i">Index of the vector of paths.</param>
     public Vec Unwind(bool isLong, Vec capacity, int i)
     {
-        var size = UnorderedSize(isLong, i);
-        var tokens = Vec.Clamp(capacity, 0, Vec.Select(size < DustSize, size, size * _unwoundShare));
+        var tokens = Vec.Clamp(capacity, 0, GetTokensToUnwind(isLong, i));
         Ordered[isLong ? Sell : Buy, i] = tokens;
         return tokens;
+    }
+
+    /// <summary>Returns the size of one side that the vault wants to close in this tick.</summary>
+    public Vec GetTokensToUnwind(bool isLong, int i)
+    {
+        var size = UnorderedSize(isLong, i);
+        return Vec.Select(size < DustSize, size, size * _unwoundShare);
     }
 
     /// <summary>Turns a share of the vault's negative equity at a price net of funding into bad debt.</summary>

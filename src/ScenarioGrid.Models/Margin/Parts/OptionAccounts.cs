@@ -169,7 +169,6 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
 
         Revalue(i, book);
-        AdlNotional[i] = 0;
     }
 
     /// <summary>Publishes the current value of the insurance fund.</summary>

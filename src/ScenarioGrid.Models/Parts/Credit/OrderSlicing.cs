@@ -8,9 +8,9 @@ internal static class OrderSlicing
 {
     /// <summary>
     /// Divides this tick's order into slices. The first slice sets the limit price, and the rest follows as fast as the
-    /// venue refills its depth up to that price.
+    /// venue refills the sender's share of its depth up to that price.
     /// </summary>
-    public static void Slice<TInput>(this Orders<TInput> orders, in Tick tick, int i, Vec slices)
+    public static void Slice<TInput>(this Orders<TInput> orders, in Tick tick, int i, Vec slices, Vec depthShare)
         where TInput : IUnit
     {
         if (((slices > 1) & (orders.Order[i] > 0)).None)
@@ -20,7 +20,7 @@ internal static class OrderSlicing
         }
 
         var first = orders.Order[i] / Vec.Max(slices, 1);
-        var later = (orders.Refills(tick, i) - 1) * (first + orders.Consumed[i]);
+        var later = (orders.Refills(tick, i) - 1) * (first + orders.Consumed[i] * depthShare);
         orders.SetLimit(tick, i, Vec.Where(slices > 1, orders.Order[i]), new TickDepth(first, later));
     }
 

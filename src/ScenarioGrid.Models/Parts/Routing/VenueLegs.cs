@@ -39,6 +39,18 @@ public sealed class VenueLegs<TInput>(string slot) : Part
         Steady[venue][i] = schedule.Steady;
     }
 
+    /// <summary>Returns the input of the last legs that the venues did not fill.</summary>
+    public Vec GetUnfilled(int i)
+    {
+        var unfilled = Vec.Zero;
+        for (var venue = 0; venue < Order.Count; venue++)
+        {
+            unfilled += Order[venue][i] - Filled(venue, i).AmountIn;
+        }
+
+        return unfilled;
+    }
+
     /// <summary>Returns the filled input and the output of the last leg sent to a venue.</summary>
     public (Vec AmountIn, Vec AmountOut) Filled(int venue, int i) =>
         OrderFill.Compute(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);

@@ -272,6 +272,18 @@ public sealed class Orders<TInput>(string slot, bool isOptional = false) : Part
         return new LiquidityLadder(memory, IsSale, Vec.Max(Spot[i], 1e-12), depths);
     }
 
+    /// <summary>Returns the ladder of a share of the venue's depth.</summary>
+    public LiquidityLadder Ladder(int i, Span<Vec> memory, Vec depthShare)
+    {
+        var ladder = Ladder(i, memory);
+        if ((depthShare < 1).Any)
+        {
+            ladder.Scale(depthShare);
+        }
+
+        return ladder;
+    }
+
     private static double? Fallback(bool isOptional) => isOptional ? 0 : null;
 
     private Mask IsRouter(int i) => Latency[i] >= RouterLatencyCutoff;

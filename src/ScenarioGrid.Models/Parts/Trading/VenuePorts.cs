@@ -61,6 +61,9 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Speed at which consumed depth is restored.</summary>
     public RefillPorts RefillPorts { get; } = new();
 
+    /// <summary>Division of the depth among the senders.</summary>
+    public ClaimPorts ClaimPorts { get; } = new();
+
     /// <summary>Time between the blocks of the settlement chain, or 0 without a chain.</summary>
     public Lane<Second> ChainBlockInterval { get; } = Lane.Input<Second>("chain.blockInterval", fallback: 0);
 

@@ -1,0 +1,44 @@
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>The instances that must exchange claims, because they share a venue's depth (docs/adr/0042).</summary>
+internal sealed class SharedDepth
+{
+    public SharedDepth(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Wire> pushes)
+    {
+        bool Is<T>(int instance) => typeof(T).IsAssignableFrom(instances[instance].Kind.Type);
+        var claims = pushes.Where(wire => IsClaim(instances[wire.To.Instance].Kind.Ports[wire.To.Port]))
+            .Where(wire => Is<IDepthClaimant>(wire.From.Instance) && Is<IDepthProvider>(wire.To.Instance)).ToList();
+        var contested = claims.GroupBy(wire => wire.To).Where(inbox => inbox.Count() > 1).SelectMany(inbox => inbox);
+
+        // The senders of a router compete for every venue for which the router competes.
+        var senders = claims.ToLookup(wire => wire.To.Instance, wire => wire.From.Instance);
+        var pending = new Stack<int>(contested.Select(wire => wire.From.Instance));
+        HashSet<int> claimants = [.. pending];
+        while (pending.TryPop(out var claimant))
+        {
+            foreach (var sender in senders[claimant].Where(claimants.Add))
+            {
+                pending.Push(sender);
+            }
+        }
+
+        Claimants = claimants;
+        Relays = claimants.Where(Is<IDepthRelay>).ToHashSet();
+        Providers = senders.Where(claimants.Overlaps).Select(provider => provider.Key).ToHashSet();
+    }
+
+    /// <summary>The instances whose claims can meet other claims.</summary>
+    public IReadOnlySet<int> Claimants { get; }
+
+    /// <summary>The claimants that also pass on the claims of others.</summary>
+    public IReadOnlySet<int> Relays { get; }
+
+    /// <summary>The instances that receive the claims of the claimants.</summary>
+    public IReadOnlySet<int> Providers { get; }
+
+    /// <summary>Returns true if an inbox receives claims on depth.</summary>
+    public static bool IsClaim(PortInfo inbox) =>
+        inbox.Name is WellKnownNames.Ports.SellClaim or WellKnownNames.Ports.BuyClaim;
+}

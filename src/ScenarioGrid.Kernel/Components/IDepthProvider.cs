@@ -1,0 +1,8 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>A component whose depth is divided among several <see cref="IDepthClaimant"/>s.</summary>
+public interface IDepthProvider
+{
+    /// <summary>Publishes the totals by which the claimants divide their claims to obtain their shares.</summary>
+    void PublishClaims(int i);
+}
