@@ -165,10 +165,17 @@ internal sealed class Assumption
             && GetMarkets(oracles).Intersect(campaign.Shocks.First(s => s.Name == input.Owner).Targets).Any();
     }
 
-    /// <summary>Returns true for a traded token that is major only by default, and is not named ETH or BTC.</summary>
-    private static bool MayBeLongTail(Campaign campaign, CampaignInput assetClass) =>
-        GetMarkets(campaign.Instances.Where(spec => spec.Kind.Family == Family.Venues)).Contains(assetClass.Owner)
-        && !assetClass.Owner.Split('-').Any(FactorNames.IsMajor);
+    /// <summary>Returns true for a traded token that is major only by default, and is neither ETH nor BTC.</summary>
+    private static bool MayBeLongTail(Campaign campaign, CampaignInput assetClass)
+    {
+        var market = campaign.Instances.First(spec => spec.Name == assetClass.Owner);
+        var spot = market.Kind.IndexOf(WellKnownNames.Parameters.Spot) is >= 0 and var index ? market.Values[index] : 0;
+        var variedSpots = campaign.Sweep.Axes.SelectMany(axis => axis.Members)
+            .Where(axis => axis.Sets($"{market.Name}.{WellKnownNames.Parameters.Spot}"));
+        var lowestSpot = variedSpots.Select(axis => axis.Bounds.Low).Append(spot).Min();
+        var traded = GetMarkets(campaign.Instances.Where(spec => spec.Kind.Family == Family.Venues));
+        return traded.Contains(market.Name) && !FactorNames.IsMajor(market.Name, lowestSpot);
+    }
 
     private static IEnumerable<string> GetMarkets(IEnumerable<InstanceSpec> instances) =>
         instances.SelectMany(spec => spec.Slots.GetValueOrDefault(WellKnownNames.Slots.Market) ?? []);

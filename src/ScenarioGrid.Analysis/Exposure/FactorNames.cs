@@ -15,6 +15,9 @@ public static partial class FactorNames
     public static bool IsMajor(string name) =>
         name.ToUpperInvariant() is "ETH" or "WETH" or "ETHER" or "BTC" or "WBTC" or "BITCOIN";
 
+    /// <summary>Returns true if both the whole name and the dollar price are those of ETH or BTC.</summary>
+    internal static bool IsMajor(string name, double price) => IsMajor(name) && price >= MinMajorPrice;
+
     /// <summary>Returns true if a name refers to the dollar alone, as USDT and DAI do.</summary>
     public static bool IsDollar(string name) => FindCurrency(name) == BookAsset.DollarFactor;
 

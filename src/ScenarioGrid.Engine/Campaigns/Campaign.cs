@@ -120,12 +120,8 @@ public sealed record Campaign
         Limits.Count > 0 && Sweep.Axes.Count(axis => axis.IsSwept) == 1 && IsFilledCap(Sweep.Axes[0]) ? 0 : null;
 
     /// <summary>Returns true if an axis is a lender's cap, up to which every configuration adds loans.</summary>
-    public bool IsFilledCap(Axis axis)
-    {
-        var fillSwitch = axis.Field.Insert(axis.Field.LastIndexOf('.') + 1, "fill");
-        return axis.Members.All(member => SlotNames.Find(Instances, member.Owner) is { } lender
-            && lender.FilledCaps.Contains(fillSwitch, StringComparer.OrdinalIgnoreCase));
-    }
+    public bool IsFilledCap(Axis axis) =>
+        axis.Members.All(member => SlotNames.Find(Instances, member.Owner)?.Fills(member.Field) == true);
 
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? GetCellName(long cell) => (Sweep.GetPresetLabel(cell), Current == cell) switch
@@ -277,8 +273,11 @@ public sealed record InstanceSpec(
     public IReadOnlyList<string> WrittenParameters { get; init; } = [];
 
     /// <summary>The names of the switches that fill a cap and are on, such as "assets.WETH.fillSupplyCap".</summary>
-    public IEnumerable<string> FilledCaps => Kind.Parameters.Where((p, index) => p.IsSwitch && Values[index] > 0)
-        .Where(p => p.Property.Name is "FillSupplyCap" or "FillBorrowCap" or "FillDebtCap").Select(p => p.Name);
+    public IEnumerable<string> FilledCaps => FillSwitches.List(Kind).Where(name => Values[Kind.IndexOf(name)] > 0);
+
+    /// <summary>Returns true if a parameter is a cap whose switch is on.</summary>
+    public bool Fills(string parameter) =>
+        FillSwitches.Find(Kind, parameter) is { } name && Values[Kind.IndexOf(name)] > 0;
 
     /// <summary>The library crisis that contains this attack, or null.</summary>
     public CrisisOrigin? Crisis { get; init; }

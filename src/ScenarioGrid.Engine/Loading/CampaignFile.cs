@@ -109,6 +109,7 @@ public static class CampaignFile
         var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
             .Read(map, sweep, stressCases, hasLimits: limits.Count > 0);
+        CapFillDefaults.ApplyToVaried([.. stressCases.Axes, .. assumptions.Listed], system, problems);
         var stored = StoredMeasures.Read(map, system, measures.All, keys);
         if (problems.HasErrors)
         {
@@ -187,7 +188,8 @@ public static class CampaignFile
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
             map, sweeps.Read(section, hasObjectives), hasObjectives);
         sweep = new SettingAnnotationBinder(system, keys, values).Read(map, sweep);
-        CapFillDefaults.Apply(sweep, system);
+        CapFillDefaults.ApplyToWritten(system);
+        CapFillDefaults.ApplyToVaried(sweep.Axes, system, keys.Problems);
         return sweeps.ApplySubset(section, sweep, current);
     }
 

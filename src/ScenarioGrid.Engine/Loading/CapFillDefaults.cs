@@ -1,52 +1,119 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The rule that every configuration fills a cap if the campaign varies it, or a switch that governs it.
+/// <summary>
+/// The rule that every configuration fills a cap if the campaign writes it, or varies a setting that governs it.
 /// </summary>
-/// <remarks>A cap governs loans that do not exist yet. With today's accounts, any cap would pass.</remarks>
+/// <remarks>
+/// A cap governs loans that do not exist yet. With today's accounts, any cap would pass. The cap's own switch overrides
+/// this rule, and so does the lender's switch for the caps of its book.
+/// </remarks>
 internal static class CapFillDefaults
 {
-    /// <summary>Turns on the switches that fill those caps, unless the campaign sets them itself.</summary>
-    public static void Apply(Sweep sweep, BoundScenario system)
+    /// <summary>Fills the caps that the instances write, and those that their own switches ask for.</summary>
+    public static void ApplyToWritten(BoundScenario system)
     {
-        var members = sweep.Axes.SelectMany(axis => axis.Members);
+        foreach (var instance in system.Instances)
+        {
+            var caps = instance.WrittenParameters.Where(name => FillSwitches.Find(instance.Kind, name) is not null);
+            foreach (var cap in caps)
+            {
+                FillGovernedCaps(instance, cap, reachesZero: false);
+            }
+
+            if (FindBook(instance) is { Pricing: not null } book)
+            {
+                var requested = ListRequested(book, instance.Kind, name => IsSetTo(instance, name, 1));
+                requested.ForEach(cap => TurnOn(instance, cap.FillKey));
+            }
+        }
+    }
+
+    /// <summary>Fills the caps that some axes set or govern.</summary>
+    public static void ApplyToVaried(IEnumerable<Axis> axes, BoundScenario system, DiagnosticBag problems)
+    {
+        var members = axes.SelectMany(axis => axis.Members);
         foreach (var axis in members.Where(axis => axis.Target is AxisTarget.Instance or AxisTarget.SlotParameter))
         {
-            if (SlotNames.Find(system.Instances, axis.Owner) is not { } lender)
+            if (SlotNames.Find(system.Instances, axis.Owner) is not { } instance)
             {
                 continue;
             }
 
-            foreach (var name in FindSwitches(axis, lender.Kind).Except(lender.WrittenParameters))
+            FillGovernedCaps(instance, axis.Field, reachesZero: axis.Bounds.Low == 0);
+            if (FindBook(instance) is { Pricing: not null } book
+                && ListRequested(book, instance.Kind, name => name == axis.Field) is [var example, ..])
             {
-                if (lender.Kind.IndexOf(name) is >= 0 and var index)
-                {
-                    lender.Values[index] = 1;
-                }
+                problems.Add(system.Locations[instance.Name], "RANGE", $"{instance.Name}.{axis.Field} selects the "
+                    + "defaults of the assets' switches, so it cannot vary; set it in the instance, or vary a switch "
+                    + $"such as {instance.Name}.{example.FillKey}");
             }
         }
     }
 
-    private static IEnumerable<string> FindSwitches(Axis axis, ComponentKind kind)
+    /// <summary>Returns the caps of a book that its accounts use, and for which the lender's switch is on.</summary>
+    public static List<BookSetting> ListRequested(PositionBook book, ComponentKind kind, Predicate<string> isOn)
     {
-        if (axis.Field is "supplyCap" or "borrowCap")
-        {
-            return [axis.Field == "supplyCap" ? "fillSupplyCap" : "fillBorrowCap"];
-        }
-
-        if (kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book
-            || BookSetting.List(book).FirstOrDefault(candidate => candidate.Key == axis.Field) is not { } setting)
-        {
-            return [];
-        }
-
-        return FindCaps(setting, axis, book).Select(cap => book.Pricing is null ? $"fill{cap.Term}" : cap.FillKey);
+        var caps = BookSetting.List(book).Where(setting => setting.IsCap).GroupBy(cap => cap.Term);
+        var requested = caps.Where(alike => FillSwitches.FindCommon(kind, alike.Key) is { } name && isOn(name));
+        return [.. requested.SelectMany(alike => alike).Where(cap => IsInUse(cap, book))];
     }
 
-    private static IEnumerable<BookSetting> FindCaps(BookSetting setting, Axis axis, PositionBook book)
+    private static bool IsInUse(BookSetting cap, PositionBook book)
+    {
+        if (cap.GetValue(book) is Quantity.None)
+        {
+            return false;
+        }
+
+        if (cap.Asset is null)
+        {
+            return book.Unmerge().Accounts.Any(account => account.Mode == cap.Mode);
+        }
+
+        var reserve = BookReserves.Get(book)[cap.Asset];
+        return (cap.Term == BookTerm.SupplyCap ? reserve.ListedSupply : reserve.ListedDebt) > 0;
+    }
+
+    private static void FillGovernedCaps(InstanceSpec instance, string parameter, bool reachesZero)
+    {
+        if (FindBook(instance) is not { } book
+            || BookSetting.List(book).FirstOrDefault(candidate => candidate.Key == parameter) is not { } setting)
+        {
+            TurnOn(instance, FillSwitches.Find(instance.Kind, parameter));
+            return;
+        }
+
+        foreach (var cap in FindCaps(setting, reachesZero, book))
+        {
+            var common = FillSwitches.FindCommon(instance.Kind, cap.Term);
+            if (!IsSetTo(instance, common, 0))
+            {
+                TurnOn(instance, book.Pricing is null ? common : cap.FillKey);
+            }
+        }
+    }
+
+    private static PositionBook? FindBook(InstanceSpec instance) =>
+        instance.Kind.Data.OfType<PositionBook>().FirstOrDefault();
+
+    private static bool IsSetTo(InstanceSpec instance, string? name, double value) => name is not null
+        && instance.WrittenParameters.Contains(name) && instance.Values[instance.Kind.IndexOf(name)] == value;
+
+    private static void TurnOn(InstanceSpec instance, string? name)
+    {
+        if (name is not null && !IsSetTo(instance, name, 0) && instance.Kind.IndexOf(name) is >= 0 and var index)
+        {
+            instance.Values[index] = 1;
+        }
+    }
+
+    private static IEnumerable<BookSetting> FindCaps(BookSetting setting, bool reachesZero, PositionBook book)
     {
         var supplyCap = new BookSetting(BookTerm.SupplyCap, setting.Asset);
         var borrowCap = new BookSetting(BookTerm.BorrowCap, setting.Asset);
@@ -60,7 +127,7 @@ internal static class CapFillDefaults
                 [supplyCap, borrowCap],
             BookTerm.Borrowable => setting.Mode is null ? [borrowCap] : OfCollateral(),
             BookTerm.Collateral => [supplyCap],
-            BookTerm.Ltv when axis.Bounds.Low == 0 => setting.Mode is null ? [supplyCap] : OfCollateral(),
+            BookTerm.Ltv when reachesZero => setting.Mode is null ? [supplyCap] : OfCollateral(),
             _ => setting.IsCap ? [setting] : [],
         };
     }

@@ -27,7 +27,7 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
             if (instance.TryGet(input.Name, out var node))
             {
                 var decoded = Decode(input, node);
-                data[index] = decoded is PositionBook book ? AddNamedKeys(book, instance, variedKeys ?? []) : decoded;
+                data[index] = decoded is PositionBook book ? AddNamedKeys(book, instance, kind, variedKeys) : decoded;
                 isValid &= data[index] is not null;
             }
         }
@@ -62,10 +62,17 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         return inputs;
     }
 
-    private static PositionBook AddNamedKeys(PositionBook book, SpecMap instance, IEnumerable<string> variedKeys)
+    /// <summary>Returns true if a key of an instance belongs to an asset or a mode of its book.</summary>
+    public static bool IsTermOfBook(string key) => key.Split('.')[0] is "assets" or "modes";
+
+    private static PositionBook AddNamedKeys(
+        PositionBook book, SpecMap instance, ComponentKind kind, IEnumerable<string>? variedKeys)
     {
-        var keys = InstanceDefinition.Flatten(instance).Keys.Union(variedKeys)
-            .Where(key => key.Split('.')[0] is "assets" or "modes").ToList();
+        // The binder of the parameters reports a switch that is invalid.
+        var reader = new KeyReader(new DiagnosticBag());
+        var filled = CapFillDefaults.ListRequested(book, kind, name => reader.Switch(instance, name));
+        var keys = InstanceDefinition.Flatten(instance).Keys.Union(variedKeys ?? [])
+            .Union(filled.Select(cap => cap.FillKey)).Where(IsTermOfBook).ToList();
         return keys.Count > 0 ? book with { NamedKeys = keys } : book;
     }
 

@@ -27,6 +27,7 @@ public sealed class InstanceReferences
 
     private readonly Dictionary<InstanceReference, ResolvedInstance> _resolved = [];
     private readonly Dictionary<InstanceReference, string> _errors = [];
+    private readonly List<RegisteredCaps> _caps = [];
 
     /// <summary>The message for a limit that the references exceed together, or null.</summary>
     private string? _limitError;
@@ -143,7 +144,9 @@ public sealed class InstanceReferences
         try
         {
             var tables = _resolved.Values.SelectMany(item => item.Tables.All);
-            var fit = new SnapshotFit(new ScenarioTree(merged, catalog), _instances, tables);
+            var tree = new ScenarioTree(merged, catalog);
+            _caps.ForEach(caps => caps.KeepUnfilled(tree));
+            var fit = new SnapshotFit(tree, _instances, tables);
             _tables = fit.Tables;
             return fit.Apply(problems);
         }
@@ -170,6 +173,7 @@ public sealed class InstanceReferences
             return null;
         }
 
+        _caps.Clear();
         var errorsBefore = problems.Count;
         var notes = new List<string>();
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
@@ -180,6 +184,7 @@ public sealed class InstanceReferences
                 && InstanceDefinition.Parse(snapshot.Definition, problems, $"snapshot of {entry.Key}") is { } map)
             {
                 changes[$"scenario.instances.{entry.Key}"] = Combine(instance, map, problems);
+                _caps.Add(new RegisteredCaps(entry.Key, instance, map));
                 notes.AddRange(Describe(entry, snapshot, map, problems));
             }
         }

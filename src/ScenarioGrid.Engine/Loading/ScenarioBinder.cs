@@ -106,7 +106,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
     }
 
     /// <summary>Returns the settings of an instance that any section names as "instance.setting".</summary>
-    private static IEnumerable<string> FindVariedKeys(SpecNode node, string instance)
+    internal static IEnumerable<string> FindVariedKeys(SpecNode node, string instance)
     {
         IEnumerable<string> FindInEntry(SpecEntry entry) =>
             entry.Key.Contains('.', StringComparison.Ordinal) && NamePattern.Addresses(entry.Key, instance)

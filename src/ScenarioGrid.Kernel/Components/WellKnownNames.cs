@@ -143,6 +143,9 @@ public static class WellKnownNames
 
         /// <summary>Liquidity class of a market.</summary>
         public const string AssetClass = "assetClass";
+
+        /// <summary>Initial price of a market.</summary>
+        public const string Spot = "spot";
     }
 
     /// <summary>Names of slots.</summary>

@@ -94,12 +94,8 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     {
         var spec = context.Campaign.Instances[lender];
         var plan = context.Data.Plan;
-
-        // The switch "assets.WETH.fillSupplyCap" belongs to the cap "assets.WETH.supplyCap".
-        var caps = spec.FilledCaps.Select(name => name.Replace("fill", "", StringComparison.Ordinal)).ToList();
-        bool IsFilled(string name) => caps.Exists(cap => name.EndsWith(cap, StringComparison.OrdinalIgnoreCase));
         bool HasCap(EvaluatedCell cell) => spec.Kind.Parameters.Zip(plan.GetParameterValues(lender, cell.Settings))
-            .Any(cap => !cap.First.IsSwitch && cap.Second < Quantity.None && IsFilled(cap.First.Name));
+            .Any(cap => cap.Second < Quantity.None && spec.Fills(cap.First.Name));
 
         EvaluatedCell[] cells = [change.Current, change.Proposal];
         var grows = cells.Any(cell => !Axis.IsSame(GetDebt(unfilled, cell, lender), GetDebt(plan, cell, lender)));
@@ -107,7 +103,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         {
             true when change.Assets.Any(asset => asset.IsListing) => "New accounts fill the cap at the maximum LTV.",
             true => "Today's loans grow at the same health factors until the caps are full.",
-            _ when caps.Count == 0 => "The campaign does not fill the caps.",
+            _ when !spec.FilledCaps.Any() => "The campaign does not fill the caps.",
             _ => cells.Any(HasCap) ? "The caps add no loans." : "There is no cap to fill.",
         };
         var uncapped = cells.Where(cell => !HasCap(cell)).ToList() is [var open]

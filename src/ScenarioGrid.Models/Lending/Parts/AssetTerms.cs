@@ -49,13 +49,13 @@ internal sealed record AssetTerms
 
     /// <summary>
     /// True if the accounts that pledge the asset grow until its supply cap is full. It is the default if the campaign
-    /// varies that cap, frozen, or the ltv to or from 0.
+    /// writes that cap, or varies frozen or the ltv to or from 0. The lender's switch overrides that default.
     /// </summary>
     public bool FillSupplyCap { get; init; }
 
     /// <summary>
     /// True if the accounts that owe the asset grow until its borrow cap is full. It is the default if the campaign
-    /// varies that cap, frozen or borrowable.
+    /// writes that cap, or varies frozen or borrowable. The lender's switch overrides that default.
     /// </summary>
     public bool FillBorrowCap { get; init; }
 

@@ -44,13 +44,13 @@ public sealed class Caps(Caps.Parameters p) : Part
 
         /// <summary>
         /// True if all positions grow alike until the supply cap is full. Attackers keep today's room. It is the
-        /// default if the campaign varies that cap.
+        /// default if the campaign writes that cap. A written value also applies to the caps of a book's assets.
         /// </summary>
         public bool FillSupplyCap { get; init; }
 
         /// <summary>
         /// True if all positions grow alike until the borrow cap is full. Attackers keep today's room. It is the
-        /// default if the campaign varies that cap.
+        /// default if the campaign writes that cap. A written value also applies to the caps of a book's assets.
         /// </summary>
         public bool FillBorrowCap { get; init; }
 

@@ -21,7 +21,7 @@ internal sealed record ModeTerms
     public double DebtCap { get; init; }
 
     /// <summary>
-    /// True if the accounts in the mode grow until they owe its debtCap. It is the default if the campaign varies that
+    /// True if the accounts in the mode grow until they owe its debtCap. It is the default if the campaign writes that
     /// cap.
     /// </summary>
     public bool FillDebtCap { get; init; }

@@ -112,7 +112,8 @@ public class FaultyOracleScenarioTests
     [InlineData(2.3)]
     public void An_oracle_that_is_too_high_does_not_fill_the_supply_cap(double priceError)
     {
-        var mean = Run("cdp-lending", [FalsePrice, Attacker], ", supplyCap: 350M USD", priceError: priceError);
+        const string Cap = ", supplyCap: 350M USD, fillSupplyCap: false";
+        var mean = Run("cdp-lending", [FalsePrice, Attacker], Cap, priceError: priceError);
 
         Assert.InRange(mean("attacker.borrowed"), 40e6, 44e6);
         Assert.InRange(mean("it.badDebt"), 10e6, 44e6);

@@ -1,0 +1,43 @@
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>The switches that fill the caps of a kind, as its risk terms declare them.</summary>
+internal static class FillSwitches
+{
+    /// <summary>Returns the name of the switch that fills a parameter, or null if that is not such a cap.</summary>
+    public static string? Find(ComponentKind kind, string parameter)
+    {
+        if (kind.IndexOf(parameter) is not (>= 0 and var index)
+            || kind.Parameters[index].RiskTerm is not { IsBound: true, UsedIf: { } name } term)
+        {
+            return null;
+        }
+
+        if (kind.IndexOf(name) >= 0)
+        {
+            return name;
+        }
+
+        // The assets of a book with one pair have no switches of their own.
+        var hasOnePair = kind.Data.Any(data => data is PositionBook { Pricing: null });
+        return hasOnePair && term.BookTerm is { } cap ? FindCommon(kind, cap) : null;
+    }
+
+    /// <summary>Returns the names of all switches of a kind that fill a cap.</summary>
+    public static IEnumerable<string> List(ComponentKind kind)
+    {
+        var names = kind.Parameters.Select(p => p.RiskTerm is { IsBound: true } cap ? cap.UsedIf : null).ToHashSet();
+        return kind.Parameters.Select(parameter => parameter.Name).Where(names.Contains);
+    }
+
+    /// <summary>Returns the name of a lender's own switch for one type of its book's caps, or null.</summary>
+    public static string? FindCommon(ComponentKind kind, BookTerm cap)
+    {
+        // A lender's own parameters precede those that its book adds.
+        var ownCap = cap == BookTerm.DebtCap ? BookTerm.BorrowCap : cap;
+        var terms = kind.Parameters.Select(parameter => parameter.RiskTerm);
+        return terms.FirstOrDefault(term => term is { IsBound: true } && term.BookTerm == ownCap)?.UsedIf;
+    }
+}
