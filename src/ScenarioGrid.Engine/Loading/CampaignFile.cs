@@ -109,7 +109,7 @@ public static class CampaignFile
         var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
             .Read(map, sweep, stressCases, hasLimits: limits.Count > 0);
-        CapFillDefaults.ApplyToVaried([.. stressCases.Axes, .. assumptions.Listed], system, problems);
+        CapFillDefaults.ApplyToVaried([.. stressCases.Axes, .. assumptions], system, problems);
         var stored = StoredMeasures.Read(map, system, measures.All, keys);
         if (problems.HasErrors)
         {

@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Tests.Engine.Simulation;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
@@ -25,8 +26,9 @@ public class CapFillDefaultsTests
     public void A_cap_gives_the_same_debt_wherever_it_is_written(double debt, params string[] overrides)
     {
         var campaign = SampleBook.Bind(Write(Synthetic), overrides);
+        var lastCell = new ScenarioPlan(campaign).Cells.Count - 1;
 
-        Assert.Equal(debt, CampaignRun.Means(campaign)("lending.debt"), 1e-3 * debt);
+        Assert.Equal(debt, CampaignRun.Means(campaign, lastCell)("lending.debt"), 1e-3 * debt);
     }
 
     [Theory]

@@ -89,6 +89,19 @@ public class SharedDepthTests
         Assert.Equal(GetLoss(Create(alone)), GetLoss(Create([.. alone, .. idle])));
     }
 
+    [Theory]
+    [InlineData("lender")]
+    [InlineData("book")]
+    [InlineData("perpetuals")]
+    public void A_busy_seller_delays_nobody_at_a_deep_venue(string seller)
+    {
+        const string Deep = "constant-product-venue, liquidity: 100B USD";
+        var alone = Split(seller, [0.1], Direct);
+        string[] together = [.. alone, Seller("busy", "compound", 1, "pool")];
+
+        AssertSameLoss(Create(alone, Deep, loss: "s*.liquidated"), Create(together, Deep, loss: "s*.liquidated"));
+    }
+
     [Fact]
     public void A_sole_seller_exchanges_no_claims()
     {
@@ -170,7 +183,7 @@ public class SharedDepthTests
             "lender" => $"cdp-lending, {passive}, liquidationThreshold: 80 %",
             "selling borrowers" => $"cdp-lending, {slots}, {loans}, cohorts: 8, policy: sell, responsiveShare: 100 %",
             "compound" => $"compound-lending, {passive}, targetReserves: {Dollars(1000)}",
-            "maker" => $"maker-lending, {passive}, hole: {Dollars(100)}, liquidationRatio: 120 %",
+            "maker" => $"maker-lending, {passive}, hole: {Dollars(100)}, liquidationRatio: 1.2",
             "liquity" => $"liquity-lending, {passive}",
             "perpetuals" => $"perpetual-margin, {positions}, responsiveShare: 0 %",
             "options" => $"portfolio-margin, {positions}, surface: vol",
@@ -182,7 +195,7 @@ public class SharedDepthTests
     }
 
     private static Campaign Create(
-        IEnumerable<string> sellers, string venue = Pool, string move = "-35 %", string loss = "s*.badDebt") =>
+        IEnumerable<string> sellers, string venue = Pool, string move = "-45 %", string loss = "s*.badDebt") =>
         SampleBook.Bind($$"""
             version: 1
             campaign: shared-depth
