@@ -10,20 +10,18 @@ internal static class FillSwitches
     public static string? Find(ComponentKind kind, string parameter)
     {
         if (kind.IndexOf(parameter) is not (>= 0 and var index)
-            || kind.Parameters[index].RiskTerm is not { IsBound: true, UsedIf: { } name } term)
+            || kind.Parameters[index].RiskTerm is not { IsBound: true, UsedIf: { } name })
         {
             return null;
         }
 
-        if (kind.IndexOf(name) >= 0)
-        {
-            return name;
-        }
-
-        // The assets of a book with one pair have no switches of their own.
-        var hasOnePair = kind.Data.Any(data => data is PositionBook { Pricing: null });
-        return hasOnePair && term.BookTerm is { } cap ? FindCommon(kind, cap) : null;
+        // With several assets, only a switch of its own fills an asset's cap. The lender's switch sets its default.
+        var hasSeveralAssets = kind.Data.Any(data => data is PositionBook { Pricing: not null });
+        return hasSeveralAssets && IsTermOfBook(parameter) && !IsTermOfBook(name) ? null : name;
     }
+
+    /// <summary>Returns true if a key of an instance belongs to an asset or a mode of its book.</summary>
+    public static bool IsTermOfBook(string key) => key.Split('.')[0] is "assets" or "modes";
 
     /// <summary>Returns the names of all switches of a kind that fill a cap.</summary>
     public static IEnumerable<string> List(ComponentKind kind)

@@ -62,9 +62,6 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         return inputs;
     }
 
-    /// <summary>Returns true if a key of an instance belongs to an asset or a mode of its book.</summary>
-    public static bool IsTermOfBook(string key) => key.Split('.')[0] is "assets" or "modes";
-
     private static PositionBook AddNamedKeys(
         PositionBook book, SpecMap instance, ComponentKind kind, IEnumerable<string>? variedKeys)
     {
@@ -72,7 +69,7 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         var reader = new KeyReader(new DiagnosticBag());
         var filled = CapFillDefaults.ListRequested(book, kind, name => reader.Switch(instance, name));
         var keys = InstanceDefinition.Flatten(instance).Keys.Union(variedKeys ?? [])
-            .Union(filled.Select(cap => cap.FillKey)).Where(IsTermOfBook).ToList();
+            .Union(filled.Select(cap => cap.FillKey)).Where(FillSwitches.IsTermOfBook).ToList();
         return keys.Count > 0 ? book with { NamedKeys = keys } : book;
     }
 

@@ -35,5 +35,5 @@ internal sealed class RegisteredCaps(string name, SpecMap reference, SpecMap def
     }
 
     private static bool MayFillCap(ComponentKind kind, string key) =>
-        FillSwitches.Find(kind, key) is not null || DataBinder.IsTermOfBook(key);
+        FillSwitches.Find(kind, key) is not null || FillSwitches.IsTermOfBook(key);
 }

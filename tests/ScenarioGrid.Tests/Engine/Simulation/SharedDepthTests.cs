@@ -148,7 +148,6 @@ public class SharedDepthTests
     private static void AssertSameLoss(Campaign whole, Campaign split)
     {
         var expected = GetLoss(whole);
-        File.AppendAllText("/tmp/depth-out.txt", $"{whole.Instances.First(i => i.Name == "s0").Kind.Type.Name} {whole.Instances.FirstOrDefault(i => i.Name == "exit0")?.Kind.Name} {whole.Instances.First(i => i.Name == "pool").Kind.Name} {expected:0} {GetLoss(split) / expected:0.0000}\n"); //DBG
 
         Assert.True(expected > 100_000, $"a loss of {expected} USD is too small to compare");
         Assert.InRange(GetLoss(split), (1 - Tolerance) * expected, (1 + Tolerance) * expected);
