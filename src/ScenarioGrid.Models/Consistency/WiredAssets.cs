@@ -14,7 +14,7 @@ internal static class WiredAssets
 
     /// <summary>Returns a market, followed by the markets to which it is pegged directly or indirectly.</summary>
     public static List<IWiredInstance> FindPegChain(IWiredInstance market) =>
-        Reach([market], pegged => pegged.GetTargets(WellKnownNames.Slots.Underlying));
+        Reach([market], pegged => FindMarkets(pegged, WellKnownNames.Slots.Underlying));
 
     /// <summary>Returns true if two markets are, or are pegged to, the same asset, which may be the dollar.</summary>
     public static bool ShareUnderlying(IWiredInstance first, IWiredInstance second)

@@ -41,6 +41,7 @@ public class OwnSystemTests
 
     [Theory]
     [InlineData(", supply: 100k token", "")]
+    [InlineData("underlying: eth,", "underlying: eth-feed,")]
     [InlineData("supply: 100k token", "supply: 400k token, bridgedShare: 25 %")]
     [InlineData("spot: 2000 USD, par", "spot: 1900 USD, par")]
     [InlineData("limits:", "sweep: {aave.oracle: [feed, eth-feed], morpho.lltv: [77 %, 86 %]}\nlimits:")]
