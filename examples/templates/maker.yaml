@@ -44,8 +44,6 @@ scenario:
       router: venue
       policy: passive
       cohorts: 32
-      initialInsuranceFund: 500k USD  # REPLACE: the reserves that cover bad debt of this market, or 0 USD
-      mintCapacity: 300M USD          # REPLACE: the value of the tokens that debt auctions can mint, or 0 USD
   stress:
     # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
