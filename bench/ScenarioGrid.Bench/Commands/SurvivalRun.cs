@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;

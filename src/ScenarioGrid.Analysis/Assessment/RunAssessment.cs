@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;

@@ -2,11 +2,9 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assumptions;
 

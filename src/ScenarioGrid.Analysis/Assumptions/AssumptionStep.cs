@@ -4,7 +4,6 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Selection;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Analysis.Assumptions;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;

@@ -45,6 +45,11 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
             return UntestedReason.Interest;
         }
 
+        if (change.ReplacesLimiter)
+        {
+            return MovesSimulation(ShowsLoss) ? null : UntestedReason.BoundNotReached;
+        }
+
         if (!change.Loosens || OnlyAdmitsDeposits())
         {
             return RequireEffect();
@@ -90,12 +95,12 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     /// <summary>Returns true if some case reaches the proposed bound, so that a looser one changes a loss.</summary>
     private bool IsReached()
     {
-        var losses = campaign.Measures.Index().Where(m => m.Item is { IsSum: false, Port.HasExposure: true }).ToList();
+        var measures = Enumerable.Range(0, campaign.Measures.Count);
         foreach (var inCase in cases.All)
         {
             var pair = cases.Run(change.HoldOthers(inCase, change.Proposed), change.Proposed, change.LoosenFurther());
             if (pair is [{ Error: null } proposed, { Error: null } looser]
-                && losses.Exists(loss => cases.Differs(proposed, looser, loss.Index)))
+                && measures.Any(measure => ShowsLoss(proposed, looser, measure)))
             {
                 return true;
             }
@@ -103,6 +108,9 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
 
         return false;
     }
+
+    private bool ShowsLoss(CellResult before, CellResult after, int index) =>
+        campaign.Measures[index] is { IsSum: false, Port.HasExposure: true } && cases.Differs(before, after, index);
 
     /// <summary>Returns true if another change has the same result, as a first borrow cap enables loans.</summary>
     private bool IsImplied()
@@ -193,7 +201,7 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
     private bool ShowsLoans(CellResult before, CellResult after, int index)
     {
         var measure = campaign.Measures[index];
-        var isRelevant = measure.Port is { IsLossOrForcedTransfer: true } or { Name: "debt" or "collateralValue" }
+        var isRelevant = measure.Port is { IsLossOrForcedTransfer: true } or { IsBookSize: true }
             || campaign.Instances[measure.Instance].Kind.IsAttack;
         return isRelevant && cases.Differs(before, after, index);
     }

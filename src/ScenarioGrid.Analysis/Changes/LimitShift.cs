@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 

@@ -74,6 +74,9 @@ internal sealed class SettingChange
     /// <summary>True for a cap or a rate limit.</summary>
     public bool IsBound => Parameter?.RiskTerm is { IsBound: true };
 
+    /// <summary>True if a choice removes or replaces a limiter. The default of such a choice is no limiter.</summary>
+    public bool ReplacesLimiter => IsBound && Parameter is { Choices: not null } && Current[Index] != Parameter.Default;
+
     public bool IsCap => Term is BookTerm.SupplyCap or BookTerm.BorrowCap or BookTerm.DebtCap;
 
     public bool IsOfLender => Kind?.Family == Family.Lending;

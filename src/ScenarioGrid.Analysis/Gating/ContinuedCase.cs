@@ -46,7 +46,7 @@ internal sealed class ContinuedCase
         && _campaign.GetTerms(limit).All(term => !_omitted.Contains(term) && Lasts(_campaign.Measures[term].Port));
 
     /// <summary>Attributes the growth of a limit to its running costs or, without any, to its random losses.</summary>
-    private static IEnumerable<int> FindAccruingTerms(Campaign campaign, LimitSpec limit)
+    private static List<int> FindAccruingTerms(Campaign campaign, LimitSpec limit)
     {
         var terms = campaign.GetTerms(limit).Where(term => !campaign.Measures[term].Port.IsCreditLoss).ToList();
         var runningCosts = terms.FindAll(term => !IsLoss(campaign.Measures[term].Port));

@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Checks;
-using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;

@@ -1,10 +1,8 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;

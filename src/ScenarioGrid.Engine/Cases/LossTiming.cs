@@ -87,12 +87,10 @@ internal sealed class LossTiming
             : shock.Timing.Onset + shock.Jitters.Sum(delay => delay.Seconds);
         var lastChange = onset + length;
         var target = GetTarget(shock);
-        if (target.Spec.Kind.Family == Family.Markets)
-        {
-            return lastChange;
-        }
 
-        var victims = _instances.Where(instance => instance == target || instance.Uses(target));
+        // A price move can start a run on its own token, but it enables no theft from those who read the price.
+        var isFault = target.Spec.Kind.Family != Family.Markets;
+        var victims = _instances.Where(instance => instance == target || (isFault && instance.Uses(target)));
         return lastChange + Combine(victims, victim => victim.AfterAttack);
     }
 
@@ -102,6 +100,14 @@ internal sealed class LossTiming
     private bool IsCondition(ShockSchedule.Entry shock) =>
         GetTarget(shock).Spec.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true };
 
+    private bool IsServiceLimited(InstanceSpec spec)
+    {
+        var limited = _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term]);
+        var services = limited.Where(measure => measure.Port is { HasExposure: false, IsCreditLoss: false });
+        return services.Select(measure => _campaign.Instances[measure.Instance]).Any(owner =>
+            owner.Name == spec.Name || owner.Slots.Values.Any(names => names.Contains(spec.Name)));
+    }
+
     private InstanceDelays ReadDelays(InstanceSpec spec, Instance instance)
     {
         var responseTime = instance.Component.GetResponseTime(_campaign.BlockSeconds);
@@ -109,6 +115,11 @@ internal sealed class LossTiming
         var afterAttack = 0.0;
         foreach (var (parameter, delay) in spec.Kind.Parameters.Zip(GetLongestDelays(spec, instance)))
         {
+            if (parameter.LossDelay is { AffectsOnlyService: true } && !IsServiceLimited(spec))
+            {
+                continue;
+            }
+
             if (parameter.LossDelay is { FollowsAttack: true })
             {
                 afterAttack += delay;

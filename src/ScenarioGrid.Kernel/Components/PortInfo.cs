@@ -82,6 +82,9 @@ public sealed record PortInfo(
     /// <summary>True if the port has a <see cref="MarketConditionAttribute"/>.</summary>
     public bool IsMarketCondition => Property.IsDefined(typeof(MarketConditionAttribute));
 
+    /// <summary>True if the port has a <see cref="BookSizeAttribute"/>.</summary>
+    public bool IsBookSize => Property.IsDefined(typeof(BookSizeAttribute));
+
     /// <summary>The buffer whose exhaustion bounds the port, or null.</summary>
     public PaidFromAttribute? PaidFrom => Property.GetCustomAttribute<PaidFromAttribute>()
         ?? PropertyChain.Select(part => part.GetCustomAttribute<PaidFromAttribute>())

@@ -25,7 +25,7 @@ public sealed class RiskTermAttribute(Looser looser) : Attribute
 
     /// <summary>
     /// True for a cap or rate limit, which has no effect until it is reached. A run tests a looser bound only if some
-    /// case reaches it.
+    /// case reaches it. On a choice among limiters, any change away from a limiter must affect a loss.
     /// </summary>
     public bool IsBound { get; init; }
 

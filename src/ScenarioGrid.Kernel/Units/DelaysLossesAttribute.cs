@@ -16,4 +16,10 @@ public sealed class DelaysLossesAttribute : Attribute
     /// noticed. Without an attack, it then delays nothing.
     /// </summary>
     public bool FollowsAttack { get; init; }
+
+    /// <summary>
+    /// True if the time costs only service, as the pause after a theft does. It is then awaited only if a limit is on
+    /// a measure other than a loss, of the instance or of one that uses it.
+    /// </summary>
+    public bool AffectsOnlyService { get; init; }
 }

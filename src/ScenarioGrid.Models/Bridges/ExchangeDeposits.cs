@@ -107,7 +107,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(3600);
 
         /// <summary>Duration of the pause after a theft (assumed, not calibrated).</summary>
-        [DelaysNoLosses]
+        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>

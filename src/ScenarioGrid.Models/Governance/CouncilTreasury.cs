@@ -58,7 +58,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Spending { get; init; } = new(1);
 
         /// <summary>Duration of the halt after a theft (assumed, not calibrated).</summary>
-        [DelaysNoLosses]
+        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
     }
 

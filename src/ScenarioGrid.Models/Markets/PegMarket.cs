@@ -134,6 +134,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         /// Rate at which holders exit, per year and per unit of discount beyond the run threshold. At the default of 12
         /// per day, an excess discount of 5 % makes 2.5 % of holders exit in an hour.
         /// </summary>
+        [DelaysLosses(Multiple = 20, FollowsAttack = true)]
         [Bounds(0, 1e6)] public Quantity<PerYear> RunSpeed { get; init; } = new(4380);
 
         /// <summary>Discount to par that holders tolerate without running (assumed, not calibrated).</summary>

@@ -15,7 +15,8 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
     private const int MaxRows = 8;
 
     /// <summary>Returns true for a supply cap, a borrow cap or a debt cap.</summary>
-    public static bool IsCap(Axis axis) => axis.Field.Split('.')[^1] is "supplyCap" or "borrowCap" or "debtCap";
+    public static bool IsCap(Axis axis) =>
+        axis.Members.All(member => member.Setting?.RiskTerm is { IsBound: true, BookTerm: not null });
 
     /// <summary>Returns the first cap for which the run has enough values, or null.</summary>
     public static CapSweep? Find(MemoContext context)

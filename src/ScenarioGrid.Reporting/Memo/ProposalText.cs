@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Engine.Statistics;

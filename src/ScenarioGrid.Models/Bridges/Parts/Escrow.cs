@@ -25,7 +25,7 @@ public sealed record EscrowParameters : PartParameters
     public OutflowLimitParameters Limits { get; init; } = new();
 
     /// <summary>Duration of the pause after a theft (unverified).</summary>
-    [DelaysNoLosses]
+    [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
     [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
     /// <summary>

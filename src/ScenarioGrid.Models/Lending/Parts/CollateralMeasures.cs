@@ -18,6 +18,7 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     private const double MinHaircut = 1e-3;
 
     /// <summary>Value of all collateral at the market price.</summary>
+    [BookSize]
     [Bounds(0)] public Lane<Usd> CollateralValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

@@ -43,6 +43,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         /// pegged token use 4380 (12 per day), which is close to the run on Anchor in May 2022.
         /// </summary>
         [Plausible(0, 4380)]
+        [DelaysLosses(Multiple = 20, AffectsOnlyService = true)]
         [Bounds(0, 1e6)] public Quantity<PerYear> DepositRunSpeed { get; init; } = new(0);
 
         /// <summary>

@@ -102,6 +102,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total debt, including interest.</summary>
+    [BookSize]
     [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

@@ -22,6 +22,7 @@ public enum Limiter
 public sealed record OutflowLimitParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Type of rate limit on outgoing value.</summary>
+    [RiskTerm(Looser.Neither, IsBound = true)]
     public Limiter Limit { get; init; } = Limiter.None;
 
     /// <summary>Capacity of the token bucket (unverified).</summary>

@@ -79,6 +79,8 @@ public sealed class HorizonCheckTests
     [InlineData("keys.victimLoss.p75 < 30M USD", "2d", RunStatus.NotTested)]
     [InlineData("bridge.backing.p25 > 90 %", "2d", RunStatus.NotTested)]
     [InlineData("bridge.stolen.p75 < 30M USD", "2h", RunStatus.Pass)]
+    [InlineData("bridge.downtime.p75 < 2d", "10m", RunStatus.NotTested)]
+    [InlineData("bridge.downtime.p75 < 9d", "10m", RunStatus.Pass)]
     public void A_theft_is_continued_until_it_is_noticed(string limit, string detectionTime, RunStatus expected) =>
         Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, $"limits: [{limit}]"))).Status);
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
@@ -82,8 +83,10 @@ public class DecisionMemoTests
     {
         var condition = new PassCondition(new AssumedRange(["pool"], "refillTime", 60, 20, 150), BreakEven: 103);
         var check = new AssumptionCheck(2, Holds: false) { Inputs = 20, Value = 9e6, Condition = condition };
+        var row = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Conditional);
+        var evidence = new DecisionEvidence { AssumptionChecks = [check], Checks = [new(2, row.Check, [row])] };
 
-        var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: new DecisionEvidence { AssumptionChecks = [check] }));
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
 
         Assert.Equal(RunStatus.Conditional, memo.Status);
         Assert.Matches("pool refill time is below about 100 s.*60 s", memo.Title);
