@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
