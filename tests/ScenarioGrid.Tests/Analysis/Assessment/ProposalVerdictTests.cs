@@ -97,10 +97,10 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     }
 
     [Theory]
-    [InlineData("feed.heartbeat: 2h", RunStatus.Pass)]
+    [InlineData("feed.heartbeat: 2h", RunStatus.Fail)]
     [InlineData("feed.heartbeat: 8h", RunStatus.Fail)]
     [InlineData("feed.deviation: 45 %", RunStatus.NotTested)]
-    public async Task The_rule_applies_to_other_kinds(string change, RunStatus status)
+    public async Task A_change_without_a_declared_direction_must_meet_the_limits(string change, RunStatus status)
     {
         var (data, _) = await RunAsync(TestCampaigns.Parse($$"""
             version: 1
@@ -148,10 +148,11 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     }
 
     [Theory]
-    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", "^Adopt")]
-    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", "^Not tested.* within a month")]
-    [InlineData("USDC.rateSlope: 8 %/yr", "^Do not adopt.* same under the current terms")]
-    public async Task A_cap_cut_carries_only_a_harmless_change_of_rates(string changes, string pattern)
+    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Loose, "^Adopt")]
+    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Tight, "^Do not adopt")]
+    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", Loose, "^Not tested.* within a month")]
+    [InlineData("USDC.rateSlope: 8 %/yr", Tight, "^Do not adopt.* same under the current terms")]
+    public async Task A_cap_cut_does_not_carry_a_change_of_rates(string changes, string limits, string pattern)
     {
         var assets = $"""
             {Columns},rateKink,rateSlope,rateSlopeHigh
@@ -159,7 +160,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
             USDC,1,0,0,USD,0,2.5e6,2e6,,,0.9,0.05,0.6
             """;
 
-        var (_, headline) = await RunAsync(Create(Linea with { Assets = assets }, Tight, Propose(changes)));
+        var (_, headline) = await RunAsync(Create(Linea with { Assets = assets }, limits, Propose(changes)));
 
         Assert.Matches(pattern, headline);
     }

@@ -104,11 +104,13 @@ public sealed class HorizonCheckTests
         Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, Rest))).Status);
     }
 
-    [Fact]
-    public void A_wait_of_any_length_is_simulated_to_its_end()
+    [Theory]
+    [InlineData("89d", RunStatus.NotTested)]
+    [InlineData("91d", RunStatus.Pass)]
+    public void A_wait_of_any_length_is_simulated_to_its_end(string limit, RunStatus expected)
     {
-        var campaign = Create(Cdp, EarlyCrash + ", {at: 10m, shock: pause, target: book, for: 90d}", Realised);
-        Assert.Contains(Assess(Apply(campaign)).Findings, finding => finding.Code == FindingCode.HorizonTooShort);
+        const string Halt = "{at: 10m, shock: chain-halt, chain: l1, for: 90d}";
+        Assert.Equal(expected, Assess(Apply(Create(Cdp, Halt, $"limits: [l1.downtime.p75 < {limit}]"))).Status);
     }
 
     [Theory]

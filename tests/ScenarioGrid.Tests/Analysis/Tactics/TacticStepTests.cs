@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
-using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -306,14 +306,14 @@ public sealed class TacticStepTests
         var tactic = new AttackCaseResult(0, "pump", null, push, criteria, Estimate.Exact(1, 8), Verdict.Pass)
         {
             AttemptProbability = 1,
+            Settings = swept.Grid.Settings(0),
         };
         var state = swept.With(new DecisionEvidence { AttackCases = [tactic] });
 
-        var check = new TimeStepChecker(state.Campaign, state.Results, state.Frontier)
-            .Run(CreateRunner(state.Campaign));
+        var evidence = DecisionProcess.CheckTimeStep(state, CreateRunner(state.Campaign));
 
-        var assessment = Assess(state.With(state.Evidence with { TimeStep = check }));
-        Assert.Equal("pump", check!.Tactic!.Attack);
+        var assessment = Assess(state.With(evidence));
+        Assert.Equal("pump", evidence.TimeStep!.Tactic!.Attack);
         Assert.Equal(breaches ? RunStatus.Undecided : RunStatus.Pass, assessment.Status);
         Assert.Equal(breaches, assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic));
     }

@@ -35,7 +35,7 @@ public class VerdictTextTests
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-venue")));
         Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
-        Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", GetHeadline(data));
+        Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario;", GetHeadline(data));
     }
 
     private static string GetHeadline(ReportData data) =>
