@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "fb0eb39db5f7dbdc09dc5d444540a10c2c6a164cefc505fe235cfcfe31f2f28a";
+    public const string Hash = "2a3a02ed0c8ed039a3568c1858835fdcbf0764906154c36e642699564c127665";
 
     private const string Text = """
         version: 1
