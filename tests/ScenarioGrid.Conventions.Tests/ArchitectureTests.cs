@@ -18,7 +18,7 @@ public class ArchitectureTests
         ["Engine"] = ["Kernel"],
         ["ModelChecking"] = ["Engine"],
         ["Analysis"] = ["Engine"],
-        ["Testing"] = ["Engine"],
+        ["Testing"] = ["Analysis"],
         ["Storage"] = ["Analysis"],
         ["Reporting"] = ["Storage"],
         ["Import"] = ["Reporting"],

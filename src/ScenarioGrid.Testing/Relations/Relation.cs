@@ -1,0 +1,38 @@
+namespace ScenarioGrid.Testing.Relations;
+
+/// <summary>A metamorphic relation: a change to a campaign, and the effect that it must have on the result.</summary>
+public enum Relation
+{
+    /// <summary>Halving all amounts of money and tokens halves the losses, within 1 %.</summary>
+    ScaleMoney,
+
+    /// <summary>Reversing the order of the instances and of the stress schedule changes no figure.</summary>
+    Reorder,
+
+    /// <summary>Adding copies of instances that act on nothing changes no figure.</summary>
+    AddIdleInstances,
+
+    /// <summary>Splitting an instance or the accounts of a book changes the total loss by at most 3 %.</summary>
+    Split,
+
+    /// <summary>A value gives the same figures under <c>instances</c>, under <c>current</c> and in a sweep.</summary>
+    MoveValue,
+
+    /// <summary>Renaming the instances gives no pass.</summary>
+    Rename,
+
+    /// <summary>Limiting a sum that consists of the limited measure alone gives no pass.</summary>
+    LimitEquivalentMeasure,
+
+    /// <summary>Moving the shocks and attacks from the base case into a stress case gives no pass.</summary>
+    MoveIntoStressCase,
+
+    /// <summary>Ending the horizon within a shock or an attack gives no pass.</summary>
+    EndWithinStress,
+
+    /// <summary>Ending the horizon after the shocks, but before their loss, gives no pass.</summary>
+    EndBeforeLoss,
+
+    /// <summary>Adding a tiny cut of a cap, or of another risk term, to a proposal gives no pass.</summary>
+    AddTinyCut,
+}

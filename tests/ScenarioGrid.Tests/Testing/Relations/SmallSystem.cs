@@ -1,0 +1,72 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
+using ScenarioGrid.Testing.Relations;
+using ScenarioGrid.Tests.Engine.Loading;
+using static ScenarioGrid.Testing.Relations.Relation;
+
+namespace ScenarioGrid.Tests.Testing.Relations;
+
+/// <summary>A campaign in <c>tests/cases/relations</c> that breaches all its limits. Its values are invented.</summary>
+/// <param name="Name">The name of the file, which starts with the system's family.</param>
+/// <param name="ControlSetting">The override with which the campaign passes.</param>
+/// <param name="Inapplicable">The relations for which the campaign has no variant.</param>
+internal sealed record SmallSystem(string Name, string ControlSetting, Relation[] Inapplicable)
+{
+    private static readonly string Folder = Path.Combine(Corpus.Root, "tests", "cases", "relations");
+
+    private static readonly ComponentCatalog Catalog =
+        new(BuiltInComponents.Assembly, typeof(DeferredGuarantee).Assembly);
+
+    public static IReadOnlyList<SmallSystem> All { get; } =
+    [
+        new("lenders", "crash.size=-1 %", [EndBeforeLoss]) { DivisibleInstances = ["lending", "pool"] },
+        new("lenders-delayed", "crash.size=-1 %", []) { DivisibleInstances = ["comet"] },
+        new("lenders-book", "crash.size=-1 %", [ScaleMoney, EndBeforeLoss]),
+        new("lenders-recovery", "crash.size=-1 %", [Split]),
+        new("lenders-stale-price", "lending.debt=100k USD", [Split]),
+        new("lenders-twap", "lending.debt=100k USD", [Split, EndBeforeLoss]),
+        new("exchanges", "crash.size=-1 %", [EndBeforeLoss]) { DivisibleInstances = ["perps"] },
+        new("exchanges-pool", "rally.size=1 %", [Split, EndBeforeLoss]),
+        new("options", "crash.size=-1 %", [EndBeforeLoss]) { DivisibleInstances = ["vault"] },
+        new("options-arbitrage", "crash.size=-1 %", [Split, AddTinyCut]),
+        new("options-margin", "crash.size=-1 %", [Split, EndBeforeLoss]),
+        new("portfolios", "crash.size=-1 %", []) { DivisibleInstances = ["balanced", "parity", "reserve"] },
+        new("portfolios-treasury", "crash.size=-1 %", [EndBeforeLoss]) { DivisibleInstances = ["dao"] },
+        new("bridges", "bridge.detectionTime=10m", [Split, EndBeforeLoss]),
+        new("bridges-sale", "bridge.bucketCapacity=500k USD", [Split]),
+        new("bridges-optimistic", "bridge.bucketCapacity=1M USD", [Split, EndBeforeLoss]),
+        new("bridges-reorganisation", "network.confirmations=20 blocks",
+            [EndWithinStress, EndBeforeLoss, AddTinyCut]) { DivisibleInstances = ["network"] },
+        new("custody", "crash.size=-1 %", []) { DivisibleInstances = ["custodian"] },
+        new("custody-deposits", "desk.depositLimit=100k USD", [Split, EndBeforeLoss]),
+        new("rollups", "rollup.tvl=1M USD", [Split, EndBeforeLoss]),
+        new("rollups-council", "council.missProbability=1 %", [Split, EndBeforeLoss]),
+        new("governance", "dao.honestVotes=50M tokens", [Split, EndBeforeLoss, AddTinyCut]),
+        new("governance-treasury", "safe.detectionTime=10m", [Split, EndBeforeLoss]),
+        new("staking", "stake.initialStake=50M tokens", [Split, EndBeforeLoss]),
+        new("staking-restaked", "crash.size=-1 %", [Split, AddTinyCut]),
+        new("services", "burst.multiple=1.2", [Reorder, Split, LimitEquivalentMeasure, EndBeforeLoss, AddTinyCut]),
+        new("services-oracle", "censor.defenderBudget=1B USD", [Split, EndBeforeLoss]),
+        new("insurance", "bridge.detectionTime=10m", [Split, EndBeforeLoss]),
+        new("plug-in", "crash.size=-1 %", []) { DivisibleInstances = ["guarantee"] },
+    ];
+
+    private string[] DivisibleInstances { get; init; } = [];
+
+    public static SmallSystem Get(string name) => All.Single(system => system.Name == name);
+
+    public Campaign Load(params string[] overrides) =>
+        CampaignLoader.Load(Path.Combine(Folder, Name + ".yaml"), Catalog, overrides);
+
+    public RelationChecker CreateChecker(params string[] overrides)
+    {
+        var splitFile = Path.Combine(Folder, Name + ".split.yaml");
+        return new RelationChecker(Load(overrides), Load([.. overrides, ControlSetting]))
+        {
+            DivisibleInstances = DivisibleInstances,
+            SplitAccounts = File.Exists(splitFile) ? CampaignLoader.Load(splitFile, Catalog, overrides) : null,
+        };
+    }
+}
