@@ -116,7 +116,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public FlagLane IsDetected { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
-    [BorneBy("customers", "reserveShortfall", "isDetected")] [Peak]
+    [BorneBy("customers", "reserveShortfall", "isDetected")] [Peak(nameof(ReserveShortfall))]
     [Loss] [DisplayName("customers' money lost")]
     [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

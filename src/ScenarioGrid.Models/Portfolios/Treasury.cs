@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </summary>
 /// <remarks>
 /// <code>
-/// expenses    are due at the end of every month
+/// expenses    are due at the end of every paymentInterval
 /// native      the share saleShare of the native tokens is sold evenly over saleTime
 /// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
 ///             Sale proceeds arrive after the bridge delay.
@@ -46,6 +46,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     {
         /// <summary>Rate of operating expenses.</summary>
         [Bounds(0, 1e6)] public Quantity<UsdPerSecond> Expenses { get; init; } = new(17e6 / Tick.SecondsPerYear);
+
+        /// <summary>Time between payments of the expenses (assumed to be one month).</summary>
+        [DelaysLosses]
+        [Bounds(86_400, 31_536_000)] public Quantity<Second> PaymentInterval { get; init; } = new(Month);
 
         /// <summary>Initial dollar holdings.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Dollars { get; init; } = new(0);
@@ -135,7 +139,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        _expensesDue = tick.CountIntervals(Month) * p.Expenses * Month;
+        _expensesDue = tick.CountIntervals(p.PaymentInterval) * p.Expenses * p.PaymentInterval;
         var shareOfTickInSale = Math.Clamp((p.SaleTime - tick.Start) / tick.Seconds, 0, 1);
         _saleShareInTick = p.SaleShare * shareOfTickInSale * tick.Seconds / p.SaleTime;
     }
