@@ -101,9 +101,12 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
 
     /// <summary>Expenses that are due but unpaid.</summary>
-    [BorneBy("the treasury's payees", "isInsolvent")] [Peak]
+    [BorneBy("the treasury's payees", "isInsolvent")] [Peak(nameof(Overdue))]
     [Loss] [DisplayName("expenses not paid")]
     [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Unpaid expenses, except those that have just fallen due and that a sale of ether can cover.</summary>
+    [Bounds(0)] public Lane<Usd> Overdue { get; } = Lane.Output<Usd>();
 
     /// <summary>True once dollars and ether were not enough to pay the expenses due.</summary>
     [DisplayName("treasury out of dollars and ether", IsEvent = true)]
@@ -170,6 +173,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var paid = Vec.Min(owed, Cash[i]);
         Cash[i] -= paid;
         Unpaid[i] = owed - paid;
+
+        // A sale takes one tick, so even a solvent treasury without dollars pays one tick late.
+        var awaitingSale = Vec.Min(EtherHeld[i] * EtherSales.Spot[i], _expensesDue);
+        Overdue[i] = Vec.Max(Unpaid[i] - awaitingSale, 0);
 
         // The tolerance of one dollar keeps rounding errors from counting as insolvency.
         var isShort = Unpaid[i] > InTransit[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
