@@ -44,9 +44,15 @@ internal sealed class AttackCheck : IPassCheck
             result = inspector.Run(inspector.CreateRequest(required, required.Request.Paths))[0];
         }
 
-        return result.Error is null
-            ? Judge(required, FindBlocked(inspector, required, result))
-            : CellInspector.ReportError(required, Check);
+        if (result.Error is not null)
+        {
+            return CellInspector.ReportError(required, Check);
+        }
+
+        var blocked = FindBlocked(inspector, required, result);
+        var isTooLate = inspector.Campaign.Instances.Any(
+            attack => blocked.Contains(attack.Name) && AttackFeasibility.IsTooLate(inspector.Campaign, result, attack));
+        return Judge(required, blocked, isTooLate ? inspector.GetContinuation(required).Horizon : null);
     }
 
     private static List<string> FindBlocked(CellInspector inspector, RequiredCase required, CellResult result)
@@ -61,7 +67,7 @@ internal sealed class AttackCheck : IPassCheck
         return [.. blocked.Select(attack => attack.Name)];
     }
 
-    private CaseCheck Judge(RequiredCase required, IReadOnlyList<string> blocked)
+    private CaseCheck Judge(RequiredCase required, IReadOnlyList<string> blocked, double? neededHorizon = null)
     {
         if (blocked.Count == 0)
         {
@@ -69,6 +75,6 @@ internal sealed class AttackCheck : IPassCheck
         }
 
         var reason = new Finding(FindingCode.AttackNotTested, FindingSeverity.Error) { Subject = blocked[0] };
-        return required.Withhold(Check, CaseOutcome.NotTested, reason);
+        return required.Withhold(Check, CaseOutcome.NotTested, reason.With("horizon", neededHorizon));
     }
 }

@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Cases;
 namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The check that a limit on what a buffer pays does not hold merely because the buffer is empty.</summary>
+/// <remarks>The cases are continued, because the buffer may run out only after the horizon.</remarks>
 internal sealed class BufferCheck : IPassCheck
 {
     /// <summary>The balance or loss, in its own unit, that is treated as rounding error.</summary>
@@ -57,6 +58,7 @@ internal sealed class BufferCheck : IPassCheck
         required.Request with
         {
             Paths = Math.Min(inspector.GetTailPaths(required), required.Request.Paths),
+            Continuation = inspector.GetContinuation(required),
             IncludesUnstoredMeasures = true,
             ObservedBalance = buffer.Balance,
             KeepsPathValues = true,

@@ -16,6 +16,7 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
     public const int ScreeningPaths = 16;
 
     private readonly Dictionary<string, CellResult> _known = [];
+    private readonly Dictionary<CaseId, Continuation> _continuations = [];
 
     public Campaign Campaign => state.Campaign;
 
@@ -44,6 +45,18 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
         required.Tactic is null || state.Evidence.IsBestTactic(required.Tactic)
             ? Campaign.InitialPaths
             : ScreeningPaths;
+
+    /// <summary>Returns the continuation that covers the declared delays of a case.</summary>
+    public Continuation GetContinuation(RequiredCase required)
+    {
+        if (!_continuations.TryGetValue(required.Id, out var continuation))
+        {
+            continuation = Continuation.Create(Campaign, required.Request);
+            _continuations.Add(required.Id, continuation);
+        }
+
+        return continuation;
+    }
 
     /// <summary>Simulates the requests that are new, in one batch.</summary>
     public CellResult[] Run(params IEnumerable<CaseRequest> requests)

@@ -1,18 +1,24 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
-using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The check that no limit holds only because the scenario ends before its losses.</summary>
 /// <remarks>
-/// Some paths of every case are simulated with and without a <see cref="Continuation"/>. If the later losses use a
+/// Some paths of every case are simulated with and without a continuation. If the later losses use a
 /// noticeable share of a limit's headroom, all paths of the case decide whether the limit still holds.
 /// </remarks>
 internal sealed class HorizonCheck : IPassCheck
 {
     /// <summary>The paths of the tightest cases if their stresses have ended (assumed).</summary>
     private const int FinishedPaths = 2 * CellInspector.ScreeningPaths;
+
+    /// <summary>The share of a limit's headroom that a wait must use for a longer one to be tried (assumed).</summary>
+    private const double BacklogShare = 0.02;
+
+    /// <summary>The factor by which the wait then grows, and the number of times that it may (assumed).</summary>
+    private const int WaitGrowth = 4;
+    private const int MaxExtensions = 3;
 
     /// <inheritdoc/>
     public PassCheck Check => PassCheck.Horizon;
@@ -46,13 +52,42 @@ internal sealed class HorizonCheck : IPassCheck
 
     private static HorizonTrial CreateTrial(CellInspector inspector, RequiredCase required, bool isTightest)
     {
-        var continuation = Continuation.Create(inspector.Campaign, required.Request);
+        var continuation = inspector.GetContinuation(required);
         var paths = continuation.HasUnfinishedStress ? inspector.Campaign.InitialPaths : FinishedPaths;
         return new HorizonTrial(inspector, required, continuation, isTightest ? paths : CellInspector.ScreeningPaths);
     }
 
+    /// <summary>Lengthens the wait while a loss keeps growing, as when keepers work through a backlog.</summary>
+    /// <remarks>The length of a backlog depends on its size, so no kind can declare it.</remarks>
+    private static HorizonTrial WaitForBacklog(HorizonTrial trial)
+    {
+        var probe = trial with { Paths = Math.Min(trial.Paths, FinishedPaths) };
+        List<LaterChange>? shorter = null;
+        for (var extension = 0; probe.Measure() is { } changes; extension++)
+        {
+            bool Grows(int limit) => changes[limit].UsedHeadroom - (shorter?[limit].UsedHeadroom ?? 0)
+                > BacklogShare * changes[limit].Headroom;
+            if (!probe.LimitsOnLosses.Any(Grows))
+            {
+                break;
+            }
+
+            trial = trial with { Continuation = probe.Continuation };
+            if (extension == MaxExtensions || changes.Exists(change => change.After.Margin < 0))
+            {
+                break;
+            }
+
+            shorter = changes;
+            probe = probe.MultiplyWait(WaitGrowth);
+        }
+
+        return trial;
+    }
+
     private CaseCheck Examine(HorizonTrial trial, double neededHorizon)
     {
+        trial = WaitForBacklog(trial);
         var required = trial.Case;
         var changes = trial.Measure();
         if (changes is not null && changes.Any(change => change.IsNoticeable || change.Breaches))
@@ -69,7 +104,7 @@ internal sealed class HorizonCheck : IPassCheck
         if (changes.Find(change => change.Breaches) is { } breach && !trial.IsRefusedByAttacker())
         {
             var reason = new Finding(FindingCode.HorizonTooShort, FindingSeverity.Error) { Subject = breach.After.Text }
-                .With("horizon", neededHorizon)
+                .With("horizon", Math.Max(neededHorizon, trial.Continuation.Horizon))
                 .With("value", breach.Value);
             return required.Withhold(Check, CaseOutcome.NotTested, reason);
         }

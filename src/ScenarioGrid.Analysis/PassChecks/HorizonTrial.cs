@@ -16,11 +16,23 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     /// <summary>The case at the horizon, and at the end of the continuation.</summary>
     public CaseRequest[] Requests => [Stated, Stated with { Continuation = Continuation }];
 
+    /// <summary>The indices of the limits that bound nothing but declared losses.</summary>
+    public IEnumerable<int> LimitsOnLosses => Limits.Where(
+        limit => GetTerms(limit).All(term => IsCreditLoss(term) || Campaign.Measures[term].Port.HasExposure));
+
     private Campaign Campaign => Inspector.Campaign;
 
     private CaseRequest Stated => Inspector.CreateRequest(Case, Paths);
 
     private IEnumerable<int> Limits => Enumerable.Range(0, Campaign.Limits.Count);
+
+    /// <summary>Returns the trial with a multiple of the time beyond the horizon.</summary>
+    public HorizonTrial MultiplyWait(int factor)
+    {
+        var horizon = Campaign.Grid.Horizon;
+        var end = horizon + factor * (Continuation.Horizon - horizon);
+        return this with { Continuation = Continuation with { Horizon = end } };
+    }
 
     /// <summary>Returns the control at both times, or nothing if no limit needs it.</summary>
     public CaseRequest[] GetControlRequests()

@@ -28,7 +28,8 @@ internal sealed record LaterChange(double Headroom, LimitVerdict Before, LimitVe
     public bool Breaches =>
         (IsNoticeable && After.Verdict != Verdict.Pass) || (Before.Margin >= 0 && After.Margin < -Rounding);
 
-    private double UsedHeadroom => Before.Margin - After.Margin;
+    /// <summary>The loss of headroom, relative to the limit.</summary>
+    public double UsedHeadroom => Before.Margin - After.Margin;
 
     private double Threshold => Math.Max(NoticeableShare * Headroom, Rounding);
 }

@@ -24,6 +24,7 @@ internal static class AttackFeasibility
         // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
         // that only the default budget prevents has not been tested.
         return blocker is AttackBlocker.Arbitrage or AttackBlocker.Horizon
+            || (blocker == AttackBlocker.NoOpportunity && LacksTheft(campaign, result, attack))
             || (blocker == AttackBlocker.InsufficientBudget
                 && GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.Attempted}") == 0
                 && !HasChosenBudget(campaign, attack, isStressCase));
@@ -32,6 +33,21 @@ internal static class AttackFeasibility
     /// <summary>Returns true if the horizon blocks an attack on the median path of a result.</summary>
     public static bool IsTooLate(Campaign campaign, CellResult result, InstanceSpec attack) =>
         GetBlocker(campaign, result, attack) == AttackBlocker.Horizon;
+
+    /// <summary>Returns true if an attack waits on every path for a theft that no stress of the scenario attempts.
+    /// </summary>
+    private static bool LacksTheft(Campaign campaign, CellResult result, InstanceSpec attack)
+    {
+        static bool FollowsTheft(InstanceSpec spec) => spec.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true);
+        bool MayCauseTheft(InstanceSpec spec) => spec.Kind.IsAttack
+            ? !FollowsTheft(spec)
+            : spec.Kind.Family != Family.Markets && campaign.Shocks.Any(shock => shock.Targets.Contains(spec.Name));
+
+        var attempted = campaign.IndexOfMeasure($"{attack.Name}.{WellKnownNames.Ports.Attempted}");
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        return FollowsTheft(attack) && !campaign.Instances.Any(MayCauseTheft)
+            && result.At(attempted, mean, campaign.Statistics.Count).Value == 0;
+    }
 
     private static AttackBlocker GetBlocker(Campaign campaign, CellResult result, InstanceSpec attack) =>
         (AttackBlocker)(int)GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.BlockedBy}");

@@ -55,7 +55,7 @@ internal sealed class LossTiming
         {
             if (schedule.Of(attack.Spec.Name) is { Severity: > 0 } timing)
             {
-                var theft = Combine(_instances.Where(attack.Uses), victim => victim.AfterAttack);
+                var theft = Combine(FindVictims(_instances.Where(attack.Uses)), victim => victim.AfterAttack);
                 end = Math.Max(end, timing.Onset + attack.Response + attack.AfterAttack + theft);
             }
         }
@@ -86,12 +86,25 @@ internal sealed class LossTiming
             ? horizon
             : shock.Timing.Onset + shock.Jitters.Sum(delay => delay.Seconds);
         var lastChange = onset + length;
-        var target = GetTarget(shock);
+        return lastChange + Combine(FindVictims([GetTarget(shock)]), victim => victim.AfterAttack);
+    }
 
-        // A price move can start a run on its own token, but it enables no theft from those who read the price.
-        var isFault = target.Spec.Kind.Family != Family.Markets;
-        var victims = _instances.Where(instance => instance == target || (isFault && instance.Uses(target)));
-        return lastChange + Combine(victims, victim => victim.AfterAttack);
+    /// <summary>Returns the targets of a stress and the instances that rely on them, however indirectly.</summary>
+    /// <remarks>A price move can start a run on its token, but enables no theft from those who trade it.</remarks>
+    private List<InstanceDelays> FindVictims(IEnumerable<InstanceDelays> targets)
+    {
+        var victims = targets.ToList();
+        for (var next = 0; next < victims.Count; next++)
+        {
+            var victim = victims[next];
+            if (victim.Spec.Kind.Family is not (Family.Markets or Family.Venues))
+            {
+                var users = _instances.Where(instance => !instance.Spec.Kind.IsAttack && instance.Uses(victim));
+                victims.AddRange(users.Except(victims).ToList());
+            }
+        }
+
+        return victims;
     }
 
     private InstanceDelays GetTarget(ShockSchedule.Entry shock) =>

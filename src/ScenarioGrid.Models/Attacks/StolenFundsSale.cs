@@ -65,6 +65,7 @@ namespace ScenarioGrid.Models.Attacks;
 [Slot("venue", "Venue or router at which the stolen tokens are sold.")]
 [MainParameters("sellImpact", "pace", "maxLoanDiscount", "freezeTime", "laundering", "rational", "maxLoss")]
 [MainMeasures("victimLoss", "lenderLoss", "liquidityLoss", "holderLoss", "profit")]
+[FollowsTheft]
 public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 {
     /// <summary>Time from the onset for which ticks stay short.</summary>

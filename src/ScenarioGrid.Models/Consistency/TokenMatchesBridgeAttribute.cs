@@ -40,7 +40,7 @@ internal sealed class TokenMatchesBridgeAttribute : ConsistencyRuleAttribute
         {
             yield return $"supply * par * bridgedShare of {token.Name} is {FormatDollars(Math.Round(claims))}, but "
                 + $"the tvl of '{bridge.Name}' is {FormatDollars(locked)}; set tvl to the value that backs this "
-                + "token, or correct its supply or bridgedShare";
+                + "token, or correct its spot and par, its supply or its bridgedShare";
         }
     }
 }

@@ -152,7 +152,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(DefaultBorrowGap);
 
         /// <summary>
-        /// Maximum loan-to-value ratio of a new loan. If it is left out, it is liquidationThreshold minus borrowGap.
+        /// Maximum loan-to-value ratio of a new loan. With <c>none</c>, it is liquidationThreshold minus borrowGap.
         /// </summary>
         [RiskTerm(Looser.Higher, BookTerm.Ltv, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
         [Bounds(0, 0.999, AllowsNone = true)] public Quantity<Fraction> Ltv { get; init; } = new(Quantity.None);

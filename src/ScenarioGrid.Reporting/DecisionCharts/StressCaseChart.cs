@@ -108,6 +108,14 @@ internal static class StressCaseChart
 
     private static Bar CreateStressBar(ChartContext context, EvaluatedCell cell, string name)
     {
+        var bar = CreateBarOfLimits(context, cell, name);
+        return HiddenLossText.FindLabel(cell, name) is { } word
+            ? bar with { Verdict = new VerdictLabel(Verdict.Undecided) { Word = word } }
+            : bar;
+    }
+
+    private static Bar CreateBarOfLimits(ChartContext context, EvaluatedCell cell, string name)
+    {
         if (cell.StressCases.FirstOrDefault(result => result.Name == name) is not { } result)
         {
             return new Bar("", null, null);

@@ -28,7 +28,7 @@ internal static class RecommendationJson
             ["cell"] = choice?.Cell.Index,
             ["name"] = choice is null ? null : data.Campaign.GetCellName(choice.Cell.Index),
             ["settings"] = choice is null ? null : data.FormatSettings(choice.Cell.Settings),
-            ["passes"] = choice?.Passes ?? false,
+            ["passes"] = choice?.Cell is { Passes: true, IsTested: true },
             ["isConditional"] = choice?.Cell.IsConditional ?? false,
             ["cellsPassing"] = data.Cells.Count(cell => cell.Passes),
             ["primaryObjective"] = choice?.PrimaryObjective,

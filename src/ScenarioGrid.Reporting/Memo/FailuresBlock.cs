@@ -80,11 +80,16 @@ internal sealed class FailuresBlock(MemoContext context)
             { Fails: true } when ofLimit.Verdict != Verdict.Fail => new MemoValue("fails another limit", Verdict.Fail),
             { Fails: true } => MemoContext.FormatVerdict(Verdict.Fail),
             { IsInconclusive: true } => MemoContext.FormatVerdict(cell, Verdict.Undecided),
-            _ => MemoContext.FormatVerdict(Verdict.Pass),
+            _ => FormatPass(cell, stressCase),
         };
         var cause = result.Attack is null ? "" : " (attack)";
         return verdict with { Text = $"{limit.Format(limit.GetValue(result))}, {verdict.Text}{cause}" };
     }
+
+    private static MemoValue FormatPass(EvaluatedCell cell, string stressCase) =>
+        HiddenLossText.FindLabel(cell, stressCase) is { } label
+            ? new MemoValue(label, Verdict.Undecided)
+            : MemoContext.FormatVerdict(Verdict.Pass);
 
     private MemoNote? DescribeError()
     {

@@ -64,8 +64,8 @@ internal static class MemoCaveats
     {
         _ when finding == ConditionalVerdict.FindReason(context) => CaveatRank.Background,
         { Severity: FindingSeverity.Error } or { Code: FindingCode.Draft } => CaveatRank.Status,
-        _ when context.GetFindings(FindingCode.AttackNotTested).Any(attack => attack.Subject == finding.Subject) =>
-            CaveatRank.Status,
+        _ when context.GetFindings(FindingCode.AttackNotTested).FirstOrDefault(a => a.Subject == finding.Subject)
+            is { } attack => attack.Parent is null ? CaveatRank.Status : CaveatRank.Background,
         { Severity: FindingSeverity.Info } => CaveatRank.Background,
         { Code: FindingCode.ProposalOmitted or FindingCode.TacticRoundsExhausted }
             => CaveatRank.Status,

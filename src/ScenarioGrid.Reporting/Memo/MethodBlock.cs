@@ -65,7 +65,7 @@ internal static class MethodBlock
 
         if (context.Data.Recommendation.IsProposal)
         {
-            return "A proposal is adopted if each change is tested, and it meets the limits or lowers the risk.";
+            return "A proposal is adopted if each change is tested, and it meets the limits or only tightens terms.";
         }
 
         var limits = context.Limits.Count == 0 ? "" : "Limits come first. ";

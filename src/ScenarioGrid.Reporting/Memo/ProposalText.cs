@@ -138,7 +138,7 @@ internal sealed class ProposalText
             UntestedReason.FixedPositions =>
                 ("allows leverage that the simulated positions do not use", $"Set \"{term?.UsedIf}: true\""),
             UntestedReason.BoundNotReached =>
-                ("loosens a bound that no simulated loss reaches", "Add the demand or the attack that would reach it"),
+                ("allows more than any simulated case uses", "Add the demand or the attack that reaches the bound"),
             UntestedReason.Interest =>
                 ("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps"),
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),

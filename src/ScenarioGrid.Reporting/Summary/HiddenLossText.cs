@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Reporting.Formatting;
@@ -17,11 +18,21 @@ public static class HiddenLossText
     /// <summary>Returns the problem and its remedy as two clauses.</summary>
     public static string Summarise(Finding reason) => $"{DescribeProblem(reason)}; {DescribeRemedy(reason)}";
 
+    /// <summary>Returns the words that replace "pass" for a stress case that hides a loss, or null.</summary>
+    internal static string? FindLabel(EvaluatedCell cell, string stressCase) => cell.FindObjection(stressCase) switch
+    {
+        null => null,
+        CaseOutcome.Conditional => "conditional",
+        _ => "not tested",
+    };
+
     /// <summary>Returns the problem as a clause.</summary>
     internal static string DescribeProblem(Finding reason) => reason.Code switch
     {
         FindingCode.HorizonTooShort => "the scenario ends before the losses do",
-        FindingCode.BufferExhausted => "a fund runs out, and no limit covers the remaining loss",
+        FindingCode.BufferExhausted => "the limited fund is exhausted, and no limit covers the remaining loss",
+        FindingCode.AttackNotTested when reason.Figures.ContainsKey("horizon") =>
+            $"the scenario ends before the attack {Prose.Quote(reason.Subject ?? "")} can finish",
         FindingCode.AttackNotTested =>
             $"{reason.Subject} cannot work in {(reason.Parent is null ? "this scenario" : "a stress case")}",
         _ => $"the check {Prose.Quote(reason.Subject ?? "")} has no result",
@@ -30,10 +41,10 @@ public static class HiddenLossText
     /// <summary>Returns the remedy as a clause.</summary>
     internal static string DescribeRemedy(Finding reason) => reason.Code switch
     {
-        FindingCode.HorizonTooShort =>
-            $"run again with a horizon of {Continuation.FormatHorizon(reason.Figures["horizon"])}",
+        _ when reason.GetFigure("horizon") is { } horizon =>
+            $"run again with a horizon of {Continuation.FormatHorizon(horizon)}",
         FindingCode.BufferExhausted => $"add a limit on {reason.Subject}",
-        FindingCode.AttackNotTested => $"give {reason.Subject} the time, tick and budget that it needs",
+        FindingCode.AttackNotTested => $"give {reason.Subject} the opportunity, time and budget that it needs",
         _ => "run the campaign with all its checks",
     };
 
@@ -63,5 +74,5 @@ public static class HiddenLossText
 
     /// <summary>Returns a phrase that names the stress case of a finding, or nothing for the base case.</summary>
     internal static string DescribePlace(Campaign campaign, Finding reason) =>
-        reason.Parent is { } name ? $" under {StressCaseText.GetPhrase(campaign, name)}" : "";
+        reason.Parent is { } name ? $" in stress case {Prose.Quote(StressCaseText.GetPhrase(campaign, name))}" : "";
 }

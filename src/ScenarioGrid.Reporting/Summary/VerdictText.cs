@@ -75,7 +75,8 @@ public static class VerdictText
     /// <summary>Returns a horizon that suffices for all assessed configurations, or null if the run's does.</summary>
     internal static string? FindNeededHorizon(RunAssessment assessment)
     {
-        var findings = assessment.Findings.Where(finding => finding.Code == FindingCode.HorizonTooShort);
+        var findings = assessment.Findings.Where(
+            finding => finding.Code is FindingCode.HorizonTooShort or FindingCode.AttackNotTested);
         return findings.Max(finding => finding.GetFigure("horizon")) is { } seconds
             ? Continuation.FormatHorizon(seconds)
             : null;

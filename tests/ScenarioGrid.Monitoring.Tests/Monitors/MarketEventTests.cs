@@ -13,6 +13,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Monitors;
 using ScenarioGrid.Monitoring.Tests.Registry;
+using ScenarioGrid.Tests.Analysis;
 
 namespace ScenarioGrid.Monitoring.Tests.Monitors;
 
@@ -144,7 +145,7 @@ public sealed class MarketEventTests : IAsyncLifetime
             // The text names the tables by their hashes, and determines every bit of the result.
             Assert.Equal((await BindAsync(text, owner)).Text, campaign.Text);
             var decision = SweepDecision.Create(campaign, CellRunner.Run(new ScenarioPlan(campaign, campaign.Paths)));
-            var status = decision.Assess(DecisionEvidence.None, isFinished: true, disputedCells: 0).Status;
+            var status = AssumedChecks.Assess(decision.GetState(DecisionEvidence.None)).Status;
             monitor = monitor.Observe(new Observation(used)).PlanEvaluation(now)
                 .CompleteEvaluation(new(status, "", []), [], now);
             var isRight = monitor.State.ToString() == status.ToString() && monitor.State != MonitorState.Error;

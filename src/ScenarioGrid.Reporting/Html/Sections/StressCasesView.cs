@@ -61,6 +61,11 @@ public sealed class StressCasesView(ReportData data)
     ];
 
     private static Mark CreateMark(EvaluatedCell cell, string name) =>
+        HiddenLossText.FindLabel(cell, name) is { } label
+            ? new Mark("?", "unknown", $"{label}: {name}")
+            : CreateMarkOfLimits(cell, name);
+
+    private static Mark CreateMarkOfLimits(EvaluatedCell cell, string name) =>
         cell.StressCases.FirstOrDefault(result => result.Name == name) switch
         {
             { Fails: false } when cell.AwaitsChecks => new Mark("?", "unknown", $"not yet checked: {name}"),
