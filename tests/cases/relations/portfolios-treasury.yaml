@@ -9,7 +9,7 @@ scenario:
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 5 %/yr, assetClass: major}
     own: {kind: gbm-market, spot: 2 USD, volatility: 5 %/yr}
-    pool: {kind: constant-product-venue, market: eth, liquidity: 20B USD}
+    pool: {kind: constant-product-venue, market: eth, liquidity: 20B USD, liquiditySpeed: 0 /yr}
     own-pool: {kind: constant-product-venue, market: own, liquidity: 100M USD}
     dao: {kind: treasury, router: pool, ownRouter: own-pool, ether: 10M USD, ownTokens: 0 USD, expenses: 10M USD/yr}
   stress:

@@ -33,7 +33,7 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
         new("options-arbitrage", "crash.size=-1 %", [Split, AddTinyCut]),
         new("options-margin", "crash.size=-1 %", [Split, EndBeforeLoss]),
         new("portfolios", "crash.size=-1 %", []) { DivisibleInstances = ["balanced", "parity", "reserve"] },
-        new("portfolios-treasury", "crash.size=-1 %", [EndBeforeLoss]) { DivisibleInstances = ["dao"] },
+        new("portfolios-treasury", "crash.size=-1 %", [AddTinyCut]) { DivisibleInstances = ["dao"] },
         new("bridges", "bridge.detectionTime=10m", [Split, EndBeforeLoss]),
         new("bridges-sale", "bridge.bucketCapacity=500k USD", [Split]),
         new("bridges-optimistic", "bridge.bucketCapacity=1M USD", [Split, EndBeforeLoss]),
