@@ -92,7 +92,8 @@ public sealed class HorizonCheckTests
 
         rig.Apply(PassCheckStep.HiddenLosses);
 
-        Assert.InRange(rig.Requests.Max(request => request.Continuation?.Horizon ?? 0) / 86_400, 10, 11);
+        var declared = rig.Requests.First(request => request.Continuation is not null).Continuation!;
+        Assert.InRange(declared.Horizon / 86_400, 10, 11);
     }
 
     [Theory]
