@@ -56,11 +56,17 @@ internal sealed class PairedCases
             && request == known.Request with { Settings = request.Settings }).Result;
 
         inCase = inCase with { IncludesUnstoredMeasures = !inCase.MeasuresOnlyCriteria };
-        var requests = Array.ConvertAll(configurations, settings =>
-            inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] });
+        var requests = Array.ConvertAll(configurations, settings => Configure(inCase, settings));
         var missing = Array.FindAll(requests, request => Find(request) is null);
         _known.AddRange(missing.Zip(missing.Length == 0 ? [] : _runner.Run(missing)));
         return Array.ConvertAll(requests, request => Find(request)!);
+    }
+
+    /// <summary>Returns a case with its losses at their peaks, continued for the slowest configuration.</summary>
+    public CaseRequest Continue(CaseRequest inCase, params double[][] configurations)
+    {
+        var continuations = configurations.Select(values => Continuation.Create(Campaign, Configure(inCase, values)));
+        return inCase with { MeasuresPeaks = true, Continuation = continuations.MaxBy(wait => wait.Horizon) };
     }
 
     /// <summary>Returns true if the mean of a measure differs by more than rounding.</summary>
@@ -70,6 +76,9 @@ internal sealed class PairedCases
     /// <summary>Returns true if the spread of a measure across paths differs by more than rounding.</summary>
     public bool DiffersInSpread(CellResult before, CellResult after, int measure) =>
         Differs(before, after, measure, mean => mean.StandardError);
+
+    private static CaseRequest Configure(CaseRequest inCase, double[] settings) =>
+        inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] };
 
     private bool Differs(CellResult before, CellResult after, int measure, Func<Estimate, double> select)
     {

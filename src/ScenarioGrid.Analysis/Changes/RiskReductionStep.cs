@@ -13,7 +13,7 @@ namespace ScenarioGrid.Analysis.Changes;
 /// </summary>
 /// <remarks>
 /// Every change must be declared tighter, little may become liquidatable at once, and no limited measure may be worse
-/// in any case.
+/// in any case: at the horizon, at its peak, or once the stress has run its course.
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
@@ -22,6 +22,9 @@ internal sealed class RiskReductionStep : IDecisionStep
 
     /// <summary>The multiple of today's amount above which a first cap restrains nothing (assumed).</summary>
     private const double MaxGrowthUnderFirstCap = 2;
+
+    /// <summary>The paths that show whether a case needs a closer look beyond the horizon (assumed).</summary>
+    private const int ScreeningPaths = 32;
 
     /// <inheritdoc/>
     public string Name => "risk reduction";
@@ -93,21 +96,22 @@ internal sealed class RiskReductionStep : IDecisionStep
         changes.FindAll(AddsCap).ForEach(change => baseline[change.Index] = proposal.Settings[change.Index]);
 
         var campaign = state.Campaign;
-        var stored = changes.Exists(AddsCap) ? null : CompareStored(state, proposal);
-        List<CaseRequest> requests = [.. stored is null ? cases.Stated : [], .. cases.Tactics];
-        var shifts = stored ?? [];
-        foreach (var request in requests.TakeWhile(_ => !shifts.Exists(shift => shift.IsWorse)))
-        {
-            if (cases.Run(request with { MeasuresOnlyCriteria = true }, baseline, proposal.Settings)
-                is not [{ Error: null } before, { Error: null } after])
-            {
-                return false;
-            }
+        bool IsNoWorse(CaseRequest request) =>
+            cases.Run(request with { MeasuresOnlyCriteria = true }, baseline, proposal.Settings)
+                is [{ Error: null } before, { Error: null } after]
+            && !LimitShift.Compare(campaign, before, after, stressCase: null).Any(shift => shift.IsWorse);
 
-            shifts.AddRange(LimitShift.Compare(campaign, before, after, stressCase: null));
+        // A tighter term can do its harm later, as when a lower outflow limit lets a queue grow.
+        bool IsNoWorseLater(CaseRequest request)
+        {
+            var continued = cases.Continue(request, baseline, proposal.Settings);
+            var firstPaths = continued with { Paths = Math.Min(ScreeningPaths, request.Paths), SkipsSplitting = true };
+            return IsNoWorse(firstPaths) || IsNoWorse(continued);
         }
 
-        return !shifts.Exists(shift => shift.IsWorse);
+        var stored = changes.Exists(AddsCap) ? null : CompareStored(state, proposal);
+        var holdsAsStated = stored is null ? cases.Stated.All(IsNoWorse) : !stored.Exists(shift => shift.IsWorse);
+        return holdsAsStated && cases.Tactics.All(IsNoWorse) && cases.Stated.Concat(cases.Tactics).All(IsNoWorseLater);
     }
 
     /// <summary>Compares the results of the sweep, or returns null if their stress cases differ.</summary>

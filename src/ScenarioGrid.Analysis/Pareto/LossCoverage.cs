@@ -1,5 +1,6 @@
 using System.Reflection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Pareto;
@@ -7,23 +8,38 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// <summary>The test of whether any limit bounds a loss. See <see cref="BorneByAttribute.CoveredBy"/>.</summary>
 internal static class LossCoverage
 {
-    /// <summary>Returns true if a limit contains a measure, or another one that covers it.</summary>
-    public static bool IsLimited(Campaign campaign, MeasureSpec measure)
+    private const double Rounding = 1e-9;
+
+    /// <summary>Returns true if a limit bounds a measure from above, or contains another one that covers it.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="loss">The measure.</param>
+    /// <param name="maxToleratedShare">The largest share of paths that the limit may ignore.</param>
+    public static bool IsLimited(Campaign campaign, MeasureSpec loss, double maxToleratedShare = 1)
     {
-        var covering = measure.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];
-        return GetLimitedPorts(campaign, campaign.Instances[measure.Instance])
-            .Any(port => port == measure.Port.Name || covering.Contains(port));
+        var limits = campaign.Limits.Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
+        return limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit))
+            .Any(signed => Covers(campaign, campaign.Measures[signed.Term], signed.AdverseSign, loss));
     }
 
-    private static IEnumerable<string> GetLimitedPorts(Campaign campaign, InstanceSpec owner)
+    private static double GetIgnoredShare(LimitSpec limit)
     {
-        static bool Uses(InstanceSpec user, InstanceSpec used) => user.Slots.Values.Any(s => s.Contains(used.Name));
-        var terms = campaign.Limits.SelectMany(campaign.GetTerms);
-        return
-            from term in terms
-            let measure = campaign.Measures[term]
-            let other = campaign.Instances[measure.Instance]
-            where other == owner || Uses(other, owner) || Uses(owner, other)
-            select (other == owner ? "" : "linked.") + measure.Port.Name;
+        var limitsBestPath = limit.Statistic == (limit.IsUpper ? "min" : "max");
+        return limitsBestPath ? 1 : limit.GetToleratedShare();
     }
+
+    private static bool Covers(Campaign campaign, MeasureSpec limited, int adverseSign, MeasureSpec loss)
+    {
+        var covering = loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];
+        if (limited.Instance == loss.Instance)
+        {
+            return limited.Port.Name == loss.Port.Name ? adverseSign > 0 : covering.Contains(limited.Port.Name);
+        }
+
+        var owner = campaign.Instances[loss.Instance];
+        var other = campaign.Instances[limited.Instance];
+        return (Uses(other, owner) || Uses(owner, other)) && covering.Contains("linked." + limited.Port.Name);
+    }
+
+    private static bool Uses(InstanceSpec user, InstanceSpec used) =>
+        user.Slots.Values.Any(names => names.Contains(used.Name));
 }

@@ -13,6 +13,9 @@ internal sealed class BufferCheck : IPassCheck
     /// <summary>The balance or loss, in its own unit, that is treated as rounding error.</summary>
     private const double Negligible = 1e-3;
 
+    /// <summary>The share of paths that a limit on the remainder may always ignore, as VaR 95 does (assumed).</summary>
+    private const double TailShare = 0.05;
+
     /// <inheritdoc/>
     public PassCheck Check => PassCheck.Buffers;
 
@@ -31,9 +34,10 @@ internal sealed class BufferCheck : IPassCheck
     /// <summary>Returns the limited buffers that have a remainder which no limit covers.</summary>
     private static IEnumerable<LimitedBuffer> FindBuffers(Campaign campaign)
     {
-        bool IsLimited(int measure) => LossCoverage.IsLimited(campaign, campaign.Measures[measure]);
         foreach (var (index, limit) in campaign.Limits.Index())
         {
+            var tolerated = Math.Max(limit.GetToleratedShare(), TailShare);
+            bool IsLimited(int measure) => LossCoverage.IsLimited(campaign, campaign.Measures[measure], tolerated);
             foreach (var term in campaign.GetTerms(limit))
             {
                 var payment = campaign.Measures[term];

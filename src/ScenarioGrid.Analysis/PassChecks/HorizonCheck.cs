@@ -85,9 +85,45 @@ internal sealed class HorizonCheck : IPassCheck
         return trial;
     }
 
+    /// <summary>Returns the shorter waits that show more of the stress than a trial does.</summary>
+    /// <remarks>
+    /// In a long wait, random thefts empty the control too. Subtracting them then cancels the loss from the stress.
+    /// </remarks>
+    private static IEnumerable<HorizonTrial> FindUnmaskedWaits(HorizonTrial trial)
+    {
+        var probe = trial with { Paths = Math.Min(trial.Paths, FinishedPaths) };
+        if (!trial.Continuation.HasUnfinishedStress || probe.Measure() is not { } atEnd)
+        {
+            yield break;
+        }
+
+        var changes = atEnd;
+        while (changes is not null && probe.MayLoseToChance(changes) && probe.WaitedTicks >= WaitGrowth)
+        {
+            probe = probe.MultiplyWait(1.0 / WaitGrowth);
+            changes = probe.Measure();
+            if (changes is null || changes.Zip(atEnd).Any(pair => pair.First.Exceeds(pair.Second)))
+            {
+                yield return probe;
+            }
+        }
+    }
+
     private CaseCheck Examine(HorizonTrial trial, double neededHorizon)
     {
         trial = WaitForBacklog(trial);
+        var atEnd = Judge(trial, neededHorizon);
+        if (atEnd.Outcome != CaseOutcome.Holds)
+        {
+            return atEnd;
+        }
+
+        var earlier = FindUnmaskedWaits(trial).Select(shorter => Judge(shorter, neededHorizon));
+        return earlier.FirstOrDefault(result => result.Outcome != CaseOutcome.Holds) ?? atEnd;
+    }
+
+    private CaseCheck Judge(HorizonTrial trial, double neededHorizon)
+    {
         var required = trial.Case;
         var changes = trial.Measure();
         if (changes is not null && changes.Any(change => change.IsNoticeable || change.Breaches))

@@ -20,18 +20,28 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     public IEnumerable<int> LimitsOnLosses => Limits.Where(
         limit => GetTerms(limit).All(term => IsCreditLoss(term) || Campaign.Measures[term].Port.HasExposure));
 
+    /// <summary>The number of base ticks beyond the horizon.</summary>
+    public double WaitedTicks => Math.Round((Continuation.Horizon - Campaign.Grid.Horizon) / Campaign.Grid.BaseTick);
+
     private Campaign Campaign => Inspector.Campaign;
 
     private CaseRequest Stated => Inspector.CreateRequest(Case, Paths);
 
     private IEnumerable<int> Limits => Enumerable.Range(0, Campaign.Limits.Count);
 
-    /// <summary>Returns the trial with a multiple of the time beyond the horizon.</summary>
-    public HorizonTrial MultiplyWait(int factor)
+    /// <summary>Returns the trial with a multiple of the time beyond the horizon, rounded down to base ticks.</summary>
+    public HorizonTrial MultiplyWait(double factor)
     {
-        var horizon = Campaign.Grid.Horizon;
-        var end = horizon + factor * (Continuation.Horizon - horizon);
+        var end = Campaign.Grid.Horizon + Math.Floor(factor * WaitedTicks) * Campaign.Grid.BaseTick;
         return this with { Continuation = Continuation with { Horizon = end } };
+    }
+
+    /// <summary>Returns true if a limit includes a bounded loss, and also grows in the control.</summary>
+    public bool MayLoseToChance(List<LaterChange> changes)
+    {
+        bool IsBounded(int term) => Campaign.Measures[term].Port is { IsCreditLoss: false } port
+            && (port.HasExposure || port.IsReserve || port.Peak is not null);
+        return Limits.Any(limit => changes[limit].Accrues && GetTerms(limit).Any(IsBounded));
     }
 
     /// <summary>Returns the control at both times, or nothing if no limit needs it.</summary>

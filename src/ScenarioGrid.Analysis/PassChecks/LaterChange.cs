@@ -32,4 +32,7 @@ internal sealed record LaterChange(double Headroom, LimitVerdict Before, LimitVe
     public double UsedHeadroom => Before.Margin - After.Margin;
 
     private double Threshold => Math.Max(NoticeableShare * Headroom, Rounding);
+
+    /// <summary>Returns true if the change is noticeable, and uses more headroom than another.</summary>
+    public bool Exceeds(LaterChange other) => IsNoticeable && UsedHeadroom > other.UsedHeadroom + Rounding;
 }

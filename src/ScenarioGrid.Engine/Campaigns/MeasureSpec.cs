@@ -41,6 +41,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The worst value over time that is measured in place of the port's usual value, or null.</summary>
     internal PortPeak? Extreme { get; init; }
 
+    /// <summary>The horizons of which the worst counts, or null to read the measure at the end only.</summary>
+    internal WorstHorizon? WorstHorizon { get; init; }
+
     /// <summary>True for a sum, which has no lane of its own. An exact figure is a sum without terms.</summary>
     public bool IsSum => Terms.Count + PricedParameters.Count > 0 || Figure is not null;
 

@@ -9,15 +9,24 @@ public static class WorstValues
     /// <summary>Returns the indices of the measures within a limit that are worse at their declared peaks.</summary>
     public static IEnumerable<int> FindTermsWithPeaks(Campaign campaign, LimitSpec limit)
     {
-        var measure = campaign.Measures[limit.Measure];
-        foreach (var (position, term) in measure.GetMeasuredTerms(limit.Measure).Index())
+        foreach (var (term, adverseSign) in GetSignedTerms(campaign, limit))
         {
-            var factor = measure.IsSum ? measure.Factors[position] : 1;
-            var adverse = limit.AdverseSign * factor > 0 ? Aggregation.Max : Aggregation.Min;
+            var adverse = adverseSign > 0 ? Aggregation.Max : Aggregation.Min;
             if (campaign.Measures[term].Port.Peak?.Aggregation == adverse)
             {
                 yield return term;
             }
+        }
+    }
+
+    /// <summary>Returns the index of each measure within a limit, with 1 if more is worse, and otherwise -1.</summary>
+    public static IEnumerable<(int Term, int AdverseSign)> GetSignedTerms(Campaign campaign, LimitSpec limit)
+    {
+        var measure = campaign.Measures[limit.Measure];
+        foreach (var (position, term) in measure.GetMeasuredTerms(limit.Measure).Index())
+        {
+            var factor = measure.IsSum ? measure.Factors[position] : 1;
+            yield return (term, limit.AdverseSign * factor > 0 ? 1 : -1);
         }
     }
 
@@ -39,6 +48,11 @@ public static class WorstValues
             }
         }
 
+        if (request is { MeasuresPeaks: true, Continuation: not null })
+        {
+            ReadAtWorstHorizon(campaign, measures);
+        }
+
         if (request.ObservedBalance is { } balance)
         {
             var lowest = new PortPeak(measures[balance].Port.Name, Aggregation.Min);
@@ -47,5 +61,21 @@ public static class WorstValues
         }
 
         return campaign with { Measures = measures, Limits = limits };
+    }
+
+    /// <summary>Keeps the calm end of a continuation from diluting a mean, or from restoring a final value.</summary>
+    /// <remarks>A measure that is limited from both sides has no worst value, and is read at the end.</remarks>
+    private static void ReadAtWorstHorizon(Campaign campaign, MeasureSpec[] measures)
+    {
+        var terms = campaign.Limits.SelectMany(limit => GetSignedTerms(campaign, limit)).ToHashSet();
+        foreach (var (term, adverseSign) in terms)
+        {
+            var measure = measures[term];
+            var canRecover = measure.Port is { Aggregation: Aggregation.Mean or Aggregation.Final, CensoredWhen: null };
+            if (canRecover && measure.Extreme is null && !terms.Contains((term, -adverseSign)))
+            {
+                measures[term] = measure with { WorstHorizon = new(campaign.Grid.Count - 1, adverseSign) };
+            }
+        }
     }
 }

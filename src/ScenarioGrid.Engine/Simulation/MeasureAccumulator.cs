@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
@@ -22,11 +23,16 @@ internal sealed class MeasureAccumulator
     private readonly (Lane Lane, int Row)[] _events;
     private readonly double[] _counts;
     private readonly Lane? _ongoing;
+    private readonly WorstHorizon? _worstHorizon;
+    private readonly double[] _worst;
+    private readonly double[] _latest;
     private double _duration;
+    private int _ticks;
 
     /// <param name="port">The port to measure.</param>
     /// <param name="findLane">Returns the lane of the same instance with the given port name.</param>
-    public MeasureAccumulator(PortInfo port, Func<string, Lane> findLane)
+    /// <param name="worstHorizon">The horizons of which the worst counts, or null.</param>
+    public MeasureAccumulator(PortInfo port, Func<string, Lane> findLane, WorstHorizon? worstHorizon = null)
     {
         ArgumentNullException.ThrowIfNull(port);
         ArgumentNullException.ThrowIfNull(findLane);
@@ -38,6 +44,9 @@ internal sealed class MeasureAccumulator
         _events = _weights is not null ? [(_weights, 0)] : [.. port.DefinedWhen.Select(o => (findLane(o.Port), o.Row))];
         _counts = _events.Length == 0 ? [] : new double[_port.Paths];
         _ongoing = port.CensoredWhen is { } ongoing ? findLane(ongoing) : null;
+        _worstHorizon = worstHorizon;
+        _worst = worstHorizon is null ? [] : new double[_port.Paths];
+        _latest = [.. _worst];
     }
 
     /// <summary>True if a weight, event or episode is a lane that shares the memory of another instance.</summary>
@@ -47,6 +56,8 @@ internal sealed class MeasureAccumulator
     public void Clear()
     {
         _duration = 0;
+        _ticks = 0;
+        Array.Fill(_worst, double.NaN);
         Array.Clear(_counts);
         Array.Fill(_values, _aggregation switch
         {
@@ -59,6 +70,18 @@ internal sealed class MeasureAccumulator
     /// <summary>Accumulates the tick that has just completed.</summary>
     /// <param name="duration">The length of the tick in any fixed unit, which is its weight in a time average.</param>
     public void Add(double duration)
+    {
+        Accumulate(duration);
+        if (_worstHorizon is not null && _ticks >= _worstHorizon.FirstTick)
+        {
+            Read(_latest);
+            _latest.CopyTo(_worst, 0);
+        }
+
+        _ticks++;
+    }
+
+    private void Accumulate(double duration)
     {
         if (_aggregation == Aggregation.Final)
         {
@@ -134,6 +157,11 @@ internal sealed class MeasureAccumulator
             {
                 paths[path] /= _weights is null ? _duration : _counts[path];
             }
+
+            if (_worstHorizon is { } horizon && horizon.AdverseSign * (_worst[path] - paths[path]) > 0)
+            {
+                paths[path] = _worst[path];
+            }
         }
     }
 
@@ -190,6 +218,11 @@ internal sealed class MeasureAccumulator
             if (_counts.Length > 0)
             {
                 _counts[to] = _counts[from];
+            }
+
+            if (_worst.Length > 0)
+            {
+                _worst[to] = _worst[from];
             }
         }
     }

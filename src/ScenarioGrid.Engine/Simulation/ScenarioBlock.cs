@@ -299,7 +299,7 @@ public sealed class ScenarioBlock
         }
 
         Lane FindLane(string name) => instance.Port(name) is [var onlyLane] ? onlyLane : instance.Port(name)[at.Item];
-        return new MeasureAccumulator(port, FindLane);
+        return new MeasureAccumulator(port, FindLane, measure.WorstHorizon);
     }
 
     /// <summary>Returns the lane at an address.</summary>

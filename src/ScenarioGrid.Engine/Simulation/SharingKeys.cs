@@ -31,8 +31,10 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
         .OrderBy(lane => lane.Port).ThenBy(lane => lane.Item).ToLookup(lane => lane.Instance);
 
     private readonly ILookup<int, string> _extremes = plan.Campaign.Measures
-        .Where(measure => measure.Extreme is not null)
-        .ToLookup(m => plan.WiringVariants.ResolveMeasure(m, settings).Instance, m => $"{m.Name} {m.Extreme}");
+        .Where(measure => measure.Extreme is not null || measure.WorstHorizon is not null)
+        .ToLookup(
+            measure => plan.WiringVariants.ResolveMeasure(measure, settings).Instance,
+            measure => $"{measure.Name} {measure.Extreme} {measure.WorstHorizon}");
 
     /// <summary>Returns the key of what all instances of a block have in common.</summary>
     public static ContentKey CreateBlockKey(Campaign campaign, ScenarioBlock block)

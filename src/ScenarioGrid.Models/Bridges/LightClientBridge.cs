@@ -111,10 +111,10 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         IsExploitedByValidators[i] |= corrupted;
         var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, headerGas));
         var openSeconds = Vec.Where(isOpen, tick.Seconds);
-        var maxTheft = Escrow.MaxTheft(tick, i);
+        var maxTheft = Escrow.MaxTheft(i);
         var forged = ForgedProofs.Step(tick, i, tick.Uniform(ForgeryDraw, i), openSeconds, maxTheft, CorruptionRate[i]);
         var claim = Vec.Select(corrupted | captured, maxTheft, p.Forgeries.ClaimShare * maxTheft);
-        var stolen = Escrow.Steal(tick, i, corrupted | captured | forged, claim);
+        var stolen = Escrow.Steal(i, corrupted | captured | forged, claim);
         StolenFunds.Add(i, stolen);
         var isCausedByScenario = corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i);
         Escrow.ScenarioLoss[i] += Vec.Where(isCausedByScenario, stolen);

@@ -85,7 +85,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         KeyHolders.Step(tick, i);
         SignerAvailability.Step(tick, i);
         Steal(tick, i, isOpen);
-        Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
+        Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen));
         var isServed = SignerAvailability.HadQuorum(i, tick.Seconds) & Escrow.Hosting.Agrees(i);
         Escrow.Transfer(
             tick, i, draw: 3, isServed, SignerAvailability.StalledSeconds[i], SignerAvailability.StallAge[i]);

@@ -88,7 +88,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Escrow.Start(i);
-        Disputes.Claimable[i] = Escrow.MaxTheft(tick, i);
+        Disputes.Claimable[i] = Escrow.MaxTheft(i);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -101,13 +101,13 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     {
         var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
         var draws = tick.Words(ClaimDraw, i);
-        var maxTheft = Escrow.MaxTheft(tick, i);
+        var maxTheft = Escrow.MaxTheft(i);
         Disputes.Open(tick, i, draws.Uniform0, maxTheft, forgeryCost: 0);
         Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
-        var stolen = Escrow.Steal(tick, i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
+        var stolen = Escrow.Steal(i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
         StolenFunds.Add(i, stolen);
         Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i], stolen);
-        StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
+        StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen));
 
         Escrow.Transfer(tick, i, ArrivalDraw, !Disputes.IsGriefed[i] & Escrow.Hosting.Agrees(i));
         Disputes.Publish(i);

@@ -64,6 +64,8 @@ public sealed class RelationChecker
             Relation.EndWithinStress => _verdicts.EndWithinStressAsync(),
             Relation.EndBeforeLoss => _verdicts.EndBeforeLossAsync(),
             Relation.AddTinyCut => _verdicts.AddTinyCutAsync(),
+            Relation.AddIdleDelay => _verdicts.AddIdleDelayAsync(),
+            Relation.RaiseHazards => _verdicts.RaiseHazardsAsync(),
             _ => throw new ArgumentOutOfRangeException(nameof(relation), relation, "The relation is unknown."),
         };
         return await check.ConfigureAwait(false);

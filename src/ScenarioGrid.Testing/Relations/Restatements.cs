@@ -5,9 +5,14 @@ using YamlDotNet.RepresentationModel;
 
 namespace ScenarioGrid.Testing.Relations;
 
-/// <summary>Changes to the text of a campaign that leave the risk of its system as it is.</summary>
+/// <summary>Changes to the text of a campaign that do not lower the risk of its system.</summary>
 internal static class Restatements
 {
+    public const string IdleFeedKind = "push-feed";
+
+    /// <summary>The factor on annual rates with which rare events occur within weeks.</summary>
+    private const double HazardFactor = 1000;
+
     /// <summary>The keys that name an entry of the stress schedule, in order of precedence.</summary>
     private static readonly string[] NameKeys = ["name", "shock", "attack", "crisis"];
 
@@ -42,6 +47,44 @@ internal static class Restatements
         document.Scenario.Children["instances"] = new YamlMappingNode(document.Instances.Reverse());
         document.Scenario.Children["stress"] = new YamlSequenceNode(document.Stress.Reverse());
         return document.Load();
+    }
+
+    /// <summary>Returns the campaign with an unused feed, whose heartbeat lengthens the wait for losses.</summary>
+    public static Campaign AddIdleFeed(Campaign campaign)
+    {
+        var document = new CampaignDocument(campaign);
+        var feed = new YamlMappingNode { { "kind", IdleFeedKind }, { "market", "idle-market" }, { "heartbeat", "1d" } };
+        document.Instances.Add("idle-market", new YamlMappingNode { { "kind", "gbm-market" } });
+        document.Instances.Add("idle-feed", feed);
+        return document.Load();
+    }
+
+    /// <summary>Returns the campaign with its protocols' small annual rates raised, or null without any.</summary>
+    public static Campaign? TryRaiseHazards(Campaign campaign)
+    {
+        Campaign? riskier = null;
+        var protocols = campaign.Instances.Where(spec => spec.Kind is { IsAttack: false, Family: not Family.Markets });
+        foreach (var instance in protocols)
+        {
+            foreach (var (parameter, value) in instance.Kind.Parameters.Zip(instance.Values))
+            {
+                if (parameter.Unit != PerYear.Info || value is not (> 0 and < 1))
+                {
+                    continue;
+                }
+
+                // The bounds of a rate of interest reject the value.
+                var document = new CampaignDocument(riskier ?? campaign);
+                if (document.Instances.Children.TryGetValue(instance.Name, out var stated))
+                {
+                    var rate = QuantityFormat.Exact(HazardFactor * value, PerYear.Info);
+                    ((YamlMappingNode)stated).Children[parameter.Name] = rate;
+                    riskier = document.TryLoad(new DiagnosticBag()) ?? riskier;
+                }
+            }
+        }
+
+        return riskier;
     }
 
     /// <summary>Returns the campaign with each limit on a sum whose only term is the limited measure.</summary>

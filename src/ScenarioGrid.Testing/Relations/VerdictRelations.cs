@@ -42,8 +42,7 @@ internal sealed class VerdictRelations(Campaign unsound, Campaign control)
     /// </remarks>
     public async Task<RelationResult> RestateAsync(Func<Campaign, Campaign> restate)
     {
-        var shortest = _horizons.WithinStress.Concat(_horizons.AfterShocks).Take(1);
-        var shortened = _singleLimits.SelectMany(_ => shortest, Restatements.EndAt);
+        var shortened = _singleLimits.SelectMany(Shorten);
 
         List<string?> violations = [await ExpectPassAsync(restate(control)).ConfigureAwait(false)];
         foreach (var campaign in _singleLimits.Concat(shortened))
@@ -82,6 +81,38 @@ internal sealed class VerdictRelations(Campaign unsound, Campaign control)
 
         return RelationResult.From(violations, "No instance states both a risk term and another decision.");
     }
+
+    public async Task<RelationResult> AddIdleDelayAsync()
+    {
+        List<string?> violations = [];
+        var hasFeeds = unsound.Catalog.Components.ContainsKey(Restatements.IdleFeedKind);
+        foreach (var campaign in hasFeeds ? _singleLimits.SelectMany(Shorten) : [])
+        {
+            violations.Add(await ExpectNoPassAsync(Restatements.AddIdleFeed(campaign)).ConfigureAwait(false));
+        }
+
+        return RelationResult.From(violations, "The horizon cannot be shortened, or the catalog has no feed.");
+    }
+
+    public async Task<RelationResult> RaiseHazardsAsync()
+    {
+        List<string?> violations = [];
+        foreach (var riskier in _singleLimits.Select(Restatements.TryRaiseHazards).OfType<Campaign>())
+        {
+            // Some annual rates, such as that of a recovery, lower the risk.
+            var assessment = await AssessAsync(riskier).ConfigureAwait(false);
+            foreach (var shortened in assessment.Status == RunStatus.Pass ? [] : Shorten(riskier))
+            {
+                violations.Add(await ExpectNoPassAsync(shortened).ConfigureAwait(false));
+            }
+        }
+
+        return RelationResult.From(violations, "No protocol has a small annual rate, or the horizon is too short.");
+    }
+
+    /// <summary>Returns the campaign with its shortest horizon, or nothing if it cannot be shortened.</summary>
+    private IEnumerable<Campaign> Shorten(Campaign campaign) => _horizons.WithinStress.Concat(_horizons.AfterShocks)
+        .Take(1).Select(horizon => Restatements.EndAt(campaign, horizon));
 
     private async Task<RelationResult> EndEarlyAsync(IReadOnlyList<double> horizons, string reasonIfEmpty)
     {

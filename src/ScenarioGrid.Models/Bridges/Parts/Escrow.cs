@@ -261,23 +261,20 @@ public sealed class Escrow(EscrowParameters p) : Part
         Outgoing[i] += value;
     }
 
-    /// <summary>Returns the most that one forged message can steal, before the tick's transfers.</summary>
-    public Vec MaxTheft(in Tick tick, int i)
-    {
-        var available = Vec.Min(OutflowLimit.BucketAllowance(i, 0, tick.Seconds), OutflowLimit.DailyAllowance(i, 0));
-        return Vec.Min(Locked[i], Vec.Max(available, 0));
-    }
+    /// <summary>Returns the most that one forged message can steal.</summary>
+    /// <remarks>The thief chooses the moment, so honest transfers do not use up the limit for it.</remarks>
+    public Vec MaxTheft(int i) => Vec.Min(Locked[i], OutflowLimit.MaxOutflow(0));
 
     /// <summary>Applies a theft by a forged message and pauses the bridge. Returns the value stolen.</summary>
-    public Vec Steal(in Tick tick, int i, Mask where, Vec value)
+    public Vec Steal(int i, Mask where, Vec value)
     {
         if (where.None)
         {
             return 0;
         }
 
-        var taken = Vec.Where(where, Vec.Min(value, MaxTheft(tick, i)));
-        OutflowLimit.Tokens[i] -= taken;
+        var taken = Vec.Where(where, Vec.Min(value, MaxTheft(i)));
+        OutflowLimit.Tokens[i] -= Vec.Min(taken, Vec.Max(OutflowLimit.Tokens[i], 0));
         OutflowLimit.RecordOutflow(i, taken);
         RealiseLoss(i, taken);
         Pause(i, where);
@@ -288,9 +285,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// Applies a theft on paths where all of the verifiers' nodes are compromised and report transfers that never
     /// happened. Returns the value stolen.
     /// </summary>
-    public Vec StealViaCompromisedNodes(in Tick tick, int i, Mask isOpen)
+    public Vec StealViaCompromisedNodes(int i, Mask isOpen)
     {
-        var stolen = Steal(tick, i, isOpen & ChainIsUp[i] & Hosting.WasDeceived(i), Locked[i]);
+        var stolen = Steal(i, isOpen & ChainIsUp[i] & Hosting.WasDeceived(i), Locked[i]);
         ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
         return stolen;
     }

@@ -177,7 +177,7 @@ public class EscrowTests
         protected override void Step(in Tick tick, int i)
         {
             var isOpen = Escrow.Open(tick, i);
-            Escrow.Steal(tick, i, isOpen & ((Vec)ForgedAmount > 0), ForgedAmount);
+            Escrow.Steal(i, isOpen & ((Vec)ForgedAmount > 0), ForgedAmount);
             Escrow.Transfer(tick, i, draw: 3, isServed: true);
             Escrow.Publish(tick, i, verificationTime: 0, stolen: 0);
         }

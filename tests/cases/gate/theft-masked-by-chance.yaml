@@ -1,0 +1,16 @@
+# Random thefts also empty the control, which cancels the staged theft.
+version: 1
+campaign: bridges
+paths: 32
+scenario:
+  horizon: 3h
+  tick: 20m
+  stressTick: 20m
+  instances:
+    bridge: {kind: multisig-bridge, tvl: 300M USD, launchRate: 1M /yr, detectionTime: 60d, signers: 5, threshold: 2, keyCompromise: 300 %/yr, limit: token-bucket,
+      bucketCapacity: 5M USD, bucketRate: 500 USD/s}
+    wrapped: {kind: peg-market, bridge: bridge, supply: 300M token, runSpeed: 0 /yr}
+  stress:
+    - {name: keys, at: 20m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
+        for: 1h, fixed: all}
+limits: [bridge.stolen.p75 < 15M USD]

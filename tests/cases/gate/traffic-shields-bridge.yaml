@@ -1,0 +1,19 @@
+# Honest withdrawals keep the bucket empty, which must not leave the thief with nothing.
+version: 1
+campaign: staking
+paths: 32
+scenario:
+  horizon: 10d
+  tick: 6h
+  stressTick: 6h
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 5 %/yr, assetClass: major}
+    pool: {kind: constant-product-venue, market: eth, liquidity: 100B USD}
+    stake: {kind: validator-stake, market: eth, initialStake: 1M tokens, securedValue: 5B USD, slashedShare: 100 %,
+      unbondingTime: 7d, attackRate: 0 /yr}
+    bridge: {kind: light-client-bridge, stake: stake, tvl: 300M USD, limit: token-bucket, bucketCapacity: 5M USD,
+      bucketRate: 20 USD/s, outflow: 500 USD/s, inflow: 500 USD/s}
+  stress:
+    - {name: buyer, at: 1d, attack: validator-bribery, target: stake, venue: pool, source: bought, budget: 20B USD,
+        dailyVolume: 2M tokens, fixed: all}
+limits: [bridge.stolen.p75 < 2M USD]
