@@ -53,13 +53,17 @@ scenario:
     stakers: {kind: validator-stake, market: merton, restaking: services}
     services: {kind: restaking-network, stake: stakers}
     dao: {kind: token-governance, timelock: 2d, guardians: 8, votingDelay: 43.8h}
-    treasury: {kind: council-treasury, market: merton, limit: both}
+    treasury: {kind: council-treasury, market: merton, limit: both,
+      dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
     guard: {kind: pause-guard, market: merton, governance: dao, targets: aave}
     steward: {kind: risk-steward, venue: constant, lenders: aave}
     watch: {kind: outflow-guard, watched: treasury, targets: treasury}
-    signers: {kind: multisig-bridge, chain: chain, host: region, limit: both}
-    messages: {kind: optimistic-bridge, chain: chain, limit: both}
-    client: {kind: light-client-bridge, chain: chain, stake: stakers, prover: prover, council: council, limit: both}
+    signers: {kind: multisig-bridge, chain: chain, host: region, limit: both,
+      dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
+    messages: {kind: optimistic-bridge, chain: chain, limit: both,
+      dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
+    client: {kind: light-client-bridge, chain: chain, stake: stakers, prover: prover, council: council, limit: both,
+      dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
     region: {kind: shared-host}
     fund: {kind: insurance-fund, covered: [signers, aave], market: merton, capital: 20M USD}
     providers: {kind: liquidity-network-bridge, chain: chain}

@@ -22,6 +22,9 @@ scenario:
       availability: 90 %
       outageTime: 1d
       limit: both
+      dailyLimit: 10M USD
+      bucketCapacity: 5M USD
+      bucketRate: 200 USD/s
 sweep:
   bridge.threshold: [8, 9, 10, 11, 12]
 current: {bridge.threshold: 8}

@@ -26,7 +26,7 @@ scenario:
                   rule: median}
     vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD, initialInsuranceFund: 1M USD}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, host: east, secondHost: east, tvl: 100M USD,
-             limit: token-bucket, bucketCapacity: 20M USD}
+             limit: token-bucket, bucketRate: 200 USD/s, bucketCapacity: 20M USD}
   stress:
     - {at: 5d, shock: price-jump, market: eth, size: -20 %, fall: 6h, recovery: 0s}
     - {name: outage, at: 5d, shock: pause, target: east, for: 15h}

@@ -30,7 +30,7 @@ scenario:
     rollup: {kind: optimistic-rollup, chain: ethereum, host: region, tvl: 800M USD, window: 1d, airgap: 6h,
              stallTime: 10m, watchers: 2, availability: 85 %, detectionTime: 8h}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, rollup: rollup, host: region, secondHost: region,
-             signers: 9, threshold: 6, largestOrganisation: 3, tvl: 200M USD, limit: governor,
+             signers: 9, threshold: 6, largestOrganisation: 3, tvl: 200M USD, limit: governor, dailyLimit: 10M USD,
              keyCompromise: 0.3 /yr, detectionTime: 2h}
   correlations:
     - {between: [eth, btc], correlation: 0.84}

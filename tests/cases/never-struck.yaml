@@ -10,7 +10,8 @@ scenario:
     eth:      {kind: merton-jump-market, spot: 3000 USD, volatility: 80 %/yr}
     l1:       {kind: proof-of-stake-chain, market: eth}
     arb:      {kind: optimistic-rollup, chain: l1, window: 7d, airgap: 3.5d}
-    bridge:   {kind: multisig-bridge, chain: l1, rollup: arb, signers: 9, threshold: 6, limit: both}
+    bridge:   {kind: multisig-bridge, chain: l1, rollup: arb, signers: 9, threshold: 6, limit: both,
+      dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
     pool:     {kind: constant-product-venue, chain: l1, market: eth, liquidity: 20M USD, fee: 30 bps}
     router:   {kind: optimal-router, venues: [pool]}
     twap:     {kind: twap-oracle, venue: pool, window: 30m}

@@ -7,7 +7,8 @@ scenario:
   horizon: 60d
   tick: 6h
   instances:
-    bridge: {kind: multisig-bridge, signers: 5, threshold: 2, tvl: 100M USD, limit: none, keyCompromise: 10 /yr}
+    bridge: {kind: multisig-bridge, signers: 5, threshold: 2, tvl: 100M USD, limit: none,
+      dailyLimit: 10M USD, keyCompromise: 10 /yr}
 sweep:
   bridge.limit: [none, governor]
 objectives:

@@ -20,7 +20,8 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
              cohorts: 32, borrowersAdapt: true}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, signers: 9, threshold: 6,
-             largestOrganisation: 3, tvl: 200M USD, limit: governor, keyCompromise: 0.3 /yr, detectionTime: 2h}
+             largestOrganisation: 3, tvl: 200M USD, limit: governor,
+               dailyLimit: 10M USD, keyCompromise: 0.3 /yr, detectionTime: 2h}
   correlations:
     - {between: [eth, btc], correlation: 0.84}
   stress:

@@ -11,6 +11,9 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The reader of the keys that instances, shocks and attacks share: kind, parameters and slots.</summary>
 internal sealed class KindReader(KeyReader keys, ValueReader values)
 {
+    /// <summary>The maps whose missing slots are already named in the error about an unknown key.</summary>
+    private readonly HashSet<SpecMap> _explained = new(ReferenceEqualityComparer.Instance);
+
     /// <summary>Returns the kind that a key names, or null after reporting an error.</summary>
     public ComponentKind? ReadKind(SpecMap map, string key, ComponentCatalog catalog, List<string> allowed)
     {
@@ -58,12 +61,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     {
         var numbers = kind.Parameters.Select(p => p.Default).ToArray();
         var names = kind.Parameters.Select(p => p.Name).ToList();
-        keys.CheckKnown(map,
-        [
-            .. otherKeys, .. names.Select(name => name.Split('.')[0]).Distinct(),
-            .. kind.Slots.Select(slot => slot.Name.Split('.')[0]).Distinct(),
-            .. kind.DataInputs.Select(input => input.Name),
-        ]);
+        CheckKeys(map, kind, otherKeys);
         var errorsBefore = keys.Problems.Count;
         var written = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         foreach (var entry in map.Entries.Where(entry => names.Exists(name => name.Split('.')[0] == entry.Key)))
@@ -114,6 +112,37 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     private static bool IsWritten(SpecMap map, string name) => map.Entries.Any(entry => entry.Key == name
         || (entry.Value is SpecMap inner && name.StartsWith(entry.Key + ".", StringComparison.Ordinal)
             && IsWritten(inner, name[(entry.Key.Length + 1)..])));
+
+    /// <summary>Reports unknown keys. One may stand for a missing slot, so the first error names those.</summary>
+    private void CheckKeys(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
+    {
+        string[] known =
+        [
+            .. otherKeys, .. kind.Parameters.Select(parameter => parameter.Name.Split('.')[0]).Distinct(),
+            .. kind.Slots.Select(slot => slot.Name.Split('.')[0]).Distinct(),
+            .. kind.DataInputs.Select(input => input.Name),
+        ];
+        var missing = kind.Slots
+            .Where(slot => slot.Required && !otherKeys.Contains(slot.Name) && !map.TryGetNested(slot.Name, out _))
+            .ToList();
+        foreach (var entry in map.Entries.Where(entry => !known.Contains(entry.Key)))
+        {
+            var advice = Suggestion.Text(entry.Key, known);
+            if (advice.Length == 0)
+            {
+                advice = $" (list the keys with 'scenariogrid explain {kind.Name}')";
+            }
+
+            if (missing.Count > 0 && _explained.Add(map))
+            {
+                var needs = missing.Select(slot => $"{slot.Name}: {kind.DescribeSlot(slot.Name)}".TrimEnd(':', ' '));
+                advice += $"; {kind.NameWithArticle} needs {string.Join(" It also needs ", needs)}";
+            }
+
+            keys.Problems.Add(map.GetFile(entry), entry.Line, entry.Column, "UNKNOWN_KEY",
+                $"unknown key {Diagnostic.Quote(entry.Key)}{advice}");
+        }
+    }
 
     private void CheckDefaultFromData(SpecMap map, ParameterInfo parameter)
     {
@@ -167,7 +196,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         {
             if (!map.TryGetNested(slot.Name, out var node))
             {
-                if (slot.Required)
+                if (slot.Required && !_explained.Contains(map))
                 {
                     keys.Problems.Add(map, "MISSING_KEY", $"{kind.NameWithArticle} needs {slot.Name}: the name of "
                         + (slot.IsList ? "one or more instances" : "an instance"));

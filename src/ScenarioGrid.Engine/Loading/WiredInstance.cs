@@ -35,4 +35,6 @@ internal sealed class WiredInstance(InstanceSpec spec, Dictionary<string, WiredI
 
     public IReadOnlyList<IWiredInstance> GetTargets(string slot) =>
         [.. spec.Slots.GetValueOrDefault(slot, []).Where(system.ContainsKey).Select(name => system[name])];
+
+    public IReadOnlyList<IWiredInstance> ListSystem() => [.. system.Values];
 }

@@ -17,4 +17,7 @@ public interface IWiredInstance
 
     /// <summary>Returns the instances in a slot. The list is empty if the slot is unknown or not set.</summary>
     IReadOnlyList<IWiredInstance> GetTargets(string slot);
+
+    /// <summary>Returns all instances of the campaign, including this one.</summary>
+    IReadOnlyList<IWiredInstance> ListSystem();
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Bridges.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Trading;
@@ -40,6 +41,8 @@ namespace ScenarioGrid.Models.Bridges;
     "tvl", "headerInterval", "executionDelay", "confirmations", "limit", "dailyLimit", "bucketCapacity", "bucketRate",
     "outflow", "pauseTime")]
 [MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
+[LimiterSizesStated]
+[LocksAnotherAsset]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
 {
     private const int ForgeryDraw = 0;

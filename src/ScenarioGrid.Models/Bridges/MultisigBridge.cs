@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Bridges.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;
@@ -37,6 +38,8 @@ namespace ScenarioGrid.Models.Bridges;
     "tvl", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
     "dailyLimit", "detectionTime")]
 [MainMeasures("stolen", "expectedLoss", "isCompromised", "downtime", "delay")]
+[LimiterSizesStated]
+[LocksAnotherAsset]
 public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 {
     /// <summary>Parameters that a campaign file can set.</summary>

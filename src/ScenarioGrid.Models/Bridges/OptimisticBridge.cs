@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Bridges.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 
@@ -36,6 +37,8 @@ namespace ScenarioGrid.Models.Bridges;
     "tvl", "window", "watchers", "bond", "challengeBond", "availability", "detectionTime", "fraudRate", "limit",
     "dailyLimit")]
 [MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
+[LimiterSizesStated]
+[LocksAnotherAsset]
 public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 {
     private const int ClaimDraw = 0;

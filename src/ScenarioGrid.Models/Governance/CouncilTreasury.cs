@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Governance;
@@ -35,6 +36,7 @@ namespace ScenarioGrid.Models.Governance;
     "value", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
     "dailyLimit", "detectionTime")]
 [MainMeasures("stolen", "expectedLoss", "isCompromised", "unpaid")]
+[LimiterSizesStated]
 public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 {
     public sealed record Parameters

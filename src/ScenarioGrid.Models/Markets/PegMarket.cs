@@ -82,6 +82,7 @@ public enum PegBackingType
     "Lido", "stETH", "USDC", "USDT", "Terra",
     Scope = "Generic model of the token's price and of a run, not of its contracts.")]
 [StartsNearPar]
+[LoansFitSupply]
 [Slot("bridge", "Bridge or custodian that backs the token. Without it, no theft affects the backing.")]
 [Slot("underlying", "Market of the asset to which the token is pegged. Without it, that is the dollar.")]
 [Slot("venue", "Venue or router at which exiting holders sell.")]

@@ -18,7 +18,8 @@ public class CostBenefitTests
           instances:
             eth: {kind: merton-jump-market}
             ethereum: {kind: proof-of-stake-chain, market: eth}
-            bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, limit: both}
+            bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
         measures: {upkeep: bridge.runningCost + 10k USD/yr * bridge.signers}
         costs:
           thefts: bridge.expectedLoss

@@ -21,7 +21,8 @@ public class AdaptiveSearchTests
           tick: 1h
           instances:
             ethereum: {kind: proof-of-stake-chain}
-            bridge: {kind: multisig-bridge, chain: ethereum, signers: 19, limit: both}
+            bridge: {kind: multisig-bridge, chain: ethereum, signers: 19, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
         sweep:
           bridge.threshold: {from: 7, to: 16, steps: 10}
           bridge.dailyLimit: {from: 5M USD, to: 50M USD, steps: 10, scale: log}
@@ -94,7 +95,8 @@ public class AdaptiveSearchTests
             version: 1
             campaign: split
             paths: 128
-            scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge, limit: both}}}
+            scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}}}
             sweep:
               bridge.tvl: {from: 0 USD, to: 1M USD, steps: 21}
               bridge.dailyLimit: {from: 0 USD, to: 1M USD, steps: 21}
@@ -213,7 +215,8 @@ public class AdaptiveSearchTests
               horizon: 1d
               tick: 1h
               instances:
-                bridge: {kind: multisig-bridge, limit: both}
+                bridge: {kind: multisig-bridge, limit: both,
+                  dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             uncertainties: {}
             limits: [{{limits}}]
             objectives: {cost: minimise bridge.runningCost.mean}

@@ -14,7 +14,8 @@ public class StressDirectionTests
           instances:
             eth: {kind: gbm-market}
             ethereum: {kind: proof-of-stake-chain, market: eth}
-            bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr, limit: both}
+            bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
           stress:
             - {name: fall, at: 1h, shock: price-jump, market: eth, size: -25 %}
         limits:

@@ -18,7 +18,8 @@ public class DecisionRuleTests
         version: 1
         campaign: rule
         paths: 8
-        scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge, limit: both}}}
+        scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge, limit: both,
+          dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}}}
         sweep:
           bridge.dailyLimit: {from: 0 USD, to: 4 USD, steps: 5}
           bridge.bucketCapacity: {from: 0 USD, to: 4 USD, steps: 5}

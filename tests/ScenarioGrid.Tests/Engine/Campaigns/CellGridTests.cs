@@ -14,7 +14,8 @@ public class CellGridTests
         scenario:
           horizon: 1d
           tick: 1h
-          instances: {bridge: {kind: multisig-bridge, limit: both}}
+          instances: {bridge: {kind: multisig-bridge, limit: both,
+            dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}}
         sweep: {bridge.threshold: [7, 8, 9, 10], bridge.signers: [15, 17, 19], ONLY}
         presets: {large: {bridge.signers: 21}, known: {bridge.threshold: 9, bridge.signers: 17}}
         current: {bridge.threshold: 10, bridge.signers: 19}

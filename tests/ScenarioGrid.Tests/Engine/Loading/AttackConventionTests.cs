@@ -118,8 +118,10 @@ public class AttackConventionTests
         scenario:
           horizon: 30d
           instances:
-            bridge: {kind: multisig-bridge, limit: both}
-            other: {kind: multisig-bridge, limit: both}
+            bridge: {kind: multisig-bridge, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
+            other: {kind: multisig-bridge, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             wrapped: {kind: peg-market, bridge: bridge}
           stress: [{{stress}}]
         {{section}}

@@ -171,7 +171,8 @@ public partial class CrisisLibraryTests
                 book: {kind: constant-product-venue, market: eth, chain: ethereum}
                 twap: {kind: twap-oracle, venue: pool}
                 vaults: {kind: cdp-lending, oracle: twap, router: pool, chain: ethereum}
-                bridge: {kind: multisig-bridge, chain: ethereum, limit: both}
+                bridge: {kind: multisig-bridge, chain: ethereum, limit: both,
+                  dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             {{(stress.Length > 0 ? "  stress:" : "")}}
             {{stress}}
             """);

@@ -20,8 +20,10 @@ public class NameCollisionTests
           instances:
             limits: {kind: gbm-market, spot: 3000 USD}
             pool: {kind: constant-product-venue, market: limits}
-            first: {kind: multisig-bridge, market: limits, limit: both}
-            second: {kind: multisig-bridge, market: limits, limit: both}
+            first: {kind: multisig-bridge, market: limits, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
+            second: {kind: multisig-bridge, market: limits, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
           stress:
             - {at: 0s, attack: bridge-key-compromise, target: first, addedBreachRate: 3 /yr}
             - {at: 0s, attack: stolen-funds-sale, target: first, market: limits, venue: pool}

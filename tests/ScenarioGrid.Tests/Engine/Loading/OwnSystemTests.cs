@@ -36,6 +36,17 @@ public class OwnSystemTests
     [InlineData("borrowGap: 5 %", "lltv: 80 %", "DUPLICATE")]
     [InlineData("limits:", "presets: {proposal: {aave.ltv: 78 %}}\nlimits:", "CONTRADICTION")]
     [InlineData("morpho-blue", "morpho-blue, ltv: 70 %", "NO_EFFECT")]
+    [InlineData("debt: 50M", "debt: 500M", "CONTRADICTION")]
+    [InlineData("debt: 50M", "debt: 190M", "CONTRADICTION")]
+    [InlineData("market: eth, tvl", "market: xeth, tvl", "CONTRADICTION")]
+    [InlineData(NoLimit, "limit: governor, ", "CONTRADICTION")]
+    [InlineData(NoLimit, "limit: token-bucket, bucketCapacity: 5M USD, ", "CONTRADICTION")]
+    [InlineData(NoLimit, "limit: both, dailyLimit: 10M USD, ", "CONTRADICTION")]
+    [InlineData("limits:", "presets: {proposal: {bridge.limit: governor}}\nlimits:", "CONTRADICTION")]
+    [InlineData("  stress:", "    safe: {kind: council-treasury, limit: both}\n  stress:", "CONTRADICTION")]
+    [InlineData("router: pool, debt: 50M", "collateral: xeth, debt: 50M", "UNKNOWN_KEY")]
+    [InlineData("router: pool, debt: 50M", "ruoter: pool, debt: 50M", "UNKNOWN_KEY")]
+    [InlineData("router: pool, debt: 50M", "debt: 50M", "MISSING_KEY")]
     public void A_contradiction_is_one_error(string original, string replacement, string code) =>
         Assert.Equal([code], FindErrors(Edit((original, replacement))));
 
@@ -45,13 +56,17 @@ public class OwnSystemTests
     [InlineData("supply: 100k token", "supply: 400k token, bridgedShare: 25 %")]
     [InlineData("spot: 2000 USD, par", "spot: 1900 USD, par")]
     [InlineData("limits:", "sweep: {aave.oracle: [feed, eth-feed], morpho.lltv: [77 %, 86 %]}\nlimits:")]
+    [InlineData("debt: 50M", "debt: 130M")]
+    [InlineData(NoLimit, Limits)]
+    [InlineData("limits:", "presets: {proposal: {bridge.limit: governor, bridge.dailyLimit: 1M USD}}\nlimits:")]
+    [InlineData("  stress:", "    onward: {kind: multisig-bridge, market: xeth}\n  stress:")]
     public void A_consistent_variant_is_accepted(string original, string replacement) =>
         Assert.Empty(FindErrors(Edit((original, replacement))));
 
     [Theory]
     [InlineData("sweep: {bridge.limit: [none, governor]}")]
     [InlineData("current: {bridge.limit: governor}")]
-    [InlineData("presets: {proposal: {bridge.limit: both}}")]
+    [InlineData("presets: {proposal: {bridge.limit: governor}}")]
     [InlineData("uncertainties: {bridge.limit: [governor]}")]
     public void The_size_of_a_limiter_is_accepted_if_any_configuration_uses_it(string section) =>
         Assert.Empty(FindErrors(Edit((NoLimit, "dailyLimit: 10M USD, ")) + section));

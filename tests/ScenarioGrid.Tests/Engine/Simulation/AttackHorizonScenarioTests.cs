@@ -28,9 +28,11 @@ public class AttackHorizonScenarioTests
         new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "retainedShare: 0"),
         new("vote-buying", $"{Votes}, dailyVolume: 20M token", $"{Pool}, {Dao}", "retainedShare: 0"),
         new("bridge-key-compromise", Keys,
-            "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
+            "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32, "
+                + "dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}", "budget: 0 USD"),
         new("bridge-key-compromise", Keys,
-            "victim: {kind: council-treasury, limit: both, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
+            "victim: {kind: council-treasury, limit: both, launchRate: 1M /yr, rationality: 32, "
+                + "dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}", "budget: 0 USD"),
         new("bridge-key-compromise", Keys,
             $"{Chain}, victim: {{kind: security-council, upgradeDelay: 6h, missProbability: 1}}, "
             + "rollup: {kind: optimistic-rollup, chain: chain, council: victim}", "budget: 0 USD"),

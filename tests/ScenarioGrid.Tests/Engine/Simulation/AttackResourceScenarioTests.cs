@@ -10,7 +10,8 @@ public class AttackResourceScenarioTests
     private const string Stake = "victim: {kind: validator-stake, market: token, initialStake: 3M token, "
         + "unbondingTime: 21d, faultRate: 0 /yr, securedValue: 12M USD}";
 
-    private const string Bridge = "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32}";
+    private const string Bridge = "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32, "
+        + "dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}";
     private const string Rollup =
         "chain: {kind: proof-of-stake-chain}, victim: {kind: optimistic-rollup, chain: chain, window: 5h}";
 

@@ -84,8 +84,10 @@ public sealed class CaseExposureTests
           horizon: 2h
           tick: 1h
           instances:
-            a: {kind: multisig-bridge, tvl: 100M USD, limit: both}
-            b: {kind: multisig-bridge, tvl: 50M USD, limit: both}
+            a: {kind: multisig-bridge, tvl: 100M USD, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
+            b: {kind: multisig-bridge, tvl: 50M USD, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             fund: {kind: insurance-fund, covered: [a, b], capital: 20M USD}
         measures:
           thefts: a.stolen + 2 * b.stolen

@@ -48,7 +48,8 @@ public class ReorganisationScenarioTests
             bitcoin: {kind: proof-of-work-chain, market: btc, rentableHash: {{rentableHash}}}
             ethereum: {kind: proof-of-stake-chain}
             desk: {kind: exchange-deposits, chain: {{chain}}, confirmations: {{confirmations}}}
-            bridge: {kind: multisig-bridge, chain: bitcoin, confirmations: 2 blocks, limit: both}
+            bridge: {kind: multisig-bridge, chain: bitcoin, confirmations: 2 blocks, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
           stress:
             - {at: 1d, shock: price-jump, market: btc, size: {{fall}}, fall: 1h, recovery: 0s}
             - {name: thief, at: 2d, attack: double-spend, target: desk, budget: 30M USD}

@@ -70,7 +70,8 @@ public class StakingScenarioTests
           instances:
             token: {kind: gbm-market, spot: 2500 USD, volatility: 20 %/yr}
             chain: {kind: proof-of-stake-chain, market: token, stake: validators}
-            bridge: {kind: multisig-bridge, chain: chain, limit: both}
+            bridge: {kind: multisig-bridge, chain: chain, limit: both,
+              dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             validators: {kind: validator-stake, market: token, restaking: services, exitLimit: 0.1 /d,
                          unbondingTime: 3d, exitSensitivity: {{flight}}}
             services: {kind: restaking-network, stake: validators}

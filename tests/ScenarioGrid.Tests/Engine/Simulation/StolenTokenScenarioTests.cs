@@ -39,7 +39,8 @@ public sealed class StolenTokenScenarioTests : IDisposable
             north: {kind: proof-of-stake-chain}
             south: {kind: proof-of-stake-chain}
             nodes: {kind: shared-host}
-            bridge: {kind: multisig-bridge, host: nodes, tvl: 200M USD, limit: token-bucket, bucketCapacity: 100M USD,
+            bridge: {kind: multisig-bridge, host: nodes, tvl: 200M USD, limit: token-bucket,
+              bucketRate: 200 USD/s, bucketCapacity: 100M USD,
                      inflow: 0 USD/s, outflow: 0 USD/s, launchRate: 1B /yr, detectionTime: 365d}
             wrapped: {kind: peg-market, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 100k token,
                       runSpeed: 0 /yr, pegReversion: 40k /yr}

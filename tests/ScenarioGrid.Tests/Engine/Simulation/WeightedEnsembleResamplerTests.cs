@@ -188,7 +188,8 @@ public class WeightedEnsembleResamplerTests
           instances:
             chain: {kind: proof-of-stake-chain}
             bridge: {kind: multisig-bridge, chain: chain, signers: 19, threshold: 10, keyCompromise: 0.1 /yr,
-                     keyRotation: 0 /yr, commonCause: 0 /yr, launchRate: 0 /yr, limit: both}
+                     keyRotation: 0 /yr, commonCause: 0 /yr, launchRate: 0 /yr, limit: both,
+                       dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
         limits: [bridge.isCompromised.prob < 0.01 %]
         rareEvent: bridge.keysCompromised
         """;
