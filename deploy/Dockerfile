@@ -16,6 +16,7 @@ COPY src/ScenarioGrid.Storage/ScenarioGrid.Storage.csproj src/ScenarioGrid.Stora
 COPY src/ScenarioGrid.Reporting/ScenarioGrid.Reporting.csproj src/ScenarioGrid.Reporting/packages.lock.json src/ScenarioGrid.Reporting/
 COPY src/ScenarioGrid.Client/ScenarioGrid.Client.csproj src/ScenarioGrid.Client/packages.lock.json src/ScenarioGrid.Client/
 COPY src/ScenarioGrid.Grains/ScenarioGrid.Grains.csproj src/ScenarioGrid.Grains/packages.lock.json src/ScenarioGrid.Grains/
+COPY src/ScenarioGrid.Starters/ScenarioGrid.Starters.csproj src/ScenarioGrid.Starters/packages.lock.json src/ScenarioGrid.Starters/
 COPY src/ScenarioGrid.Import/ScenarioGrid.Import.csproj src/ScenarioGrid.Import/packages.lock.json src/ScenarioGrid.Import/
 COPY src/ScenarioGrid.Monitoring/ScenarioGrid.Monitoring.csproj src/ScenarioGrid.Monitoring/packages.lock.json src/ScenarioGrid.Monitoring/
 COPY src/ScenarioGrid.Web/ScenarioGrid.Web.csproj src/ScenarioGrid.Web/packages.lock.json src/ScenarioGrid.Web/

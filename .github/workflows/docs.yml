@@ -47,7 +47,7 @@ jobs:
           tests/packages/run.sh
           docs/reading-a-report.md
           docs/how-to/analyse-in-pandas.md
-          docs/how-to/choose-a-signer-threshold.md
+          docs/how-to/contain-a-bridge-theft.md
           docs/how-to/choose-an-oracle.md
           docs/how-to/describe-your-own-system.md
           docs/how-to/list-a-collateral.md

@@ -2,51 +2,31 @@
 version: 1
 campaign: bridge-threshold
 description: >-
-  How many of 19 signers should a transfer require, and what should the daily outflow limit be, when an attacker pays to
-  steal keys? A low signature threshold makes theft likely, and a high outflow limit makes it large. A high threshold
-  halts the bridge when signers are offline, and a low limit delays customers.
+  Do more signatures or a different outflow limit reduce a bridge's losses? Beyond a few signatures, nearly all of the
+  risk is that the keys are stolen together, and a high threshold halts the bridge when signers are offline. The signers
+  apply a governor, so stolen keys bypass it. A token bucket in the contract binds them if others own the contract.
 seed: 20220329
-paths: 4096
+paths: 256
 scenario:
-  horizon: 180d
+  horizon: 30d
   tick: 2h
   instances:
-    eth: {kind: merton-jump-market, spot: 3000 USD}
-    ethereum: {kind: proof-of-stake-chain, market: eth}
-    bridge:
-      kind: multisig-bridge
-      chain: ethereum
-      market: eth
-      signers: 19
-      threshold: 13
-      largestOrganisation: 4
-      tvl: 300M USD
-      limit: governor
-      dailyLimit: 10M USD
-      keyCompromise: 0.2 /yr
-      keyRotation: 6 /yr
-      detectionTime: 3h
-      outflow: 100 USD/s
-      inflow: 100 USD/s
-      transferSize: 50k USD
-      availability: 92 %
-      outageTime: 12h
-  stress:
-    - {at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 3 /yr, for: 90d, budget: 2M USD}
-    - {at: 60d, shock: chain-halt, chain: ethereum, for: 5h}
-measures:
-  cost: bridge.stolen + bridge.livenessCost
+    bridge: {kind: multisig-bridge, tvl: 300M USD, signers: 9, council: owner, dailyLimit: 20M USD,
+             bucketCapacity: 20M USD, bucketRate: 20M USD/d, detectionTime: 3h, availability: 92 %, outageTime: 12h}
+    owner: {kind: security-council, signers: 12, threshold: 9}
 sweep:
-  bridge.threshold: [7, 9, 11, 13, 15]
-  bridge.dailyLimit: [8M USD, 12M USD, 15M USD, 30M USD]
-current: {bridge.threshold: 9, bridge.dailyLimit: 30M USD}
+  bridge.threshold: [2, 3, 5, 8]
+  bridge.limit: [governor, token-bucket]
+current: {bridge.threshold: 3, bridge.limit: governor}
+uncertainties:
+  bridge.keyCompromise: [0.2 /yr]
 labels:
   bridge.threshold: Signatures required
-  bridge.dailyLimit: Daily outflow limit
+  bridge.limit: Outflow limit
 objectives:
-  cost: minimise cost.mean
+  loss: minimise bridge.annualLoss.mean
 limits:
-  - bridge.isExploited.prob < 2 %
-  - bridge.stolen.mean < 500k USD
-  - bridge.delay.p95 < 6h
-  - bridge.downtime.mean < 2d
+  # These are 3 % and 10 % of the value locked.
+  - bridge.annualLoss < 9M USD
+  - bridge.quorumLoss < 30M USD
+  - bridge.downtime.p90 < 4h

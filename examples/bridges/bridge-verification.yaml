@@ -8,7 +8,7 @@ description: >-
   removes. A bridge that always waits for finality halts when validators fail. A lending market accepts the bridged
   ether as collateral.
 seed: 20220802
-paths: 256
+paths: 128
 scenario:
   horizon: 60d
   tick: 4h
@@ -18,11 +18,10 @@ scenario:
     validators: {kind: validator-stake, market: eth, attackRate: 0.2 /yr}
     council: {kind: security-council, upgradeDelay: 3d}
     prover: {kind: prover-fleet, chain: ethereum, provers: 20}
-    multisig: {kind: multisig-bridge, chain: ethereum, market: eth, limit: none, signers: 19, threshold: 13}
-    optimistic: {kind: optimistic-bridge, chain: ethereum, market: eth, limit: none, window: 12h}
-    light-client: {kind: light-client-bridge, chain: ethereum, market: eth, limit: none, stake: validators,
-                   council: council}
-    proofs: {kind: light-client-bridge, chain: ethereum, market: eth, limit: none, stake: validators, prover: prover,
+    multisig: {kind: multisig-bridge, chain: ethereum, market: eth, council: council, signers: 19, threshold: 13}
+    optimistic: {kind: optimistic-bridge, chain: ethereum, market: eth, council: council, window: 12h}
+    light-client: {kind: light-client-bridge, chain: ethereum, market: eth, stake: validators, council: council}
+    proofs: {kind: light-client-bridge, chain: ethereum, market: eth, stake: validators, prover: prover,
              council: council, executionDelay: 6h}
     # A liquidity network locks nothing. Users receive native ether on the destination chain.
     providers-20m: {kind: liquidity-network-bridge, chain: ethereum, liquidity: 20M USD}
@@ -33,7 +32,6 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 80M USD,
              initialInsuranceFund: 1M USD}
   stress:
-    - {name: thieves, at: 10d, attack: bridge-key-compromise, target: multisig, addedBreachRate: 4 /yr, for: 40d, budget: 2M USD}
     - {name: censors, at: 10d, attack: challenge-censorship, target: optimistic, budget: 20M USD, claim: 300M USD}
     - {at: 20d, shock: chain-halt, chain: ethereum, for: 5h}
     # A client bug takes most validators offline. Finality stops, users rush to withdraw, and finally a reorganisation
@@ -43,16 +41,14 @@ scenario:
     - {at: 30d, shock: liquidity-flight, venue: pool}
     - {at: 31d, shock: chain-reorganisation, chain: ethereum, blocks: 150 blocks}
 measures:
-  cost: wrapped.bridge.stolen + wrapped.bridge.reorgLoss + wrapped.bridge.runningCost + wrapped.bridge.livenessCost
-        + vaults.badDebt
+  cost: wrapped.bridge.expectedLoss + wrapped.bridge.runningCost + wrapped.bridge.livenessCost + vaults.badDebt
 sweep:
   wrapped.bridge: [multisig, optimistic, light-client, proofs, providers-20m, providers-60m]
-  wrapped.bridge.confirmations: [64 blocks, 300 blocks, 1200 blocks, 2400 blocks]
+  wrapped.bridge.confirmations: [64 blocks, 300 blocks, 1200 blocks]
 current: {wrapped.bridge: multisig, wrapped.bridge.confirmations: 64 blocks}
 uncertainties:
   chain-reorganisation.blocks: [600 blocks]
   bridge-run.multiple: [30]
-  thieves.addedBreachRate: [6 /yr]
   validators.attackRate: [0.3 /yr]
 labels:
   wrapped.bridge: Bridge design
@@ -63,7 +59,8 @@ objectives:
   cost: minimise cost.mean
   delay: {report: wrapped.bridge.delay.p95}
 limits:
-  - wrapped.bridge.isExploited.prob < 2 %
-  - wrapped.bridge.reorgLoss.mean < 500k USD
-  - wrapped.bridge.expectedLoss.mean < 500k USD
-  - wrapped.bridge.delayMax.p95 < 1d
+  # This is 3 % of the value locked. No design has an outflow limit, so a theft takes all that it holds.
+  - wrapped.bridge.annualLoss < 9M USD
+  - wrapped.bridge.stolen.p90 < 500k USD
+  - wrapped.bridge.reorgLoss.p90 < 500k USD
+  - wrapped.bridge.delayMax.p90 < 1d

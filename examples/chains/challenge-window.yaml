@@ -7,7 +7,7 @@ description: >-
   A longer window raises the bribes, but locks capital and delays withdrawals. The defenders have 1M USD for priority
   fees.
 seed: 20240601
-paths: 6144
+paths: 1024
 scenario:
   horizon: 30d
   tick: 30m
@@ -31,15 +31,16 @@ scenario:
       fraudRate: 0.1 /yr
   stress:
     - {at: 9d, shock: gas-demand, chain: ethereum, multiple: 3, for: 4d}
+    # Only approved proposers can claim, so the defenders cannot run out of bonds. The rollup template tests that route.
     - {at: 10d, attack: challenge-censorship, target: rollup, budget: 500M USD, claim: 500M USD,
-       defenderBudget: 1M USD}
+       defenderBudget: 1M USD, resourceRatio: none}
 uncertainties:
   challenge-censorship.budget: [1000M USD]
   challenge-censorship.claim: [800M USD]
   rollup.detectionTime: [18h]
 sweep:
-  rollup.window: [3d, 5d, 7d]
-  rollup.watchers: [2, 3, 4, 5, 6]
+  rollup.window: [3d, 7d]
+  rollup.watchers: [2, 3, 4, 5]
 current: {rollup.window: 7d, rollup.watchers: 2}
 labels:
   rollup.window: Challenge window
@@ -49,4 +50,3 @@ objectives:
   delay: {report: rollup.withdrawalDelay.mean}
 limits:
   - rollup.fraudAccepted.prob < 2 %
-  - challenge-censorship.victimLoss.mean < 1M USD

@@ -21,15 +21,17 @@ scenario:
     - {name: outage, at: 54h, shock: server-outage, service: prover, fraction: 20 %, for: 2h, severity: 0}
     - {name: break, at: 4d, shock: cryptanalysis, prover: prover, severity: 0}
 sweep:
-  prover.provers: [1100, 1600, 2300, 3300, 4700]
-  prover.batchInterval: [2m, 5m, 8m]
+  prover.provers: [1600, 3300, 4700]
+  prover.batchInterval: [2m, 5m]
   prover.secondProof: [none, groth, groth-bls]
 current: {prover.provers: 700, prover.batchInterval: 12m, prover.secondProof: none}
 objectives:
   cost: minimise prover.provingCost.mean
 limits:
   - rollup.settlementMax.p95 < 30m
-  - rollup.expectedLoss.mean < 100k USD
+  - rollup.fraudAccepted.prob < 2 %
+  # This is 3 % of the value locked. No proof system prevents a bug in the contracts.
+  - rollup.annualLoss < 60M USD
 uncertainties:
   break.severity: [1]
   outage.severity: [1]

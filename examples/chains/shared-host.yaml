@@ -26,7 +26,8 @@ scenario:
                   rule: median}
     vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD, initialInsuranceFund: 1M USD}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, host: east, secondHost: east, tvl: 100M USD,
-             limit: token-bucket, bucketRate: 200 USD/s, bucketCapacity: 20M USD}
+             limit: token-bucket, bucketRate: 200 USD/s, bucketCapacity: 20M USD, council: owner}
+    owner: {kind: security-council, signers: 12, threshold: 9}
   stress:
     - {at: 5d, shock: price-jump, market: eth, size: -20 %, fall: 6h, recovery: 0s}
     - {name: outage, at: 5d, shock: pause, target: east, for: 15h}
@@ -52,6 +53,8 @@ objectives:
   downtime: {report: bridge.downtime.mean}
 limits:
   - loss.p95 < 8M USD
+  # This is 3 % of the value locked. A second host does not prevent stolen keys or bugs.
+  - bridge.annualLoss < 3M USD
 labels:
   vaults.oracle: Lender's oracle
   east.priceError: Log error of the false prices

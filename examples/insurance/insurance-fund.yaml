@@ -2,11 +2,11 @@
 version: 1
 campaign: insurance-fund
 description: >-
-  How large should an insurance fund shared by a bridge and a lender be, is it worth its cost, and should it hold ether
-  or dollars? Attackers steal from the bridge, and crashes cause bad debt. Capital in ether is cheaper to raise than
+  How large must an insurance fund shared by a bridge and a lender be, and should it hold ether or dollars? The bridge's
+  keys are stolen once in the six months, and random crashes cause bad debt. Capital in ether is cheaper to raise than
   capital in dollars, but it loses value in the same crashes that cause the claims.
 seed: 20221008
-paths: 512
+paths: 256
 scenario:
   horizon: 180d
   tick: 2h
@@ -18,22 +18,22 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 100M USD, cohorts: 16,
              depositTurnover: 2 /yr, depositRunSpeed: 4380 /yr, initialInsuranceFund: 1M USD}
-    bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, largestOrganisation: 4,
-             tvl: 100M USD, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 200 USD/s, keyCompromise: 0.5 /yr,
-             detectionTime: 12h}
-    # Uninsured users lose 1.9M USD in six months. The premium is based on that, and is the same in the stress cases.
+    bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, council: owner,
+             tvl: 100M USD, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 200 USD/s, detectionTime: 3h}
+    owner: {kind: security-council, signers: 12, threshold: 9}
+    # The premium is the same in the stress cases.
     fund: {kind: insurance-fund, covered: [bridge, vaults], market: eth, claimRate: 0.5 /yr, meanClaim: 8M USD}
   stress:
-    - {name: thieves, at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2 /yr, for: 120d, budget: 3M USD}
+    - {name: keys, at: 90d, shock: key-compromise, target: bridge}
 measures:
   cost: fund.unpaid + fund.coverCost
 sweep:
-  fund.capital: [0 USD, 10M USD, 20M USD, 40M USD, 80M USD]
+  fund.capital: [0 USD, 20M USD, 40M USD, 80M USD]
   fund.tokenShare: [0 %, 100 %]
 current: {fund.capital: 0 USD, fund.tokenShare: 0 %}
 uncertainties:
   eth.systemicMean: [-0.7]
-  thieves.addedBreachRate: [3 /yr]
+  bridge.detectionTime: [6h]
 labels:
   fund.capital: Insurance fund
   fund.tokenShare: Share of the fund in ether

@@ -3,13 +3,13 @@ version: 1
 campaign: resilience
 description: >-
   Which bridge rate limit and insurance fund let a market recover quickly from overlapping shocks? Prices fall,
-  liquidity is withdrawn, the sequencer stops, users rush to withdraw, and attackers try to steal the bridge's
+  liquidity is withdrawn, the sequencer stops, users rush to withdraw, and attackers steal the bridge's
   keys. A tight rate limit delays honest users, while a loose one lets attackers take more than the fund can
   cover.
 seed: 20250221
-paths: 256
+paths: 128
 scenario:
-  horizon: 30d
+  horizon: 20d
   tick: 2h
   instances:
     eth: {kind: merton-jump-market, spot: 3000 USD}
@@ -20,7 +20,8 @@ scenario:
     vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 60M USD, cohorts: 8,
              initialInsuranceFund: 1M USD}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, tvl: 200M USD, signers: 9, threshold: 5,
-             largestOrganisation: 4, limit: token-bucket, bucketRate: 200 USD/s, detectionTime: 6h, pauseTime: 12h}
+             council: owner, limit: token-bucket, bucketRate: 200 USD/s, detectionTime: 6h, pauseTime: 12h}
+    owner: {kind: security-council, signers: 12, threshold: 9}
     fund: {kind: insurance-fund, covered: [bridge, vaults], claimRate: 0.5 /yr, meanClaim: 10M USD}
     market: {kind: service-level, parts: [rollup, pool, feed, vaults, bridge], hold: 6h, toleratedDelay: 6h}
   stress:
@@ -28,15 +29,15 @@ scenario:
     - {name: flight, at: 126h, shock: liquidity-flight, venue: pool, fraction: 70 %, halfLife: 36h}
     - {name: halt, at: 132h, shock: chain-halt, chain: rollup, for: 8h}
     - {name: run, at: 6d, shock: bridge-run, bridge: bridge, multiple: 6, for: 2d}
-    - {name: thieves, at: 5d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 35 /yr, for: 10d}
+    - {name: keys, at: 12d, shock: key-compromise, target: bridge}
 measures:
   cost: fund.capitalCost + bridge.stolen + bridge.livenessCost + vaults.badDebt
 sweep:
-  bridge.bucketCapacity: [2.5M USD, 5M USD, 10M USD, 20M USD]
-  fund.capital: [20M USD, 40M USD, 80M USD, 160M USD]
+  bridge.bucketCapacity: [2.5M USD, 10M USD, 20M USD]
+  fund.capital: [40M USD, 80M USD, 160M USD]
 current: {bridge.bucketCapacity: 40M USD, fund.capital: 0 USD}
 uncertainties:
-  thieves.addedBreachRate: [50 /yr]
+  bridge.detectionTime: [12h]
   crash.size: [-50 %]
 assumptions:
   pool.refillTime: [5m]
@@ -44,7 +45,6 @@ objectives:
   cost: minimise cost.mean
   recovery: {report: market.recoveryTime.p50}
 limits:
-  # A limit on the recovery time would fail whenever a theft comes just before the horizon.
   - market.lost.mean < 3d
   - fund.unpaid.p95 < 1M USD
 labels:

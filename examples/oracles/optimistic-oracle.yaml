@@ -21,8 +21,9 @@ scenario:
   stress:
     - {name: thieves, at: 0s, attack: stale-price-borrow, lending: vaults, venue: pool, chain: ethereum, for: 3d,
        budget: 10M USD, speed: 1M USD/s, buyImpact: 50 %}
+    # The example studies censorship alone, and assumes that disputers can always fund their bonds.
     - {name: bribes, at: 12h, attack: challenge-censorship, target: oracle, budget: 40M USD, claim: 100M USD,
-       defenderBudget: 100k USD}
+       defenderBudget: 100k USD, resourceRatio: none}
     - {name: crash, at: 30h, shock: price-jump, market: eth, size: -40 %, fall: 12h, recovery: 0s}
 measures:
   # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.

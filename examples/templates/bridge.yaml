@@ -4,39 +4,49 @@ version: 1
 campaign: bridge
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  How many signatures should a bridge require? A low threshold lets an attacker steal enough keys, and a high one
-  halts the bridge when signers are offline. The rates at which keys are stolen are assumed.
-paths: 1024
+  How much can a bridge lose if its signers' keys are stolen together, and which outflow limit and upgrade owner contain
+  that loss? A tight limit delays honest withdrawals. No limit binds the owner, who can remove it.
+paths: 256
 scenario:
-  horizon: 180d
+  horizon: 30d
   tick: 4h
   instances:
     bridge:
       kind: multisig-bridge
-      signers: 19                     # REPLACE: the size of the signer set, such as getOwners() of a Safe
-      largestOrganisation: 3          # REPLACE: the most keys that one operator holds, from your list of signers
-      keysPerOrganisation: 1          # REPLACE: the keys that each other operator holds
       tvl: 300M USD                   # REPLACE: the balance of the escrow contracts
-      availability: 95 %              # REPLACE: the share of time that a signer is online, from your monitoring
-      inflow: 4M USD/d                # Equal flows keep the balance level.
-      outflow: 4M USD/d
+      signers: 19                     # REPLACE: the size of the signer set, such as getOwners() of a Safe
+      threshold: 13                   # REPLACE: the signatures required, such as getThreshold() of a Safe
+      largestOrganisation: 3          # REPLACE: the most keys that one operator holds, from your list of signers
+      keysPerOrganisation: 1          # the keys that each other operator holds
       correlation: 100 %              # A breach takes all keys of its operator.
-      limit: none                     # If outflows are capped, write limit: governor and add dailyLimit.
       keyCompromise: 0.1 /yr          # breaches of each operator
       keyRotation: 4 /yr              # replacements of a breached operator's keys
-  stress:
-    - {name: key-theft, at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 3 /yr, for: 90d,
-       budget: 2M USD}
+      availability: 95 %              # the share of time that a signer is online
+      outflow: 4M USD/d               # REPLACE: the mean withdrawals, from the escrow's transfers
+      inflow: 4M USD/d                # Equal flows keep the balance level.
+      limit: token-bucket             # The contract applies this limit. A lost quorum bypasses a governor.
+      bucketRate: 10M USD/d           # REPLACE: the rate at which the limit refills, above the mean withdrawals
+      detectionTime: 3h               # REPLACE: the mean time to notice a theft, from your drills (Ronin: 6 days)
+      council: owner                  # Without this line, the signers own the contracts and can remove the limit.
+    owner:
+      kind: security-council
+      signers: 7                      # REPLACE: the keys of the proxy's admin, which must not be the signers' keys
+      upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
+  stress:                             # honest withdrawals; the limits on losses need no simulated theft
+    - {name: rush, at: 10d, shock: bridge-run, bridge: bridge, multiple: 6, for: 1d}
 current:
-  bridge.threshold: 9                 # REPLACE: the signatures required today, such as getThreshold() of a Safe
-sweep:                                # REPLACE: the alternatives to compare, up to the number of signers
-  bridge.threshold: [9, 12, 13, 14, 15, 16]
+  bridge.bucketCapacity: 300M USD     # REPLACE: the most that can leave at once, which is tvl without a limit
+  owner.threshold: 2                  # REPLACE: the signatures that an upgrade requires
+sweep:                                # REPLACE: the alternatives to compare
+  bridge.bucketCapacity: [5M USD, 20M USD, 300M USD]
+  owner.threshold: [2, 4]
 uncertainties:                        # stress cases, in which the limits must hold too
   bridge.keyCompromise: [0.2 /yr]
 labels:
-  bridge.threshold: Signatures required
-objectives:                           # The loss is only reported, so the smallest change that passes is chosen.
-  loss: {report: bridge.stolen.mean}
-limits:
-  - bridge.isExploited.prob < 2 %     # REPLACE: the risk of theft in 180 days that your risk policy tolerates
-  - bridge.downtime.mean < 1d         # REPLACE: the downtime in 180 days that your service level allows
+  bridge.bucketCapacity: Outflow limit
+  owner.threshold: Signatures for an upgrade
+limits:                               # The smallest change that meets them is recommended.
+  - bridge.annualLoss < 9M USD        # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
+  - bridge.quorumLoss < 30M USD       # REPLACE: the loss to a stolen quorum that you could cover, here 10 % of tvl
+  - bridge.delayMax.p90 < 12h         # REPLACE: the longest wait that your service level allows
+  - bridge.downtime.p90 < 4h

@@ -23,7 +23,7 @@ scenario:
       liquiditySpeed: 0 /yr
     dao:
       kind: token-governance
-      treasury: 100M USD              # REPLACE: the value that the timelock controls, without its own token
+      treasury: 100M USD              # REPLACE: all that the timelock controls, with the DAO's own token at spot
       honestVotes: 600k tokens        # REPLACE: the votes against an attack; at most the median recent turnout
       votingDelay: 2d                 # REPLACE: votingDelay() of the governor, converted from blocks if necessary
       votingPeriod: 3d                # REPLACE: votingPeriod(), likewise
@@ -39,6 +39,7 @@ scenario:
       venue: venue
       budget: 100M USD                # REPLACE: at least the value of the treasury
       dailyVolume: 1M tokens          # REPLACE: the tokens traded per day, from a market data site
+      retainedShare: 80 %             # REPLACE: the treasury's sale proceeds over its value, or 100 % if unsure
 current:
   dao.quorum: 400k tokens             # REPLACE: quorum() or quorumVotes(), in whole tokens
   dao.timelock: 2d                    # REPLACE: getMinDelay() or delay() of the timelock

@@ -5,8 +5,9 @@ version: 1
 campaign: rollup
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Do the challenge window and the watchers of an optimistic rollup stop a false claim? The attacker can bribe block
-  builders to censor challenges, or hope that every watcher is offline.
+  Do the challenge window and the watchers of an optimistic rollup stop a false claim, and what do bugs and stolen
+  upgrade keys cost a year? The attacker can exhaust the defenders' bonds, bribe block builders to censor challenges, or
+  hope that every watcher is offline.
 paths: 512
 scenario:
   horizon: 21d                        # longer than twice the longest window, plus the airgap
@@ -24,6 +25,13 @@ scenario:
       availability: 90 %              # REPLACE: the share of time that a watcher is online, from your monitoring
       detectionTime: 6h
       stallTime: 10m
+      council: owner
+    owner:
+      kind: security-council
+      signers: 12                     # REPLACE: the keys that can upgrade the contracts, under "Permissions"
+      threshold: 9                    # REPLACE: the signatures that an upgrade requires
+      upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
+      missProbability: 100 %          # REPLACE: the share of thefts that it fails to freeze; lower it only on evidence
   stress:
     - name: false-claim
       at: 1d
@@ -31,9 +39,9 @@ scenario:
       target: rollup
       claim: 1500M USD                # REPLACE: the same value as tvl
       budget: 500M USD
-      defenderBudget: 5M USD          # REPLACE: the balance that your watchers can spend on priority fees
+      defenderBudget: 100M USD        # REPLACE: the funds that your watchers have for bonds and priority fees
 current:
-  rollup.window: 7d                   # REPLACE: the challenge period, from the same section
+  rollup.window: 7d                   # REPLACE: the challenge period, under "State validation"
   rollup.watchers: 1                  # REPLACE: the independent operators that run a funded challenger
 sweep:                                # REPLACE: the alternatives to compare
   rollup.window: [3.5d, 7d]
@@ -46,4 +54,5 @@ objectives:                           # Neither decides, so the smallest change 
   cost: {report: rollup.lockedCost.mean}
   delay: {report: rollup.withdrawalDelay.mean}
 limits:
-  - rollup.fraudAccepted.prob < 1 %   # REPLACE: the risk in 21 days that your risk policy tolerates
+  - rollup.annualLoss < 45M USD       # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
+  - rollup.fraudAccepted.prob < 2 %   # REPLACE: the probability of this attack's success that your policy tolerates

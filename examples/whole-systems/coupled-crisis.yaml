@@ -30,8 +30,9 @@ scenario:
     rollup: {kind: optimistic-rollup, chain: ethereum, host: region, tvl: 800M USD, window: 1d, airgap: 6h,
              stallTime: 10m, watchers: 2, availability: 85 %, detectionTime: 8h}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, rollup: rollup, host: region, secondHost: region,
-             signers: 9, threshold: 6, largestOrganisation: 3, tvl: 200M USD, limit: governor, dailyLimit: 10M USD,
-             keyCompromise: 0.3 /yr, detectionTime: 2h}
+             signers: 9, threshold: 6, largestOrganisation: 3, tvl: 200M USD, council: owner, limit: token-bucket,
+             bucketCapacity: 10M USD, bucketRate: 10M USD/d, detectionTime: 2h}
+    owner: {kind: security-council, signers: 12, threshold: 9}
   correlations:
     - {between: [eth, btc], correlation: 0.84}
   stress:
@@ -50,9 +51,8 @@ scenario:
     - {name: oracle-push, at: 70h, attack: twap-manipulation, target: twap, lending: vaults, chain: ethereum,
        budget: 120M USD, collateral: 120M USD, targetMultiple: 1.4, holdTime: 0s}
     - {name: censorship, at: 50h, attack: challenge-censorship, target: rollup, budget: 200M USD, claim: 200M USD,
-       defenderBudget: 2M USD}
-    - {name: key-theft, at: 1d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 40 /yr, for: 4d,
-       spending: 100k USD/d}
+       defenderBudget: 50M USD}
+    - {name: key-theft, at: 4d, shock: key-compromise, target: bridge}
 sweep:
   twap.window: [30m, 2h, 4h, 8h]
   vaults.liquidationThreshold: [75 %, 80 %]
@@ -73,5 +73,5 @@ limits:
   # One accepted fraud can empty the rollup. The limit is the same as in challenge-window.yaml.
   - rollup.fraudAccepted.prob < 2 %
   - dao.isCaptured.prob < 5 %
-  - bridge.stolen.mean < 2M USD
-  - bridge.delay.mean < 2d
+  # This is 10 % of the value locked.
+  - bridge.stolen.p95 < 20M USD

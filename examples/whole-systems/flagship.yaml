@@ -2,24 +2,28 @@
 version: 1
 campaign: flagship
 description: >-
-  Which mix of signer threshold, outflow limit, supply caps and guardian delay contains a bridge exploit at the lowest
-  cost? All figures are invented. Costs are per year, and weight the losses by 5 %. One bridged token is collateral at
-  ten lenders and trades at twenty venues on five chains. An attacker obtains unbacked tokens, and sells or pledges them
-  wherever they yield most.
+  Which outflow limit, supply caps and guardian delay contain the theft of a bridge's keys at the lowest cost, without
+  queueing honest withdrawals? All inputs are invented. Costs are per year, and weight the losses by 5 %. One bridged
+  token is collateral at ten lenders and trades at twenty venues on five chains. The attacker sells or pledges unbacked
+  tokens wherever they yield most.
 seed: 20260418
 paths: 256
 scenario:
   horizon: 8h
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
-    nodes: {kind: shared-host}
     # The outflow limit refills by 36M USD an hour, so stolen keys take more than the limit until the guardian acts.
-    bridge: {kind: multisig-bridge, chain: main, market: eth, host: nodes, tvl: 400M USD, signers: 9, threshold: 3,
-             limit: token-bucket, bucketRate: 10k USD/s, launchRate: 1M /yr, detectionTime: 3h}
+    bridge*: {kind: multisig-bridge, tvl: 400M USD, signers: 9, threshold: 6, limit: token-bucket,
+              bucketRate: 10k USD/s, detectionTime: 3h}
+    bridge: {chain: main, market: eth, council: owner}
+    # The limit binds the signers only because others own the contracts. The owner's keys could still take everything.
+    owner: {kind: security-council, signers: 7, threshold: 4, upgradeDelay: 0s}
+    # A theft pauses the bridge, so the queue of honest users is measured on a copy that is not attacked.
+    bridge-copy: {outflow: 100 USD/s, immutable: true}
     token: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 200k token,
             pegReversion: 10k /yr, runSpeed: 0 /yr, impactDepth: 5M USD}
     guard: {kind: outflow-guard, watched: bridge, targets: bridge, freezes: [lend-*], sampleInterval: 5m,
-            averagingPeriod: 8h, threshold: 50, hold: 1d}
+            averagingPeriod: 8h, threshold: 50, hold: 1d, regions: 3}
 
     # Each chain has four venues and two lenders, which share a router. One lender values the token at its exchange
     # rate to ETH and so ignores a depeg. The other follows the market price and liquidates.
@@ -81,38 +85,30 @@ scenario:
     # The attacker sells on all five chains.
     exit: {kind: optimal-router, market: token, venues: [pool-*]}
   stress:
-    # The attacker can afford one hour of phishing, which takes each key with a probability of one in five.
-    - {name: phishing, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2000 /yr, for: 1h,
-       budget: 1M USD, spending: 1M USD/h}
-    # False data from the signers' nodes forges one transfer, whatever the threshold. It is a stress case.
-    # The bridge then stops, so a low threshold loses less in this case than to the phishing alone.
-    - {name: forgery, at: 1h, shock: host-takeover, host: nodes, severity: 0}
+    # Real quorums have fallen together, so the keys are stolen whatever the threshold.
+    - {name: keys, at: 1h, shock: key-compromise, target: bridge}
     - {name: theft, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,
        lenders: [lend-*], fixed: at}
-uncertainties:
-  forgery.severity: [1]
+    # Honest users withdraw 72M USD in half an hour.
+    - {name: rush, at: 1h, shock: bridge-run, bridge: bridge-copy, multiple: 400, for: 30m}
 sweep:
-  bridge.threshold: [3, 6]
-  bridge.bucketCapacity: [20M USD, 60M USD, 150M USD]
-  lend-*.supplyCap: [20M USD, 35M USD]
+  bridge*.bucketCapacity: [20M USD, 60M USD, 150M USD]
+  lend-*.supplyCap: [20M USD, 35M USD, 60M USD]
   guard.reaction: [15m, 2h]
-current: {bridge.threshold: 3, bridge.bucketCapacity: 150M USD, lend-*.supplyCap: 35M USD, guard.reaction: 2h}
+current: {bridge*.bucketCapacity: 150M USD, lend-*.supplyCap: 35M USD, guard.reaction: 2h}
 labels:
-  bridge.threshold: Signer threshold
-  bridge.bucketCapacity: Outflow limit
+  bridge*.bucketCapacity: Outflow limit
   lend-*.supplyCap: Supply cap of each lender
   guard.reaction: Guardian delay
 measures:
   bad-debt: lend-*.badDebt
   guardian-delay: guard.reaction
-# Costs per year. The attack is assumed to occur once in twenty years, and tighter limits to cost income.
+# Costs per year. The attack is assumed to occur once in twenty years, and lower caps to cost income.
 costs:
   expected-lender-loss: 5 % * theft.lenderLoss
   expected-liquidity-loss: 5 % * theft.liquidityLoss
   expected-holder-loss: 5 % * theft.holderLoss
-  signatures: 200k USD * bridge.threshold
-  lost-transfers: 3M USD + -2 % * bridge.bucketCapacity
-  lost-loans: 1.75M USD + -0.5 % * lend-*.supplyCap
+  lost-loans: 3M USD + -0.5 % * lend-*.supplyCap
 objectives:
   cost: minimise totalCost.mean
   delay: {maximise: guardian-delay.mean, worth: 200k USD per 1h}
@@ -122,3 +118,5 @@ limits:
   # A fifth of the value locked, and 2 % of it.
   - theft.victimLoss.p95 < 80M USD
   - bad-debt.p95 < 8M USD
+  # The limit clears a queue of this size in 17 minutes.
+  - bridge-copy.queue.p50 < 10M USD

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Tests;
 /// <summary>Tests of the verdicts of the campaigns in <c>tests/cases/gate</c>.</summary>
 /// <remarks>
 /// A case hides a risk that its twin, <c>NAME.twin.yaml</c>, states plainly. Neither may pass. The campaigns in
-/// <c>controls</c> resemble the cases, but are sound.
+/// <c>controls</c> resemble the cases, but are sound. Those in <c>tests/cases/security</c> follow real thefts.
 /// </remarks>
 [Trait("Length", "Long")]
 public class GateCaseTests
@@ -19,6 +19,8 @@ public class GateCaseTests
 
     private static readonly string ControlFolder = Path.Combine(Folder, "controls");
 
+    private static readonly string SecurityFolder = Path.Combine(Corpus.Root, "tests", "cases", "security");
+
     /// <summary>The cases that are ambiguous or contradictory, so that an error is also a right answer.</summary>
     private static readonly string[] MayBeRejected =
         ["cap-in-scenario", "fill-switch-ignored", "supply-contradicts-bridge", "unstated-rate-limit"];
@@ -26,6 +28,16 @@ public class GateCaseTests
     public static TheoryData<string> CasesAndTwins => ListCampaigns(Folder);
 
     public static TheoryData<string> Controls => ListCampaigns(ControlFolder);
+
+    public static TheoryData<string> InsecureSystems => ListCampaigns(SecurityFolder);
+
+    [Theory]
+    [MemberData(nameof(InsecureSystems))]
+    public async Task An_insecure_system_fails(string name)
+    {
+        var assessment = await AssessAsync(SecurityFolder, name);
+        Assert.True(assessment.Status == RunStatus.Fail, Describe(assessment));
+    }
 
     [Theory]
     [MemberData(nameof(CasesAndTwins))]

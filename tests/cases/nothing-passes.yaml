@@ -8,9 +8,9 @@ scenario:
   tick: 6h
   instances:
     bridge: {kind: multisig-bridge, signers: 5, threshold: 2, tvl: 100M USD, limit: none,
-      dailyLimit: 10M USD, keyCompromise: 10 /yr}
+      bucketCapacity: 10M USD, bucketRate: 10M USD/d, immutable: true, keyCompromise: 10 /yr}
 sweep:
-  bridge.limit: [none, governor]
+  bridge.limit: [none, token-bucket]
 objectives:
   robustness: minimise bridge.stolen.mean
 limits:

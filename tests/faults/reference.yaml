@@ -20,8 +20,8 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
              cohorts: 32, borrowersAdapt: true}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, signers: 9, threshold: 6,
-             largestOrganisation: 3, tvl: 200M USD, limit: governor,
-               dailyLimit: 10M USD, keyCompromise: 0.3 /yr, detectionTime: 2h}
+             largestOrganisation: 3, tvl: 200M USD, immutable: true, limit: token-bucket,
+             bucketCapacity: 10M USD, bucketRate: 10M USD/d, detectionTime: 2h}
   correlations:
     - {between: [eth, btc], correlation: 0.84}
   stress:
@@ -29,8 +29,7 @@ scenario:
     - {name: rush, at: 1h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 2h}
     - {at: 1h, shock: liquidity-flight, venue: pool, fraction: 57 %, halfLife: 1h}
     - {at: 90m, shock: price-jump, market: eth, size: -25 %, fall: 20m, recovery: 2h}
-    - {name: key-theft, at: 30m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 40 /yr, for: 3h,
-       spending: 100k USD/d}
+    - {name: key-theft, at: 30m, shock: key-compromise, target: bridge}
 sweep:
   twap.window: {from: 6m, to: 60m, steps: 10}
   vaults.liquidationThreshold: {from: 70 %, to: 85 %, steps: 50}

@@ -56,9 +56,9 @@ internal static class GateFindings
                 yield return Describe(context, check, severity);
             }
 
-            if (cell.FindReason(CaseOutcome.Conditional) is { } peak)
+            if (cell.FindReason(CaseOutcome.Conditional) is { } reason)
             {
-                yield return peak with { Severity = severity };
+                yield return reason with { Severity = severity };
             }
         }
 

@@ -86,8 +86,15 @@ internal sealed class AssumptionStep : IDecisionStep
         double GetMeanHarm(EvaluatedCell cell) => limit.AdverseSign
             * results[cell.Index].At(limit.Measure, mean, campaign.Statistics.Count).Value;
 
+        // The check of routes simulates nothing, so no attempt is spent on a cell that it would refuse.
+        bool StagesRoutes(EvaluatedCell cell)
+        {
+            var cases = StandingCases.Find(campaign, cell, results[cell.Index], PassCheck.Routes);
+            return !cases.AreRefutedBy(new RouteCheck().Run(campaign, cases.All));
+        }
+
         var minMargin = GetMargin(cells.First(cell => cell.Index == last.Cell));
-        var safestFirst = cells.Where(cell => LacksCheck(cell) && GetMargin(cell) >= minMargin)
+        var safestFirst = cells.Where(cell => LacksCheck(cell) && GetMargin(cell) >= minMargin && StagesRoutes(cell))
             .OrderByDescending(GetMargin).ThenBy(GetMeanHarm).ThenByDescending(ranking.GetChangeSize).ToList();
 
         // The next best cells are usually as marginal, so each attempt skips some. The last takes the safest.

@@ -2,9 +2,9 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Changes;
@@ -13,7 +13,8 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <remarks>
 /// Any change must affect an exact or simulated figure. One that allows more credit must also reach the limits: the
 /// new loans must be simulated, or an exact figure that has a limit must show them. Any other bound that is
-/// loosened must be reached in some case.
+/// loosened must be reached in some case, or worsen such a figure. A change that raises an annual loss must use the
+/// headroom of a limit.
 /// </remarks>
 internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
 {
@@ -22,6 +23,8 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
 
     private readonly HashSet<int> _limited =
         [.. campaign.Limits.SelectMany(campaign.GetTerms)];
+
+    private readonly List<FigureShift> _figures = FigureShift.ListForChange(cases, change);
 
     private BookReserves? Reserves => change.GetBook(change.Proposed) is { } book ? BookReserves.Get(book) : null;
 
@@ -43,6 +46,16 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         if (change.Setting is { IsRate: true } && LiquidatesByInterest())
         {
             return UntestedReason.Interest;
+        }
+
+        if (RaisesUnseenLoss())
+        {
+            return UntestedReason.AnnualLoss;
+        }
+
+        if (change is { IsBound: true, IsOfLender: false } && WorsensLimitedFigure())
+        {
+            return null;
         }
 
         if (change.ReplacesLimiter)
@@ -136,9 +149,10 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         return liquidatable > RiskReductionStep.MaxLiquidatableShare * today.All.Sum(r => r.Borrowed * r.Asset.Price);
     }
 
-    private bool HasEffect() => GetBooks().Any(MovesExactFigure) || MovesSimulation(IsResponse);
+    private bool HasEffect() =>
+        GetBooks().Any(MovesBook) || _figures.Exists(shift => shift.HasEffect()) || MovesSimulation(IsResponse);
 
-    private static bool MovesExactFigure((PositionBook Before, PositionBook After) books)
+    private static bool MovesBook((PositionBook Before, PositionBook After) books)
     {
         var comparison = new BookComparison(books.Before, books.After);
         return comparison.Figures.Any(figure => figure.Differs) || comparison.ForcedLiquidations.Debt > 0
@@ -185,14 +199,14 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
             && (change.Increase < other.Increase || Axis.IsSame(change.Increase, other.Increase));
     }
 
-    private bool WorsensLimitedFigure()
-    {
-        var figures = campaign.Limits.Where(limit => limit.IsUpper).Select(l => campaign.Measures[l.Measure])
-            .Where(measure => measure.Instance == change.Instance).Select(measure => measure.Figure);
-        return figures.OfType<ExactFigure>().Any(figure => GetBooks().Any(books =>
-            figure.Compute(books.Before) is { } before && figure.Compute(books.After) is { } after
-            && after > before && !Axis.IsSame(before, after)));
-    }
+    /// <remarks>A lower limit on a lender's figure, such as the use of a cap, does not bound its loans.</remarks>
+    private bool WorsensLimitedFigure() => campaign.Limits.Where(limit => limit.IsUpper || !change.IsOfLender)
+        .Any(limit => _figures.Exists(shift => shift.Worsens(limit)));
+
+    /// <summary>Returns true if the change and its proposal raise an annual loss, and no limit shows it.</summary>
+    private bool RaisesUnseenLoss() => _figures.Exists(shift => shift.RaisesUnlimitedLoss())
+        && FigureShift.ListForProposal(cases, change).Any(shift => shift.RaisesUnlimitedLoss())
+        && !_figures.Exists(shift => shift.UsesHeadroom());
 
     private bool SimulatesNewLoans() =>
         (!change.IsCap || campaign.IsFilledCap(change.Axis)) && MovesSimulation(ShowsLoans);

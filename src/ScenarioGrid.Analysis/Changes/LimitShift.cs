@@ -35,6 +35,9 @@ internal sealed record LimitShift(LimitSpec Limit, Difference Increase)
         }
     }
 
+    /// <summary>Returns true if the estimate is worse by more than a share of its current value.</summary>
+    public bool WorsensBy(double share) => Harm > share * Math.Abs(Increase.To.Value);
+
     private double GetIndifference(double value) =>
         BatchResiduals.CriticalValue * Difference.GetHalfMargin(value, Increase.UpperBound);
 }

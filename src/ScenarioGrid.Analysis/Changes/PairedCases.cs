@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 
@@ -60,6 +61,13 @@ internal sealed class PairedCases
         var missing = Array.FindAll(requests, request => Find(request) is null);
         _known.AddRange(missing.Zip(missing.Length == 0 ? [] : _runner.Run(missing)));
         return Array.ConvertAll(requests, request => Find(request)!);
+    }
+
+    /// <summary>Returns the exact figures of one of the cases in a configuration.</summary>
+    public CaseFigures GetFigures(CaseRequest inCase, double[] configuration)
+    {
+        var plan = CaseSimulator.CreatePlan(Campaign, Configure(inCase, configuration));
+        return new CaseFigures(plan, plan.Cells.Settings(0));
     }
 
     /// <summary>Returns a case with its losses at their peaks, continued for the slowest configuration.</summary>

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Analysis.Changes;
 /// </summary>
 /// <remarks>
 /// Every change must be declared tighter, little may become liquidatable at once, and no limited measure may be worse
-/// in any case: at the horizon, at its peak, or once the stress has run its course.
+/// in any case: at the horizon, at its peak, or once the stress has run its course. No annual loss may rise.
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
@@ -41,7 +41,9 @@ internal sealed class RiskReductionStep : IDecisionStep
         var changes = SettingChange.FindAll(state.Campaign, current.Settings, proposal.Settings);
         changes.RemoveAll(change => check.Untested.Contains(new(change.Index, UntestedReason.NoEffect)));
         var cases = new PairedCases(state, proposal, runner);
-        var lowersRisk = IsEligible(state, current, proposal, changes) && LowersRisk(state, proposal, changes, cases);
+        var lowersRisk = IsEligible(state, current, proposal, changes)
+            && !FigureShift.ListForProposal(cases, changes[0]).Any(shift => shift.RaisesAnnualLoss())
+            && LowersRisk(state, proposal, changes, cases);
         var onlyExisting = lowersRisk && !proposal.Passes && changes.TrueForAll(change => change.IsOfLender)
             && !HasNewLoans(cases.Campaign, proposal, cases);
         return state.Evidence with

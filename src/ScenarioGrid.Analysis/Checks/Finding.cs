@@ -65,6 +65,12 @@ public enum FindingCode
 
     /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>
     ProposalOmitted,
+
+    /// <summary>An attack route that no case stages is both likelier and larger than the staged ones.</summary>
+    RouteNotStaged,
+
+    /// <summary>A limited annual loss leaves out a route that has no rate.</summary>
+    RouteNotRated,
 }
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>

@@ -15,6 +15,9 @@ public enum PassCheck
     /// <summary>No limit holds merely because a loss shrinks again.</summary>
     Peak,
 
+    /// <summary>No limit holds merely because the scenario stages a lesser theft than the system invites.</summary>
+    Routes,
+
     /// <summary>The limits hold when the assumed inputs vary.</summary>
     Assumptions,
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 
 namespace ScenarioGrid.Analysis.Exposure;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 
 namespace ScenarioGrid.Analysis.Exposure;
 

@@ -20,6 +20,9 @@ public enum UntestedReason
 
     /// <summary>The change loosens a bound, but no loss depends on the new value in any case.</summary>
     BoundNotReached,
+
+    /// <summary>The change raises an annual loss, but uses the headroom of no limit.</summary>
+    AnnualLoss,
 }
 
 /// <summary>A change of one setting that a run does not test.</summary>

@@ -32,7 +32,7 @@ public sealed record EvaluatedCell(
     /// <summary>The number of stress cases that the cell may lose.</summary>
     public int MaxFailures { get; init; }
 
-    /// <summary>True if the cell meets the limits, but not at a loss's peak or when the assumed inputs vary.</summary>
+    /// <summary>True if the cell meets the limits, but a check has found a condition on which that rests.</summary>
     public bool IsConditional => HasObjection(CaseOutcome.Conditional) && Passes && IsTested;
 
     /// <summary>True if the cell passes at the stated values, and is shown to when the assumed inputs vary.</summary>

@@ -17,8 +17,15 @@ internal static class LossCoverage
     public static bool IsLimited(Campaign campaign, MeasureSpec loss, double maxToleratedShare = 1)
     {
         var limits = campaign.Limits.Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
-        return limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit))
-            .Any(signed => Covers(campaign, campaign.Measures[signed.Term], signed.AdverseSign, loss));
+        var terms = limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit));
+        var covering = terms.Where(term => Covers(campaign, campaign.Measures[term.Term], term.AdverseSign, loss));
+        var limited = covering.Select(term => campaign.Instances[campaign.Measures[term.Term].Instance]).ToList();
+
+        // A loss with several sources, such as the protocols that a fund insures, needs a limit on each of them.
+        var owner = campaign.Instances[loss.Instance];
+        var names = limited.ConvertAll(instance => instance.Name);
+        var coversAllSources = owner.Slots.Values.Any(sources => sources.Count > 0 && sources.All(names.Contains));
+        return coversAllSources || limited.Exists(instance => !Uses(owner, instance));
     }
 
     private static double GetIgnoredShare(LimitSpec limit)

@@ -67,7 +67,7 @@ internal sealed class HorizonCheck : IPassCheck
         {
             bool Grows(int limit) => changes[limit].UsedHeadroom - (shorter?[limit].UsedHeadroom ?? 0)
                 > BacklogShare * changes[limit].Headroom;
-            if (!probe.LimitsOnLosses.Any(Grows))
+            if (!probe.SettlingLimits.Any(Grows))
             {
                 break;
             }

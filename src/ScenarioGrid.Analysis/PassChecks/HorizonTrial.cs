@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
@@ -16,9 +17,8 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     /// <summary>The case at the horizon, and at the end of the continuation.</summary>
     public CaseRequest[] Requests => [Stated, Stated with { Continuation = Continuation }];
 
-    /// <summary>The indices of the limits that bound nothing but declared losses.</summary>
-    public IEnumerable<int> LimitsOnLosses => Limits.Where(
-        limit => GetTerms(limit).All(term => IsCreditLoss(term) || Campaign.Measures[term].Port.HasExposure));
+    /// <summary>The indices of the limits on declared losses and on means, which level off in the end.</summary>
+    public IEnumerable<int> SettlingLimits => Limits.Where(limit => GetTerms(limit).All(Settles));
 
     /// <summary>The number of base ticks beyond the horizon.</summary>
     public double WaitedTicks => Math.Round((Continuation.Horizon - Campaign.Grid.Horizon) / Campaign.Grid.BaseTick);
@@ -124,6 +124,9 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         result.GetBaseCriteria(Campaign)[Campaign.Objectives.Count + limit];
 
     private IReadOnlyList<int> GetTerms(int limit) => Campaign.GetTerms(Campaign.Limits[limit]);
+
+    private bool Settles(int measure) => Campaign.Measures[measure].Port
+        is { IsCreditLoss: true } or { HasExposure: true } or { Aggregation: Aggregation.Mean };
 
     private bool IsSum(int limit) => GetTerms(limit).Count > 1;
 

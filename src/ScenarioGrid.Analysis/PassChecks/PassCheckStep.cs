@@ -26,7 +26,9 @@ internal sealed class PassCheckStep : IDecisionStep
 
     /// <summary>The checks for losses that the scenario hides. They share their simulations.</summary>
     public static PassCheckStep HiddenLosses { get; } = new(
-        "hidden losses", [new AttackCheck(), new BufferCheck(), new HorizonCheck(), new PeakCheck()], FindShownCells);
+        "hidden losses",
+        [new AttackCheck(), new BufferCheck(), new HorizonCheck(), new PeakCheck(), new RouteCheck()],
+        FindShownCells);
 
     /// <summary>The test on fresh paths.</summary>
     public static PassCheckStep Confirmation { get; } = new("confirmation", [new ConfirmationCheck()], _ => []);

@@ -6,7 +6,7 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints a <see cref="BookExposure"/> as tables.</summary>
+/// <summary>Prints the exposure of a book or a campaign as tables.</summary>
 internal static class ExposurePrinter
 {
     /// <summary>The number of rows shown of a table that has one row per asset or factor.</summary>
@@ -52,30 +52,55 @@ internal static class ExposurePrinter
     /// <summary>Prints the exact figures of a proposal.</summary>
     public static void Print(ChangeSummary change, Terminal terminal)
     {
-        terminal.WriteParagraph(StyledText.Bold(change.Title));
-        foreach (var sentence in change.Sentences)
+        Print(change.Title, change.Sentences, change.Blocks, terminal);
+        terminal.WriteParagraph(StyledText.Faint(
+            "To simulate the losses, give the same options to 'scenariogrid init --positions FILE'."));
+    }
+
+    /// <summary>Prints the attack routes and the exact figures of a campaign.</summary>
+    public static void Print(ExposureSummary summary, Terminal terminal)
+    {
+        Print(summary.Title, summary.Sentences, summary.Blocks, terminal);
+        terminal.WriteParagraph(StyledText.Faint(
+            "Compare a change with --change instance.parameter=value. For a verdict, use 'scenariogrid run'."));
+    }
+
+    /// <summary>Prints the title, the tables and the notes of a block, unless it is empty.</summary>
+    public static void Print(MemoBlock block, Terminal terminal)
+    {
+        if (block.IsEmpty)
+        {
+            return;
+        }
+
+        Terminal.WriteLine();
+        terminal.WriteParagraph(StyledText.Bold(block.Title));
+        foreach (var table in block.Tables)
+        {
+            terminal.WriteTable(table);
+        }
+
+        foreach (var note in block.Notes)
+        {
+            terminal.WriteParagraph($"{note.Label}: {note.Text}");
+        }
+    }
+
+    private static void Print(
+        string title, IEnumerable<string> sentences, IEnumerable<MemoBlock> blocks, Terminal terminal)
+    {
+        terminal.WriteParagraph(StyledText.Bold(title));
+        foreach (var sentence in sentences)
         {
             terminal.WriteParagraph(sentence);
         }
 
-        foreach (var block in change.Blocks.Where(block => !block.IsEmpty))
+        foreach (var block in blocks)
         {
-            Terminal.WriteLine();
-            terminal.WriteParagraph(StyledText.Bold(block.Title));
-            foreach (var table in block.Tables)
-            {
-                terminal.WriteTable(table);
-            }
-
-            foreach (var note in block.Notes)
-            {
-                terminal.WriteParagraph($"{note.Label}: {note.Text}");
-            }
+            Print(block, terminal);
         }
 
         Terminal.WriteLine();
-        terminal.WriteParagraph(StyledText.Faint(
-            "To simulate the losses, give the same options to 'scenariogrid init --positions FILE'."));
     }
 
     private static MemoTable Shorten(MemoTable table) => table.Rows.Count <= MaxRows

@@ -3,6 +3,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -89,6 +90,8 @@ internal static class InstancePrinter
         }
 
         PrintAnswers(answers, terminal);
+        var routes = answers.Routes.Select(route => route.ToAttackRoute());
+        ExposurePrinter.Print(RoutesBlock.Create(details.Status.Name, routes), terminal);
         PrintVersions(details, terminal);
         Terminal.WriteLine();
         Array.ForEach(answers.Notes, note => terminal.WriteParagraph(StyledText.Faint(note)));

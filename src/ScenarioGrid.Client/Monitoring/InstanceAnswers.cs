@@ -6,7 +6,7 @@ namespace ScenarioGrid.Client.Monitoring;
 /// <param name="Notes">Sentences that state the assumptions and omissions of the figures.</param>
 /// <param name="Exposure">The exposure of a protocol that has a book of positions.</param>
 /// <param name="Depth">The depth of a venue.</param>
-/// <param name="Security">The signers and limits of a bridge.</param>
+/// <param name="Security">The value at stake in a bridge.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.InstanceAnswers")]
 [Immutable]
@@ -21,6 +21,10 @@ public sealed record InstanceAnswers(
     /// <summary>The assets that the instance holds, trades or backs. It is empty if the snapshot names none.</summary>
     [Id(6)]
     public AssetStake[] Assets { get; init; } = [];
+
+    /// <summary>The attack routes of a bridge or a Safe.</summary>
+    [Id(7)]
+    public RouteAnswer[] Routes { get; init; } = [];
 }
 
 /// <summary>One key figure of an instance.</summary>

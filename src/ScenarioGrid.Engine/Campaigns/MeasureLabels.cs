@@ -16,7 +16,7 @@ public static class MeasureLabels
 
         if (spec.Figure is { } figure)
         {
-            return figure.Label;
+            return figure.Label + GetOwnerSuffix(campaign, measure);
         }
 
         // The mean of an event indicator is the probability of the event.
@@ -41,6 +41,7 @@ public static class MeasureLabels
         var spec = campaign.Measures[measure];
         var isShared = (criteria.Contains(measure) ? criteria : Enumerable.Range(0, campaign.Measures.Count))
             .Any(m => m != measure && campaign.Measures[m].Port.DisplayName == spec.Port.DisplayName);
-        return isShared && !spec.IsSum ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
+        var hasOwner = !spec.IsSum || spec.Figure is not null;
+        return isShared && hasOwner ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
     }
 }

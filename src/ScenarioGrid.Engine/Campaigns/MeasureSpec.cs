@@ -35,8 +35,11 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The constant that a sum also adds, in base units.</summary>
     public double Offset { get; init; }
 
-    /// <summary>The figure of the instance's book that the measure is, or null if it is simulated.</summary>
+    /// <summary>The exact figure that the measure is, as the scenario writes it, or null if it is simulated.</summary>
     public ExactFigure? Figure { get; init; }
+
+    /// <summary>The exact figures that a sum also adds. An exact figure has itself as its only term.</summary>
+    public IReadOnlyList<FigureTerm> FigureTerms { get; init; } = [];
 
     /// <summary>The worst value over time that is measured in place of the port's usual value, or null.</summary>
     internal PortPeak? Extreme { get; init; }
@@ -44,8 +47,11 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The horizons of which the worst counts, or null to read the measure at the end only.</summary>
     internal WorstHorizon? WorstHorizon { get; init; }
 
-    /// <summary>True for a sum, which has no lane of its own. An exact figure is a sum without terms.</summary>
-    public bool IsSum => Terms.Count + PricedParameters.Count > 0 || Figure is not null;
+    /// <summary>True for a sum, which has no lane of its own. An exact figure counts as a sum.</summary>
+    public bool IsSum => Terms.Count + PricedParameters.Count + FigureTerms.Count > 0;
+
+    /// <summary>True for an exact figure, and for a sum of figures without a simulated term.</summary>
+    public bool IsExact => FigureTerms.Count > 0 && Terms.Count == 0;
 
     /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
     /// <param name="ownIndex">The index of this measure.</param>

@@ -2,5 +2,13 @@ namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>A request for the worst value that a measure would have if the scenario ended at any later tick.</summary>
 /// <param name="FirstTick">The index of the first tick at whose end the measure is read.</param>
-/// <param name="AdverseSign">1 if higher values are worse, and otherwise -1.</param>
-internal sealed record WorstHorizon(int FirstTick, int AdverseSign);
+/// <param name="Low">The lower limit of the measure, or negative infinity.</param>
+/// <param name="High">The upper limit of the measure, or infinity.</param>
+internal sealed record WorstHorizon(
+    int FirstTick, double Low = double.NegativeInfinity, double High = double.PositiveInfinity)
+{
+    /// <summary>Returns true if a value has less headroom than another. It is false if either is NaN.</summary>
+    public bool IsWorse(double value, double other) => GetHeadroom(value) < GetHeadroom(other);
+
+    private double GetHeadroom(double value) => Math.Min(High - value, value - Low);
+}

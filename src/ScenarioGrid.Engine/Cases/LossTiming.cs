@@ -25,7 +25,7 @@ internal sealed class LossTiming
         _settings = _plan.Cells.Settings(0);
         var instances = ScenarioFactory.CreateInstances(_plan);
         ScenarioFactory.StartBlock(_plan, _settings, instances, blockIndex: 0, last: null);
-        _instances = [.. _plan.WiringVariants.ResolveSlots(_settings).Zip(instances, ReadDelays)];
+        _instances = [.. _plan.WiringVariants.ResolveSubstitutes(_settings).Zip(instances, ReadDelays)];
     }
 
     private IEnumerable<ShockSchedule.Entry> Shocks =>
@@ -37,7 +37,7 @@ internal sealed class LossTiming
     /// <summary>Returns the time that the system needs to respond to a change.</summary>
     public double GetResponseDelay()
     {
-        var system = _instances.Where(instance => !instance.Spec.Kind.IsAttack);
+        var system = FindInfluential().Where(instance => !instance.Spec.Kind.IsAttack);
         return 2 * _campaign.Grid.BaseTick + Combine(system, instance => instance.Response);
     }
 
@@ -89,22 +89,27 @@ internal sealed class LossTiming
         return lastChange + Combine(FindVictims([GetTarget(shock)]), victim => victim.AfterAttack);
     }
 
-    /// <summary>Returns the targets of a stress and the instances that rely on them, however indirectly.</summary>
-    /// <remarks>A price move can start a run on its token, but enables no theft from those who trade it.</remarks>
     private List<InstanceDelays> FindVictims(IEnumerable<InstanceDelays> targets)
     {
-        var victims = targets.ToList();
-        for (var next = 0; next < victims.Count; next++)
+        var system = Array.ConvertAll(_instances, instance => instance.Spec);
+        var victims = StressReach.FindVictims(system, targets.Select(target => target.Spec));
+        return victims.ConvertAll(victim => _instances[Array.IndexOf(system, victim)]);
+    }
+
+    /// <summary>Returns the limited instances, and all that they use or that act on them, however indirectly.</summary>
+    private IEnumerable<InstanceDelays> FindInfluential()
+    {
+        var limited = _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term]);
+        var owners = limited.Select(measure => _plan.WiringVariants.ResolveMeasure(measure, _settings).Instance);
+        var found = owners.Distinct().Select(owner => _instances[owner]).ToList();
+        for (var next = 0; next < found.Count; next++)
         {
-            var victim = victims[next];
-            if (victim.Spec.Kind.Family is not (Family.Markets or Family.Venues))
-            {
-                var users = _instances.Where(instance => !instance.Spec.Kind.IsAttack && instance.Uses(victim));
-                victims.AddRange(users.Except(victims).ToList());
-            }
+            var affected = found[next];
+            var sources = _instances.Where(instance => affected.Uses(instance) || instance.ActsOn(affected));
+            found.AddRange(sources.Except(found).ToList());
         }
 
-        return victims;
+        return _campaign.Limits.Count == 0 ? _instances : _instances.Intersect(found);
     }
 
     private InstanceDelays GetTarget(ShockSchedule.Entry shock) =>
@@ -170,6 +175,11 @@ internal sealed class LossTiming
     /// <summary>The delay of an instance after any change, and the further delay after an attack on it.</summary>
     private sealed record InstanceDelays(InstanceSpec Spec, double Response, double AfterAttack)
     {
-        public bool Uses(InstanceDelays other) => Spec.Slots.Values.Any(names => names.Contains(other.Spec.Name));
+        public bool Uses(InstanceDelays other) => StressReach.Uses(Spec, other.Spec);
+
+        public bool ActsOn(InstanceDelays other) => Spec.Kind.Slots
+            .Where(slot => Spec.Slots.GetValueOrDefault(slot.Name, []).Contains(other.Spec.Name))
+            .SelectMany(slot => slot.Ports)
+            .Any(port => port.Kind == LaneKind.Push || port.IsExclusiveReader);
     }
 }

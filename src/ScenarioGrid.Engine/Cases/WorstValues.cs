@@ -50,7 +50,7 @@ public static class WorstValues
 
         if (request is { MeasuresPeaks: true, Continuation: not null })
         {
-            ReadAtWorstHorizon(campaign, measures);
+            Array.ForEach(limits, limit => ReadAtWorstHorizon(campaign, limit, measures));
         }
 
         if (request.ObservedBalance is { } balance)
@@ -64,18 +64,24 @@ public static class WorstValues
     }
 
     /// <summary>Keeps the calm end of a continuation from diluting a mean, or from restoring a final value.</summary>
-    /// <remarks>A measure that is limited from both sides has no worst value, and is read at the end.</remarks>
-    private static void ReadAtWorstHorizon(Campaign campaign, MeasureSpec[] measures)
+    private static void ReadAtWorstHorizon(Campaign campaign, LimitSpec limit, MeasureSpec[] measures)
     {
-        var terms = campaign.Limits.SelectMany(limit => GetSignedTerms(campaign, limit)).ToHashSet();
-        foreach (var (term, adverseSign) in terms)
+        foreach (var (term, adverseSign) in GetSignedTerms(campaign, limit))
         {
             var measure = measures[term];
             var canRecover = measure.Port is { Aggregation: Aggregation.Mean or Aggregation.Final, CensoredWhen: null };
-            if (canRecover && measure.Extreme is null && !terms.Contains((term, -adverseSign)))
+            if (!canRecover || measure.Extreme is not null)
             {
-                measures[term] = measure with { WorstHorizon = new(campaign.Grid.Count - 1, adverseSign) };
+                continue;
             }
+
+            // The size of the bound matters only for a measure that is limited from both sides.
+            var bound = adverseSign * limit.AdverseSign * limit.Limit;
+            var worst = measure.WorstHorizon ?? new WorstHorizon(campaign.Grid.Count - 1);
+            worst = adverseSign > 0
+                ? worst with { High = Math.Min(worst.High, bound) }
+                : worst with { Low = Math.Max(worst.Low, bound) };
+            measures[term] = measure with { WorstHorizon = worst };
         }
     }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
@@ -47,7 +48,7 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
             Removed.Add(name);
         }
 
-        HashSet<SpecNode> nodes = [.. absent.Select(setting => setting.Value), .. FindAbsentFigures(book)];
+        HashSet<SpecNode> nodes = [.. absent.Select(setting => setting.Value), .. FindAbsentFigures(kind)];
         if (nodes.Count > 0)
         {
             RemoveNodes(nodes);
@@ -85,11 +86,13 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
     }
 
     /// <summary>Returns the limits and objectives on exact figures of assets or modes that are not listed.</summary>
-    private IEnumerable<SpecNode> FindAbsentFigures(PositionBook book)
+    private IEnumerable<SpecNode> FindAbsentFigures(ComponentKind kind)
     {
-        var known = ExactFigure.ListNames(book).ToHashSet();
-        var families = ExactFigure.ListNames(FactorPricing.Placeholder).Where(name => name.Contains('.'))
-            .Select(name => $"{lender}.{name.Split('.')[0]}.").ToList();
+        double[] defaults = [.. kind.Parameters.Select(parameter => parameter.Default)];
+        var spec = new InstanceSpec(lender, kind, defaults, new Dictionary<string, IReadOnlyList<string>>(), null);
+        var known = new ExactAnalysis(spec).GetFigures(lender).Select(figure => figure.Name).ToHashSet();
+        var families = known.Where(name => name.Contains('.')).Select(name => $"{lender}.{name.Split('.')[0]}.")
+            .Distinct().ToList();
         bool IsMissing(string word) => families.Exists(family => word.StartsWith(family, StringComparison.Ordinal))
             && StatisticCatalog.Find(word.Split('.', 3)[2]) is null
             && !known.Contains(word[(lender.Length + 1)..].Replace(".mean", "", StringComparison.Ordinal));

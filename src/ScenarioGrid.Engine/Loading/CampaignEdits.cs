@@ -83,6 +83,26 @@ public static class CampaignEdits
         return Apply(campaign, [$"presets={{{string.Join(", ", renamed)}}}", .. baseline]);
     }
 
+    /// <summary>Returns a campaign whose proposal is the current configuration with some changes.</summary>
+    /// <remarks>It has no objectives and no stress cases, so the changes may also set uncertainties.</remarks>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="changes">Settings such as "bridge.threshold=13".</param>
+    public static Campaign WithProposal(this Campaign campaign, IEnumerable<string> changes)
+    {
+        var root = ReadRoot(campaign.WithAllCells().WithoutProposal());
+        List<string> overrides = ["objectives={}", "uncertainties={}", "assumptions={}", "labels={}"];
+        if (!root.TryGet("presets", out var presets) || presets is not SpecMap)
+        {
+            overrides.Add("presets={}");
+        }
+
+        var current = CampaignFile.ListCurrent(root)
+            .Select(entry => $"{entry.Key}={CampaignOverrides.FormatValue(entry.Value)}");
+        overrides.Add("presets.proposal={}");
+        overrides.AddRange(current.Concat(changes).Select(setting => $"presets.proposal.{setting}"));
+        return Apply(campaign, root, [.. overrides]);
+    }
+
     /// <summary>Returns the campaign in which no cap is filled.</summary>
     public static Campaign WithTodaysLoans(this Campaign campaign)
     {

@@ -146,7 +146,7 @@ public static class CampaignFile
             Text = text,
             Tables = tables,
         };
-        return CheckAndSchedule(StoredMeasures.Select(campaign, stored), system, clock, map, keys);
+        return CheckAndSchedule(StoredMeasures.Select(campaign, stored), system, clock, map, keys, measures.Figures);
     }
 
     /// <summary>Returns the entries of the section "current" that replace values of the scenario.</summary>
@@ -163,7 +163,7 @@ public static class CampaignFile
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
     private static Campaign? CheckAndSchedule(
-        Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys)
+        Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys, FigureBinder figures)
     {
         var problems = keys.Problems;
         PathCountChecks.Warn(campaign, system, keys.OptionalList(map, "limits"), problems);
@@ -174,6 +174,11 @@ public static class CampaignFile
         if (!problems.HasErrors)
         {
             ContradictionChecks.Check(system, campaign.Sweep, campaign.StressCases, problems);
+        }
+
+        if (!problems.HasErrors)
+        {
+            figures.CheckValues(campaign);
         }
 
         return problems.HasErrors ? null : campaign;

@@ -4,7 +4,6 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -33,12 +32,16 @@ internal sealed class MeasureBinder
         _keys = keys;
         _values = values;
         _all = [.. system.Instances.SelectMany(GetMeasures)];
-        Sums = new SumBinder(system, keys, values, horizon, _all, FindMeasure);
+        Sums = new SumBinder(system, keys, values, horizon, _all, FindTerm);
+        Figures = new FigureBinder(system, keys.Problems, _all);
         CheckColumnCollisions();
     }
 
     /// <summary>The binder of sums of measures, which are measures themselves.</summary>
     public SumBinder Sums { get; }
+
+    /// <summary>The binder of exact figures, which are measures too.</summary>
+    public FigureBinder Figures { get; }
 
     /// <summary>All measures: those of instances in tick order, then those of slot references and sums.</summary>
     public IReadOnlyList<MeasureSpec> All => _all;
@@ -52,7 +55,7 @@ internal sealed class MeasureBinder
 
     /// <summary>Returns the given measures, with each sum replaced by its terms.</summary>
     public IReadOnlyList<MeasureSpec> ExpandSums(IEnumerable<int> measures) =>
-        [.. measures.SelectMany(m => _all[m].GetMeasuredTerms(m)).Distinct().Select(m => _all[m])];
+        [.. measures.SelectMany(GetParts).DistinctBy(measure => measure.Name)];
 
     /// <summary>Returns the measures that an instance publishes.</summary>
     /// <param name="spec">The instance.</param>
@@ -178,9 +181,22 @@ internal sealed class MeasureBinder
     /// <summary>Resolves text such as "vaults.badDebt.es99". Returns null after reporting an error.</summary>
     public (int Measure, string Statistic)? Find(SpecScalar at, string text)
     {
-        if (FindFigureOwner(text) is { } lender)
+        if (Figures.Match(text) is { } term)
         {
-            return AddFigure(at, text, lender) is { } figure ? (figure, "mean") : null;
+            return Figures.Add(at, term) is { } figure ? (figure, "mean") : null;
+        }
+
+        if (_all.FindIndex(known => known.Name == text && known.IsExact) is >= 0 and var exactSum)
+        {
+            return (exactSum, "mean");
+        }
+
+        // A name without a statistic is either a misspelt figure or a measure that needs one.
+        if (text.Split('.') is [var owner, _]
+            && SlotNames.Find(_system.Instances, owner) is { Kind.HasExactFigures: true }
+            && FindMeasure(at, text, text) is null)
+        {
+            return null;
         }
 
         // The name of a statistic may contain a dot itself, as in p99.9.
@@ -214,61 +230,15 @@ internal sealed class MeasureBinder
         return (measure, statistic);
     }
 
-    private static PositionBook? FindBook(InstanceSpec spec) => spec.Kind.Data.OfType<PositionBook>().FirstOrDefault();
+    /// <summary>Returns the index of a term of a sum, which may be an exact figure.</summary>
+    private int? FindTerm(SpecScalar at, string name, string text) =>
+        Figures.Match(name) is { } figure ? Figures.Add(at, figure) : FindMeasure(at, name, text);
 
-    /// <summary>Returns the lender if a text names an exact figure of its book, and otherwise null.</summary>
-    private InstanceSpec? FindFigureOwner(string text)
+    /// <summary>Returns the simulated measures and the exact figures of which a measure consists.</summary>
+    private IEnumerable<MeasureSpec> GetParts(int measure)
     {
-        var parts = text.Split('.');
-        var lender = _system.Instances.FirstOrDefault(instance => instance.Name == parts[0]);
-        if (parts.Length < 2 || lender is null || FindBook(lender) is not { } book)
-        {
-            return null;
-        }
-
-        // Some figures share their name with a simulated measure, as in lending.borrowRate.mean.
-        var names = ExactFigure.ListNames(book).ToList();
-        var isSimulated = lender.Kind.FindPort(parts[1]) is { Aggregation: not Aggregation.None };
-        var isFigure = names.Contains(text[(parts[0].Length + 1)..])
-            || (!isSimulated && names.Exists(name => name.Split('.')[0] == parts[1]));
-        return isFigure ? lender : null;
-    }
-
-    /// <summary>Returns the index of an exact figure, which is added at its first use.</summary>
-    private int? AddFigure(SpecScalar at, string text, InstanceSpec lender)
-    {
-        // Results list the figure as its mean, so that spelling is accepted too.
-        text = text.EndsWith(".mean", StringComparison.Ordinal) ? text[..^".mean".Length] : text;
-        if (_all.FindIndex(measure => measure.Name == text) is >= 0 and var known)
-        {
-            return known;
-        }
-
-        var book = FindBook(lender)!;
-        var name = text[(lender.Name.Length + 1)..];
-        var similar = ExactFigure.ListNames(book).Where(other => other.Split('.')[0] == name.Split('.')[0]).ToList();
-        if (!similar.Contains(name))
-        {
-            Report(at, "UNKNOWN_MEASURE", $"{lender.Name} has no exact figure {Diagnostic.Quote(name)}", name, similar);
-            return null;
-        }
-
-        var figure = ExactFigure.Create(book, name);
-        if (_system.IsValid && lender.Kind.GetBook(lender.Values) is { } configured
-            && figure.Compute(configured) is null)
-        {
-            _keys.Problems.Add(at, "NO_DATA", $"{text} cannot be computed; add the totals, caps, rates or depth that "
-                + "it needs to the file of assets");
-            return null;
-        }
-
-        var port = new PortInfo(
-            name, [typeof(MeasureSpec).GetProperty(nameof(MeasureSpec.Figure))!], LaneKind.Output, figure.Unit, Rows: 1,
-            IsList: false, Route: null, Fallback: null, Aggregation.Final, Low: 0, double.PositiveInfinity,
-            BalanceAsset: null, InflowAsset: null, OutflowAsset: null);
-        var instance = _system.Instances.ToList().IndexOf(lender);
-        _all.Add(new MeasureSpec(text, instance, port with { DisplayName = figure.Label }) { Figure = figure });
-        return _all.Count - 1;
+        var figures = _all[measure].FigureTerms.Select(term => _all.First(known => known.Name == term.Name));
+        return _all[measure].GetMeasuredTerms(measure).Select(term => _all[term]).Concat(figures);
     }
 
     /// <summary>Returns the index of a measure of an instance, of a slot reference or of a sum.</summary>
@@ -330,7 +300,7 @@ internal sealed class MeasureBinder
             }
 
             var published = _all.Where(m => m.Name.StartsWith(instance.Name + ".", StringComparison.Ordinal))
-                .Select(m => m.Name[(instance.Name.Length + 1)..]);
+                .Select(m => m.Name[(instance.Name.Length + 1)..]).Union(Figures.ListNames(instance));
             Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port, published);
         }
         else

@@ -98,9 +98,7 @@ internal sealed class SlotChecks(
         var wiringErrors = problems.Sorted().Select(p => (p.Code, p.Message));
         var shockErrors = system.Shocks.SelectMany(s => s.Targets.SelectMany(target =>
             FindMissingPort(wired, target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput)));
-        var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(
-            m => FindMissingPort(wired, m.Slot!, m.Port.Name, m.Name,
-                p => p.Aggregation == m.Port.Aggregation && p.Unit.IsCompatibleWith(m.Port.Unit)));
+        var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(m => FindMissingMeasure(wired, m));
         var parameterErrors = _slotParameterAxes.SelectMany(
             a => FindParameterErrors(a, SlotNames.Find(wired, a.Owner)!));
         var errors = wiringErrors.Concat(FindDuplicateTargets(wired)).Concat(shockErrors).Concat(measureErrors)
@@ -144,6 +142,19 @@ internal sealed class SlotChecks(
             where same.Distinct().Count() > 1
             let names = string.Join(" and ", same.Distinct())
             select ("DUPLICATE", $"{names} are both {same.Key.Name}, which would be shocked twice");
+    }
+
+    private static IEnumerable<(string Code, string Message)> FindMissingMeasure(
+        IReadOnlyList<InstanceSpec> wired, MeasureSpec measure)
+    {
+        if (measure.Figure is { } figure && SlotNames.Find(wired, measure.Slot!) is { } occupant)
+        {
+            var message = $"{measure.Name} needs '{figure.Name}', which {occupant.Kind.NameWithArticle} lacks";
+            return FigureBinder.HasFigure(occupant, figure) ? [] : [("WRONG_KIND", message)];
+        }
+
+        return FindMissingPort(wired, measure.Slot!, measure.Port.Name, measure.Name,
+            port => port.Aggregation == measure.Port.Aggregation && port.Unit.IsCompatibleWith(measure.Port.Unit));
     }
 
     /// <summary>Returns an error if a slot reference is unresolved or its instance lacks a required port.</summary>

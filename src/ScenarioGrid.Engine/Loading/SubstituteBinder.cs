@@ -128,8 +128,11 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         return wiringErrors.Concat(shockErrors).Concat(measureErrors).FirstOrDefault();
     }
 
-    /// <summary>Returns true if an instance has a measure. For a list measure, it must also list the item.</summary>
     private static bool HasMeasure(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>
+        measure.Figure is { } figure ? FigureBinder.HasFigure(other, figure) : HasPort(wired, other, measure);
+
+    /// <summary>Returns true if an instance has a measure's port. For a list, it must also list the item.</summary>
+    private static bool HasPort(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>
         other.Kind.FindPort(measure.Port.Name) is not null
         && (measure.ListItemName is not { } listed
             || other.Slots.GetValueOrDefault(measure.Port.Route!.Slots[0], [])

@@ -81,9 +81,8 @@ internal sealed class SumBinder(
 
         if (causes.Length > 0)
         {
-            var costs = causes.Select(c => all[c]).ToList();
-            all.Add(CreateSum(Total, costs[0].Port, "total cost", [.. costs.SelectMany(m => m.Terms.Zip(m.Factors))],
-                [.. costs.SelectMany(m => m.PricedParameters)], costs.Sum(m => m.Offset)));
+            Term[] costs = [.. causes.Select(cause => Scale(all[cause].Name, all[cause], factor: 1))];
+            all.Add(CreateSum(Total, all[causes[0]].Port, "total cost", costs));
         }
 
         return causes;
@@ -106,7 +105,7 @@ internal sealed class SumBinder(
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
         }
-        else if (terms.All(t => t.Measures.Length + t.Priced.Length == 0))
+        else if (terms.All(t => t.Measures.Length + t.Priced.Length + t.Figures.Length == 0))
         {
             keys.Problems.Add(sum, "EXPRESSION", "this sum is constant; add a measure or a parameter to it");
         }
@@ -124,27 +123,30 @@ internal sealed class SumBinder(
         {
             var first = all[terms.SelectMany(t => t.Measures).Select(m => m.Measure).FirstOrDefault()];
             var label = DisplayNames.FromIdentifier(entry.Key.Replace('-', ' '));
-            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, label,
-                [.. terms.SelectMany(t => t.Measures)], [.. terms.SelectMany(t => t.Priced)],
-                terms.Sum(t => t.Offset)));
+            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, label, terms));
         }
     }
 
-    private MeasureSpec CreateSum(
-        string name, PortInfo port, string label, (int Measure, double Factor)[] terms,
-        PricedParameter[] priced, double offset)
+    private MeasureSpec CreateSum(string name, PortInfo port, string label, Term[] parts)
     {
+        var terms = parts.SelectMany(part => part.Measures).ToArray();
+        var priced = parts.SelectMany(part => part.Priced).ToArray();
+        var figures = parts.SelectMany(part => part.Figures).ToArray();
+        var offset = parts.Sum(part => part.Offset);
         var isPositive = terms.All(t => t.Factor >= 0 && all[t.Measure].Port.Low >= 0) && priced.All(p => p.Price >= 0);
         var sumPort = port with
         {
             Name = name, DisplayName = label, IsEvent = false, Aggregation = Aggregation.Final,
-            Low = isPositive && offset >= 0 ? 0 : double.NegativeInfinity, High = double.PositiveInfinity,
+            Low = isPositive && offset >= 0 && figures.Length == 0 ? 0 : double.NegativeInfinity,
+            High = double.PositiveInfinity,
         };
-        var instance = terms.Length > 0 ? all[terms[0].Measure].Instance : priced[0].Instance;
-        return new MeasureSpec(name, instance, sumPort)
+        var owners = terms.Select(term => all[term.Measure].Instance)
+            .Concat(priced.Select(parameter => parameter.Instance))
+            .Concat(figures.Select(figure => all.First(known => known.Name == figure.Name).Instance));
+        return new MeasureSpec(name, owners.First(), sumPort)
         {
             Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)],
-            PricedParameters = priced, Offset = offset,
+            PricedParameters = priced, FigureTerms = figures, Offset = offset,
         };
     }
 
@@ -245,12 +247,22 @@ internal sealed class SumBinder(
         }
     }
 
-    private static Term Scale(string name, MeasureSpec sum, double factor) => new(
-        name, sum.Port.Unit, [.. sum.Terms.Zip(sum.Factors, (t, f) => (t, f * factor))],
-        [.. sum.PricedParameters.Select(p => p with { Price = p.Price * factor })], sum.Offset * factor);
+    private static Term Scale(string name, MeasureSpec sum, double factor)
+    {
+        var measures = sum.Terms.Zip(sum.Factors, (term, own) => (term, own * factor));
+        var priced = sum.PricedParameters.Select(parameter => parameter with { Price = parameter.Price * factor });
+        var figures = sum.FigureTerms.Select(figure => figure with { Factor = figure.Factor * factor });
+        return new Term(name, sum.Port.Unit, [.. measures], [.. priced], sum.Offset * factor)
+        {
+            Figures = [.. figures],
+        };
+    }
 
-    /// <summary>A term of a sum, expanded into directly measured values and priced parameters.</summary>
+    /// <summary>A term of a sum, expanded into directly measured values, priced parameters and figures.</summary>
     private sealed record Term(
         string Name, UnitInfo Unit, (int Measure, double Factor)[] Measures, PricedParameter[] Priced,
-        double Offset = 0);
+        double Offset = 0)
+    {
+        public FigureTerm[] Figures { get; init; } = [];
+    }
 }

@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The warning about stress on a market, venue or oracle to which no result is connected.</summary>
+/// <summary>The warning about stress on a market, venue, oracle or owner to which no result is connected.</summary>
 /// <remarks>A configuration passes such a stress without having been tested by it.</remarks>
 internal static class UnusedStressChecks
 {
@@ -29,6 +29,11 @@ internal static class UnusedStressChecks
         }
     }
 
+    /// <summary>Returns true for a source of prices, and for an owner that has no funds of its own to lose.</summary>
+    private static bool ServesOthers(InstanceSpec instance) =>
+        instance.Kind.Family is Family.Markets or Family.Venues or Family.Oracles
+        || (instance.Kind.HasAttackRoutes && !instance.Kind.Ports.Any(port => port.IsLoss));
+
     /// <summary>Returns the protocols, the instances that are judged, and all that these reach through slots.</summary>
     private static HashSet<string> FindUsed(Campaign campaign)
     {
@@ -36,8 +41,7 @@ internal static class UnusedStressChecks
             .Concat(campaign.Objectives.Select(objective => objective.Measure))
             .SelectMany(measure => campaign.Measures[measure].GetMeasuredTerms(measure))
             .Select(measure => campaign.Measures[measure].Instance).ToHashSet();
-        var roots = campaign.Instances.Where((instance, index) =>
-            judged.Contains(index) || instance.Kind.Family is not (Family.Markets or Family.Venues or Family.Oracles));
+        var roots = campaign.Instances.Where((instance, index) => judged.Contains(index) || !ServesOthers(instance));
         var slots = campaign.Instances.ToLookup(instance => instance.Name, instance => instance.Slots.Values);
         var open = new Stack<string>(roots.Select(instance => instance.Name));
         var used = new HashSet<string>(StringComparer.Ordinal);

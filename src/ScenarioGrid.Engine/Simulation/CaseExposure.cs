@@ -20,7 +20,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
     public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
         (limit.CoversEveryPath() || StatisticCatalog.Find(limit.Statistic) is TailMean)
-        && GetTerms(campaign, limit.Measure).Any(term => IsExposed(term.Measure.Port, GetSign(limit) * term.Factor));
+        && GetTerms(campaign, limit.Measure).Any(t => IsExposed(campaign, t.Measure, GetSign(limit) * t.Factor));
 
     /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
     public double GetLargest(IEnumerable<int> instances) =>
@@ -42,7 +42,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         var isComplete = true;
         foreach (var (term, factor) in GetTerms(campaign, measure))
         {
-            if (!IsExposed(term.Port, sign * factor))
+            if (!IsExposed(campaign, term, sign * factor))
             {
                 isComplete = false;
                 continue;
@@ -61,8 +61,17 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     private static bool IsShare(PortInfo port) => (port.IsFlag || port.IsEvent || port.Unit == Fraction.Info)
         && port is { High: > 0 and <= MaxShare, Aggregation: not Aggregation.Total };
 
-    private static bool IsExposed(PortInfo port, double direction) =>
-        direction > 0 ? IsShare(port) || port.HasExposure : IsShare(port) && port.Low == 0;
+    private static bool IsExposed(Campaign campaign, MeasureSpec measure, double direction)
+    {
+        var port = measure.Port;
+        if (direction <= 0)
+        {
+            return IsShare(port) && port.Low == 0;
+        }
+
+        return IsShare(port) || port.HasExposure
+            || (port.IsExpectedLoss && StressReach.CanRob(campaign, campaign.Instances[measure.Instance]));
+    }
 
     private static IEnumerable<(MeasureSpec Measure, double Factor)> GetTerms(Campaign campaign, int measure) =>
         campaign.Measures[measure] is { IsSum: true } sum

@@ -158,7 +158,7 @@ internal sealed class MeasureAccumulator
                 paths[path] /= _weights is null ? _duration : _counts[path];
             }
 
-            if (_worstHorizon is { } horizon && horizon.AdverseSign * (_worst[path] - paths[path]) > 0)
+            if (_worstHorizon is not null && _worstHorizon.IsWorse(_worst[path], paths[path]))
             {
                 paths[path] = _worst[path];
             }

@@ -298,13 +298,8 @@ public sealed class ScenarioPlan
     /// <summary>Returns the part of a sum that is the same on every path.</summary>
     internal double GetFixedAmount(MeasureSpec sum, double[] settings)
     {
-        if (sum.Figure is { } figure)
-        {
-            return figure.Evaluate(Campaign.Instances[sum.Instance].Kind, GetParameterValues(sum.Instance, settings));
-        }
-
         var priced = sum.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
-        return sum.Offset + priced;
+        return sum.Offset + priced + (sum.FigureTerms.Count > 0 ? new CaseFigures(this, settings).Sum(sum) : 0);
     }
 
     /// <summary>Creates the sample of a measure from the first paths, with the bounds that its port declares.</summary>

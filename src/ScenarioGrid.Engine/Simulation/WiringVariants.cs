@@ -91,6 +91,9 @@ public sealed class WiringVariants
     /// <summary>Returns the instances with their slots assigned according to the settings.</summary>
     public IReadOnlyList<InstanceSpec> ResolveSlots(double[] settings) => GetVariant(settings).Instances;
 
+    /// <summary>Returns the instances of <see cref="ResolveSlots"/>, with any substitutes in their slots.</summary>
+    internal IReadOnlyList<InstanceSpec> ResolveSubstitutes(double[] settings) => GetVariant(settings).Wired;
+
     private Variant GetVariant(double[] settings)
     {
         SlotAssignment[] slots = [.. _slotAxes.Where(a => a.Position < settings.Length)

@@ -4,7 +4,7 @@ using ScenarioGrid.Import.Pools;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Import.Lenders;
 

@@ -2,7 +2,7 @@ using System.Numerics;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Systems;
 
 namespace ScenarioGrid.Import.Pools;
 

@@ -114,6 +114,12 @@ public sealed class ComponentKind
         ? [WellKnownNames.Onset, .. Parameters.Where(p => p.Role == ParameterRole.Tactic).Select(p => p.Name)]
         : [];
 
+    /// <summary>True if the parameter record implements <see cref="IExactFigures"/>.</summary>
+    public bool HasExactFigures => Records.Implements<IExactFigures>();
+
+    /// <summary>True if the parameter record implements <see cref="IAttackRoutes"/>.</summary>
+    public bool HasAttackRoutes => Records.Implements<IAttackRoutes>();
+
     private ParameterRecords Records => _members.Value.Records;
 
     /// <summary>Returns the port with the given name, or null if there is none.</summary>
@@ -141,6 +147,9 @@ public sealed class ComponentKind
 
     /// <summary>Creates a shock from parameter values, given in the order of <see cref="Parameters"/>.</summary>
     public Shock CreateShock(double[] values) => (Shock)CreateObject(values);
+
+    /// <summary>Creates the parameter record from values, given in the order of <see cref="Parameters"/>.</summary>
+    public object CreateParameters(double[] values) => Records.CreateRecord(ToArguments(values));
 
     /// <summary>Checks the constraints between parameters and returns those that the values violate.</summary>
     public IEnumerable<(string Parameter, string Message)> Check(double[] values) =>

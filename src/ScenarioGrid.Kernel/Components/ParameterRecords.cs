@@ -12,6 +12,7 @@ internal sealed class ParameterRecords
 {
     private readonly Type _type;
     private readonly Lazy<Func<Arguments, object>> _create;
+    private readonly Lazy<Func<Arguments, object>> _createRecord;
     private readonly Lazy<Func<Arguments, IConstrainedParameters[]>> _createConstrained;
     private readonly Lazy<Func<Arguments, IDataDependentParameters[]>> _createDataDependent;
 
@@ -26,6 +27,7 @@ internal sealed class ParameterRecords
                 .Select(property => new DataInputInfo(ComponentKind.ToCamelCase(property.Name), property)),
         ];
         _create = new(CompileConstructor);
+        _createRecord = new(CompileRecord);
         _createConstrained = new(CompileRecords<IConstrainedParameters>);
         _createDataDependent = new(CompileRecords<IDataDependentParameters>);
     }
@@ -38,6 +40,12 @@ internal sealed class ParameterRecords
 
     /// <summary>Creates the component or shock.</summary>
     public object Create(Arguments arguments) => _create.Value(arguments);
+
+    /// <summary>Returns true if the outermost record implements an interface.</summary>
+    public bool Implements<T>() => typeof(T).IsAssignableFrom(ParameterType(_type));
+
+    /// <summary>Creates the outermost record, or a plain object if the class has no parameters.</summary>
+    public object CreateRecord(Arguments arguments) => _createRecord.Value(arguments);
 
     /// <summary>Creates only the records that have constraints.</summary>
     public IConstrainedParameters[] CreateConstrained(Arguments arguments) => _createConstrained.Value(arguments);
@@ -52,6 +60,13 @@ internal sealed class ParameterRecords
             .Select(record => Expression.Convert(NewRecord(record, arguments), typeof(T)));
         var array = Expression.NewArrayInit(typeof(T), records);
         return Expression.Lambda<Func<Arguments, T[]>>(array, arguments).Compile();
+    }
+
+    private Func<Arguments, object> CompileRecord()
+    {
+        var arguments = Expression.Parameter(typeof(Arguments));
+        var record = Expression.Convert(NewRecord(ParameterType(_type) ?? typeof(object), arguments), typeof(object));
+        return Expression.Lambda<Func<Arguments, object>>(record, arguments).Compile();
     }
 
     private Func<Arguments, object> CompileConstructor()

@@ -71,6 +71,12 @@ public sealed record PortInfo(
     /// <summary>True if <see cref="Component.GetExposure"/> applies to the port.</summary>
     public bool HasExposure => IsLossOrForcedTransfer || Property.IsDefined(typeof(HasExposureAttribute));
 
+    /// <summary>True if the port has an <see cref="ExpectedLossAttribute"/>.</summary>
+    public bool IsExpectedLoss => Property.IsDefined(typeof(ExpectedLossAttribute));
+
+    /// <summary>True if the port has a <see cref="StartsLossAttribute"/>.</summary>
+    public bool StartsLoss => Property.IsDefined(typeof(StartsLossAttribute));
+
     /// <summary>
     /// True if the port is a reserve that is depleted under stress. See <see cref="ReserveAttribute"/>.
     /// </summary>

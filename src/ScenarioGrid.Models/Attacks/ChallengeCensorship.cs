@@ -1,8 +1,10 @@
+using ScenarioGrid.Models.Parts.Claims;
+
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>
-/// Fraudulent claim on a rollup or an optimistic oracle, combined with bribes to block builders to censor the
-/// challenges.
+/// Fraudulent claim on an optimistic rollup, bridge or oracle. It wins by exhausting the defenders' bonds, or by bribes
+/// to block builders to censor the challenges.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -17,7 +19,11 @@ namespace ScenarioGrid.Models.Attacks;
 /// profit          = stolen since the onset - payments - bonds slashed since the onset
 /// </code>
 /// <para>
-/// The attacker censors as much of the window as the cash covers if the expected profit then exceeds -maxLoss.
+/// With more cash than resourceRatio * defenderBudget, the attacker opens more disputes than the defenders can fund. It
+/// then wins without bribes, and recovers its bonds. A rollup's council can still freeze the claim.
+/// </para>
+/// <para>
+/// With less, it censors as much of the window as the cash covers if the expected profit then exceeds -maxLoss.
 /// Otherwise it makes the claim without censorship if that meets the same condition. After a successful claim it
 /// decides again, with the stolen value as further cash, if another claim can become final within the scenario.
 /// </para>
@@ -52,7 +58,8 @@ namespace ScenarioGrid.Models.Attacks;
 [Component("challenge-censorship", Family.Attacks)]
 [Slot("target", "Protocol whose challenges are censored while a false claim is open.")]
 [MainParameters(
-    "budget", "claim", "defenderBudget", "honestIncluders", "paymentPerBlock", "rational", "maxLoss", "repeat")]
+    "budget", "claim", "defenderBudget", "resourceRatio", "honestIncluders", "paymentPerBlock", "rational", "maxLoss",
+    "repeat")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Attack
 {
@@ -65,15 +72,15 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private const double MinSearchedClaim = 0.1;
 
     /// <summary>Share of the challenges in a block that a bribe can exclude.</summary>
-    private readonly double _censoredShare = 1 - InclusionListProbability(p.HonestIncluders);
+    private readonly double _censoredShare = p.CensoredShare;
 
     /// <summary>Parameters that a campaign file can set.</summary>
-    public sealed record Parameters
+    public sealed record Parameters : IDisputeAttack
     {
         /// <summary>Conditions under which the attacker acts.</summary>
         public AttackerParameters Attacker { get; init; } = new();
 
-        /// <summary>Initial cash for payments to builders. The bond is not paid from it.</summary>
+        /// <summary>Initial cash for bribes and for the bonds of disputes. The claim's own bond is extra.</summary>
         [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(50_000_000);
 
         /// <summary>Value of the fraudulent claim. It is capped at the value locked.</summary>
@@ -82,8 +89,17 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         /// <summary>Minimum payment for excluding the challenges from one block (unverified).</summary>
         [Bounds(0, 1e9), AttackFact] public Quantity<Usd> PaymentPerBlock { get; init; } = new(500);
 
-        /// <summary>Honest party's budget for tips (unverified).</summary>
+        /// <summary>Honest party's budget for tips and bonds (unverified).</summary>
         [Bounds(0, 1e12), AttackFact] public Quantity<Usd> DefenderBudget { get; init; } = new(100_000);
+
+        /// <summary>
+        /// Bonds that the attacker must post per dollar of the defenders' bonds: 6.46 in Arbitrum's "Economics of
+        /// Disputes in BoLD", and about 1 in the OP Stack (calculated). Use none if bonds cannot be exhausted, as with
+        /// permissioned proposers.
+        /// </summary>
+        [Sourced("BoLD")] [RiskTerm(Looser.Neither)]
+        [Bounds(0, 1e6, AllowsNone = true), AttackFact]
+        public Quantity<Number> ResourceRatio { get; init; } = new(6.46);
 
         /// <summary>
         /// Share of honest members in the inclusion list committee of 16. Use 0 for a chain without inclusion lists.
@@ -92,6 +108,16 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
 
         /// <summary>True if the attacker may make another claim after a successful one.</summary>
         [Tactic] public bool Repeat { get; init; } = true;
+
+        /// <inheritdoc/>
+        public double ExhaustionCapital => ResourceRatio.IsNone ? Quantity.None : ResourceRatio * DefenderBudget;
+
+        /// <inheritdoc/>
+        public double CensoredShare => 1 - InclusionListProbability(HonestIncluders);
+
+        /// <summary>Returns the minimum payment, or the tip that the defender can afford if that is higher.</summary>
+        public Vec GetBlockPrice(Vec moves) =>
+            Vec.Max(DefenderBudget * BribeRatio(1, Vec.Max(moves, 1)), PaymentPerBlock);
     }
 
     /// <summary>True while the rollup has an open fraudulent claim.</summary>
@@ -139,6 +165,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>True where the claim was made too late to become final before the scenario ends.</summary>
     public FlagLane IsTooLate { get; } = FlagLane.State();
 
+    /// <summary>True where the defenders cannot fund their moves against the latest claim.</summary>
+    public FlagLane IsExhausting { get; } = FlagLane.State();
+
     /// <summary>Value stolen before the onset.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
@@ -160,7 +189,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Cumulative number of blocks that the attacker has paid to censor.</summary>
     [Bounds(0)] public Lane<Block> BlocksCensored { get; } = Lane.Output<Block>(0, Aggregation.Final);
 
-    /// <summary>Cost of censoring the whole window, as estimated before the first claim.</summary>
+    /// <summary>Estimated cost of censoring the whole window of the first claim, or 0 if bonds win it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Potential gain of the first claim.</summary>
@@ -169,7 +198,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Value stolen since the onset, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Largest sum of the bond and the planned payments of a claim, net of earlier profit.</summary>
+    /// <summary>Largest sum of the bonds and the planned payments of a claim, net of earlier profit.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attacker's first claim.</summary>
@@ -250,7 +279,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var lacksBudget = LossAllowance.Covers(i, ExpectedProfit(i, double.MaxValue));
         var reason = Vec.Select(lacksBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
         BlockedBy[i] = Vec.Select(isFirst, Vec.Where(!isCovered, reason), BlockedBy[i]);
-        ExpectedCost[i] = Vec.Select(isFirst, WindowBlocks(i) * BlockPrice(i), ExpectedCost[i]);
+        var exhausts = cash > p.ExhaustionCapital;
+        var bribes = Vec.Where(!exhausts, WindowBlocks(i) * BlockPrice(i));
+        ExpectedCost[i] = Vec.Select(isFirst, bribes, ExpectedCost[i]);
         PotentialGain[i] = Vec.Select(isFirst, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
 
         var isWaived = LossAllowance.IsWaived(Attempted[i]);
@@ -258,7 +289,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var censors = isCensorshipCovered | isWaived;
         LossAllowance.Record(i, claims, Vec.Select(censors, censoredProfit, uncensoredProfit));
         MaxPaid[i] = Vec.Select(claims, Paid[i] + Vec.Where(censors, cash), MaxPaid[i]);
-        var outlay = TargetBond[i] + Vec.Where(censors, Vec.Min(WindowBlocks(i) * BlockPrice(i), cash));
+        IsExhausting[i] = Mask.Select(claims, exhausts, IsExhausting[i]);
+        var disputeBonds = Vec.Where(exhausts, p.ExhaustionCapital);
+        var outlay = TargetBond[i] + disputeBonds + Vec.Where(censors, Vec.Min(bribes, cash));
         Capital[i] = Vec.Max(Capital[i], Vec.Where(claims, outlay - Profit[i]));
         StolenAtDecision[i] = Vec.Select(decides, VictimLoss[i], StolenAtDecision[i]);
         Phase[i] = Vec.Select(decides, Vec.Select(claims, Claimed, Decided), Phase[i]);
@@ -267,16 +300,12 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         IsTooLate[i] |= claims & isLate;
     }
 
-    /// <summary>
-    /// Returns the bribe per block: the minimum payment, or the tip that the defender can afford if that is higher.
-    /// </summary>
-    private Vec BlockPrice(int i) =>
-        Vec.Max(p.DefenderBudget * BribeRatio(1, Vec.Max(TargetMoves[i], 1)), p.PaymentPerBlock);
+    private Vec BlockPrice(int i) => p.GetBlockPrice(TargetMoves[i]);
 
     /// <summary>Returns the number of blocks in the challenge window of a claim made now.</summary>
     private Vec WindowBlocks(int i) => BlockRate[i] * TargetWindow[i];
 
-    /// <summary>Returns the expected profit of a claim if at most the given amount is paid for censorship.</summary>
+    /// <summary>Returns the expected profit of a claim with the given amount for bonds or bribes.</summary>
     private Vec ExpectedProfit(int i, Vec budget)
     {
         Span<double> gain = stackalloc double[Vec.Width];
@@ -298,7 +327,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
             gain[path] = probability * Math.Min(p.Claim, value[path]) - payment - (1 - probability) * bond[path];
         }
 
-        return Vec.Load(gain, 0);
+        return Vec.Select(budget > p.ExhaustionCapital, Vec.Min(p.Claim, value), Vec.Load(gain, 0));
     }
 
     /// <summary>
@@ -306,11 +335,14 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// </summary>
     private void Censor(int i, Mask isOpen, Vec blocks)
     {
-        var fullPayment = Vec.Where(isOpen, blocks * BlockPrice(i));
+        var bribes = isOpen & !IsExhausting[i];
+        var fullPayment = Vec.Where(bribes, blocks * BlockPrice(i));
         var payment = Vec.Min(fullPayment, Vec.Max(MaxPaid[i] - Paid[i], 0));
-        var share = Vec.Select(fullPayment > 0, payment / Vec.Max(fullPayment, 1e-300), isOpen.ToIndicator());
+        var share = Vec.Select(fullPayment > 0, payment / Vec.Max(fullPayment, 1e-300), bribes.ToIndicator());
         Paid[i] += payment;
         BlocksCensored[i] += share * blocks;
-        Censorship[i] = share * _censoredShare;
+
+        // A move that the defenders cannot fund has the same effect as one that is censored.
+        Censorship[i] = Vec.Select(isOpen & IsExhausting[i], 1, share * _censoredShare);
     }
 }

@@ -409,6 +409,17 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
     }
 
+    /// <summary>Estimates a push before the first tick, with the capital for its trades and its collateral.</summary>
+    internal (PushEstimate Push, Vec Capital) EstimateAtStart(Vec multiple)
+    {
+        var price = Fair[0];
+        var venue = SpotManipulation.GetVenueDepth(0, stackalloc Vec[VenueDepth.MemorySize]);
+        var push = Estimate(0, price, multiple, venue, isHeartbeatDue: false);
+        var trades = SpotManipulation.EstimateCost(0, price, push.SpotMultiple, HoldBlocks(0), venue, years: 0);
+        var (loan, posted) = LoanAt(0, price, push.Multiple, spareFunds: 0);
+        return (push, trades.Capital + Vec.Where(loan > posted * price, posted * price));
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Fair[i] = Vec.Select(MarketPrice[i] > 0, MarketPrice[i], SpotManipulation.Trader.Sales.Spot[i]);
@@ -489,7 +500,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         UpdateMeasures(i, price, isVisible, tick);
     }
 
-    private bool IsSizeFixed => _isSizeFixed ??= p.Sizing == PushSizing.Fixed
+    /// <summary>True if the attacker pushes to exactly the target multiple.</summary>
+    internal bool IsSizeFixed => _isSizeFixed ??= p.Sizing == PushSizing.Fixed
         || (p.Sizing == PushSizing.Automatic && PinnedTactics.Contains("targetMultiple"));
 
     /// <summary>Ticks from the last push to the request for the loan.</summary>
@@ -508,7 +520,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private Vec HoldBlocks(int i) => CountSteps(HoldSeconds(i), SpotManipulation.BlockSeconds(i));
 
-    private Vec PlannedHold(int i) => HoldBlocks(i) * SpotManipulation.BlockSeconds(i);
+    /// <summary>Returns the planned length of the hold in seconds, rounded to blocks.</summary>
+    internal Vec PlannedHold(int i) => HoldBlocks(i) * SpotManipulation.BlockSeconds(i);
 
     /// <summary>Returns the length of a hold that starts in this tick, rounded up to whole ticks.</summary>
     private Vec SimulatedHold(in Tick tick, int i) =>

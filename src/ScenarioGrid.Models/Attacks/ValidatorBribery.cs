@@ -164,6 +164,14 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) =>
         [new("source", (int)StakeSource.Bribed, (int)StakeSource.Bought), .. TokenPurchase.GetTacticRanges(_horizon)];
 
+    /// <summary>Estimates the attack before the first tick, for an attacker without stake of its own.</summary>
+    internal AcquisitionEstimate EstimateAtStart()
+    {
+        var tokens = IsBought ? TokensToBuy(0)[0] : CorruptingStake(0)[0];
+        var (cash, cost) = Estimate(0, ownTokens: 0);
+        return new(tokens, cash[0], cost[0], IsBought ? TokenPurchase.EstimateTime(tokens) : 0);
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         _horizon = tick.Horizon;
@@ -206,9 +214,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         var isWaiting = !Attempted[i];
         var price = TokenPurchase.MarketPrice[i];
         var ownTokens = IsBought ? UsableOwnStake(i) : ChooseOwnStakeBesideBribes(i);
-        var cash = IsBought ? GetPurchaseCost(i) : GetBribe(i, ownTokens);
-        var boughtTokens = IsBought ? TokensToBuy(i) : 0;
-        var cost = Vec.Max(cash + price * (ownTokens - (boughtTokens + ownTokens) * Remainder(i)), 0);
+        var (cash, cost) = Estimate(i, ownTokens);
         var gain = Prize[i] * p.RetainedShare;
         var blocker = Vec.Where(cash > p.Budget, (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(p.Attacker.Accepts(gain - cost), blocker, (int)AttackBlocker.Cost);
@@ -221,8 +227,16 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         Capital[i] = Vec.Select(starts, Vec.Max(cash + price * ownTokens, 0), Capital[i]);
         if (IsBought)
         {
-            TokenPurchase.Begin(i, starts, boughtTokens);
+            TokenPurchase.Begin(i, starts, TokensToBuy(i));
         }
+    }
+
+    private (Vec Cash, Vec Cost) Estimate(int i, Vec ownTokens)
+    {
+        var price = TokenPurchase.MarketPrice[i];
+        var cash = IsBought ? GetPurchaseCost(i) : GetBribe(i, ownTokens);
+        var boughtTokens = IsBought ? TokensToBuy(i) : 0;
+        return (cash, Vec.Max(cash + price * (ownTokens - (boughtTokens + ownTokens) * Remainder(i)), 0));
     }
 
     /// <summary>Buys tokens, and attacks where they complete a third of the stake.</summary>

@@ -191,6 +191,14 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         .. TokenPurchase.GetTacticRanges(_horizon),
     ];
 
+    /// <summary>Estimates the smallest attack, which has no margin, before the first tick.</summary>
+    internal AcquisitionEstimate EstimateAtStart()
+    {
+        var tokens = VotesNeeded[0][0];
+        var (capital, cost) = Estimate(0, margin: 0);
+        return new(tokens, capital[0], cost[0], p.Source == VoteSource.Bought ? TokenPurchase.EstimateTime(tokens) : 0);
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         _horizon = tick.Horizon;

@@ -124,6 +124,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Publicly known assets as a share of liabilities.</summary>
+    [Peak(nameof(Backing), IsLowest = true)]
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Cost of the proofs.</summary>

@@ -174,7 +174,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// Expected value lost to double spends and reorgs. Random events are counted at their rates, and the scenario's
     /// attacks and shocks as simulated. It already includes the stolen value and the reorg loss, so do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Expected cost of the hash power with which a majority attacker reverses a credited deposit, valued at the block

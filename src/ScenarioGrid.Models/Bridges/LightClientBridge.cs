@@ -16,8 +16,9 @@ namespace ScenarioGrid.Models.Bridges;
 /// cost  = gas of the headers, or the cost of the prover's machines and proofs
 /// </code>
 /// <para>
-/// A fraudulent header is signed by corrupt validators, carries a forged proof, or is admitted with a council's stolen
-/// keys. It steals all that the outflow limits allow, or claimShare of that for a forged proof. The bridge then pauses.
+/// A fraudulent header is signed by corrupt validators or carries a forged proof. It steals all that the outflow limits
+/// allow, or claimShare of that for a forged proof. A bug drains the bridge until it is stopped, and a hostile upgrade
+/// takes everything. The bridge then pauses.
 /// </para>
 /// <para>
 /// The bridge has no signers or watchers. It is as secure as the source chain, the proofs and the council that can
@@ -41,6 +42,7 @@ namespace ScenarioGrid.Models.Bridges;
     "tvl", "headerInterval", "executionDelay", "confirmations", "limit", "dailyLimit", "bucketCapacity", "bucketRate",
     "outflow", "pauseTime")]
 [MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
+[HasOneOwner]
 [LimiterSizesStated]
 [LocksAnotherAsset]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
@@ -48,7 +50,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     private const int ForgeryDraw = 0;
     private const int ArrivalDraw = 2;
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
@@ -56,12 +58,22 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         /// <summary>Forged proofs, and the delay during which they can be frozen.</summary>
         public ForgeryParameters Forgeries { get; init; } = new();
 
+        /// <summary>Detection of an exploited bug.</summary>
+        public DetectionParameters Detection { get; init; } = new();
+
         /// <summary>Time between headers (assumed, not calibrated).</summary>
         [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> HeaderInterval { get; init; } = new(1200);
 
         /// <summary>Gas needed to verify the signatures of one header (assumed, not calibrated).</summary>
         [Bounds(0, 1e9)] public Quantity<Gas> HeaderGas { get; init; } = new(600_000);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<LightClientBridge>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);
     }
 
     /// <summary>Locked value and transfers.</summary>
@@ -70,8 +82,8 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>Forged proofs, and the council that can freeze them.</summary>
     public ForgedProofs ForgedProofs { get; } = new(p.Forgeries);
 
-    /// <summary>Funds stolen through fraudulent headers.</summary>
-    public StolenFunds StolenFunds { get; } = new();
+    /// <summary>Theft through bugs and upgrades, and the total stolen.</summary>
+    public Theft Theft { get; } = new(p.Detection, p.Escrow.Owner);
 
     /// <summary>Gas price on the chain that verifies the headers.</summary>
     public GasCost Gas { get; } = new();
@@ -93,7 +105,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
 
     protected override void Start(in Tick tick, int i)
     {
-        Escrow.Start(i);
+        Escrow.Start(tick, i);
         ForgedProofs.Start(i);
     }
 
@@ -110,23 +122,36 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var isProven = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] > 0;
         GasUsed[i] = Vec.Where(!isProven, headerGas);
 
+        Escrow.Drain(tick, i, Theft, ref isOpen);
         var corrupted = isOpen & IsCorrupted[i] & !IsExploitedByValidators[i];
         IsExploitedByValidators[i] |= corrupted;
-        var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, headerGas));
+        ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, headerGas));
         var openSeconds = Vec.Where(isOpen, tick.Seconds);
         var maxTheft = Escrow.MaxTheft(i);
         var forged = ForgedProofs.Step(tick, i, tick.Uniform(ForgeryDraw, i), openSeconds, maxTheft, CorruptionRate[i]);
-        var claim = Vec.Select(corrupted | captured, maxTheft, p.Forgeries.ClaimShare * maxTheft);
-        var stolen = Escrow.Steal(i, corrupted | captured | forged, claim);
-        StolenFunds.Add(i, stolen);
-        var isCausedByScenario = corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i);
-        Escrow.ScenarioLoss[i] += Vec.Where(isCausedByScenario, stolen);
+        var claim = Vec.Select(corrupted, maxTheft, p.Forgeries.ClaimShare * maxTheft);
+        var stolen = Escrow.Steal(i, corrupted | forged, claim);
+        Theft.StolenFunds.Add(i, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(corrupted, stolen);
 
         Escrow.Transfer(tick, i, ArrivalDraw, !ForgedProofs.IsFrozen[i] & Escrow.Hosting.IsUp(i));
         var provingTime = ForgedProofs.RollupTrustAssumptions.ProvingTime[i];
         var verificationTime = 0.5 * p.HeaderInterval + provingTime + p.Forgeries.ExecutionDelay;
-        Escrow.Publish(tick, i, verificationTime, StolenFunds.Stolen[i]);
+        Escrow.Publish(tick, i, verificationTime, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += Gas.Compute(i, 1) * GasUsed[i] + ForgedProofs.RollupTrustAssumptions.ProofCost[i];
-        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
+        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Escrow.GetExpectedLoss(tick, i, Theft);
+    }
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
+    {
+        var maxTheft = Escrow.MaxTheft(0)[0];
+        double? corruptionRate = self.GetTargets("stake").Count > 0 ? CorruptionRate[0][0] : null;
+        return
+        [
+            new AttackRoute("source validators", "a third of the source chain's stake", maxTheft, corruptionRate),
+            .. ForgedProofs.GetRoutes(self, maxTheft),
+            .. Escrow.GetRoutes(self, Theft),
+            .. Theft.UpgradeOwner.GetRoutes(self, p.Escrow.Tvl),
+        ];
     }
 }

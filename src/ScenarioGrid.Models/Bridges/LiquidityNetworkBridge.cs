@@ -50,7 +50,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     private double _failureProbability;
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>Confirmation rule for deposits on the source chain.</summary>
         public ConfirmationParameters Confirmations { get; init; } = new();
@@ -90,6 +90,14 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         /// <summary>Annual cost of capital for the pool and for waiting transfers (assumed, not calibrated).</summary>
         [DisplayName("cost of capital")]
         [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<LiquidityNetworkBridge>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            [ExactFigure.ForAnnualLoss(() => GetRoutes(self))];
     }
 
     /// <summary>Deposits on the source chain.</summary>
@@ -143,7 +151,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// Expected value lost to settlement failures, counted at their rate, and to reorgs, counted as simulated. It
     /// already includes the stolen value and the reorg loss, so do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Capital cost of the pool.</summary>
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -194,6 +202,17 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         ExpectedLoss[i] = InTransit[i] * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
+    }
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
+    {
+        // Little's law gives the mean value in transit.
+        var inTransit = Math.Min(p.Outflow * (p.SettlementTime + Confirmations.ChainFinality[0][0]), p.Liquidity);
+        var settlement = new AttackRoute("settlement", "a failed settlement", inTransit, p.FailureRate.Value)
+        {
+            Note = "Only the value in transit is counted. Bugs and upgrades of the providers' pool are not modelled.",
+        };
+        return [settlement, .. Confirmations.GetRoutes(self, p.Liquidity)];
     }
 
     /// <summary>Returns the integral of the demand level over the tick, and draws any new levels.</summary>

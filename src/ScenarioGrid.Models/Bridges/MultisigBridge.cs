@@ -7,16 +7,20 @@ namespace ScenarioGrid.Models.Bridges;
 /// <summary>Bridge whose transfers are signed by k of n keys, with outflow limits and a pause after a theft.</summary>
 /// <remarks>
 /// <para>
-/// The equation applies per path and tick of h years. V is the locked value in dollars, and A is the value that the
-/// outflow limits release before the theft is stopped.
+/// The equations apply per path and tick of h years. V is the locked value in dollars, and B is the value that a token
+/// bucket releases before a theft is stopped.
 /// </para>
 /// <code>
-/// expected loss = h * (key thefts per year + node compromises per year) * min(V, A)
-///                 + losses to the scenario's attacks and shocks + reorg losses
+/// lost quorum     takes min(V, B) with a council or immutable contracts, and otherwise V
+/// bug             takes min(V, B)
+/// false data      takes min(V, bucketCapacity, dailyLimit), for the limiters that are on
+/// hostile upgrade takes V
+/// start rate      = launchRate / (1 + (theftCost / V)^rationality)        after a quorum is lost at random
+/// expected loss   = h * sum of annual rate * amount + losses to the scenario's shocks + reorg losses
 /// </code>
 /// <para>
-/// An optional daily limit (Wormhole's "governor") holds large transfers for 24 hours. An attacker who is still
-/// undetected by then receives them.
+/// An optional daily limit (Wormhole's "governor") holds large transfers for 24 hours. The signers apply it themselves,
+/// so it binds neither a lost quorum nor a bug.
 /// </para>
 /// <para>
 /// Keys are tracked for each organisation. Signer outages are independent of key breaches. An attacker uses the rate
@@ -35,18 +39,19 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("multisig-bridge", Family.Bridges)]
 [Protocol("Wormhole", "Ronin", Scope = "Generic model of k of n signers with outflow limits.")]
 [MainParameters(
-    "tvl", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
-    "dailyLimit", "detectionTime")]
+    "tvl", "signers", "threshold", "largestOrganisation", "availability", "limit", "bucketCapacity", "bucketRate",
+    "immutable", "detectionTime")]
 [MainMeasures("stolen", "expectedLoss", "isCompromised", "downtime", "delay")]
+[HasOneOwner]
 [LimiterSizesStated]
 [LocksAnotherAsset]
 public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 {
     /// <summary>Parameters that a campaign file can set.</summary>
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>Key holders and their breach rates.</summary>
-        public KeyParameters Keys { get; init; } = new();
+        public BridgeKeyParameters Keys { get; init; } = new();
 
         /// <summary>Availability of the signers.</summary>
         public SignerAvailabilityParameters Attendance { get; init; } = new();
@@ -56,6 +61,18 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 
         /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<MultisigBridge>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+        [
+            ExactFigure.ForAnnualLoss(() => GetRoutes(self)),
+            ExactFigure.ForQuorumLoss(
+                () => InitialRoutes.Start<MultisigBridge>(self)?.LostQuorum.GetSlowlyDetectedLoss(Escrow.Tvl)),
+        ];
     }
 
     /// <summary>The k-of-n signing keys.</summary>
@@ -64,18 +81,26 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
     /// <summary>Availability of the signers.</summary>
     public SignerAvailability SignerAvailability { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
 
-    /// <summary>Theft with compromised keys.</summary>
-    public Theft Theft { get; } = new(p.Theft);
+    /// <summary>Theft through keys, bugs and upgrades.</summary>
+    public Theft Theft { get; } = new(p.Theft, p.Escrow.Owner);
 
     /// <summary>Locked value and transfers.</summary>
     public Escrow Escrow { get; } = new(p.Escrow);
+
+    /// <summary>
+    /// Expected value lost to thefts and reorgs. Random thefts are counted at their rates, and all other losses as
+    /// simulated. It already includes the stolen value and the reorg loss, so do not add them.
+    /// </summary>
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    private LostQuorum LostQuorum => new(p.Theft, KeyHolders, Theft, Escrow.OutflowLimit);
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
 
     protected override void Start(in Tick tick, int i)
     {
-        Escrow.Start(i);
+        Escrow.Start(tick, i);
         SignerAvailability.Start(tick, i, draw: 0, clockDraw: 2);
         KeyHolders.Start(tick, i, draw: 1);
     }
@@ -87,7 +112,8 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         var isOpen = Escrow.Open(tick, i);
         KeyHolders.Step(tick, i);
         SignerAvailability.Step(tick, i);
-        Steal(tick, i, isOpen);
+        var isStopped = Escrow.Drain(tick, i, Theft, ref isOpen, LostQuorum.GetIntrusion(tick, i, Escrow.Locked[i]));
+        KeyHolders.RenewAll(i, isStopped);
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen));
         var isServed = SignerAvailability.HadQuorum(i, tick.Seconds) & Escrow.Hosting.Agrees(i);
         Escrow.Transfer(
@@ -96,25 +122,20 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], stolen, isHidden: Theft.IsDraining[i]);
         Escrow.RecordStall(i, SignerAvailability.TimeToQuorum[i], SignerAvailability.LongestStall[i]);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
-        var theftRate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
-        Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], theftRate);
-        Theft.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
+        var nodeLoss = Escrow.Hosting.DeceptionRate(i) * Escrow.MaxTheft(i);
+        var quorumLoss = LostQuorum.GetAnnualLoss(i, Escrow.Locked[i]);
+        ExpectedLoss[i] = (quorumLoss + nodeLoss) * tick.Years + Escrow.GetExpectedLoss(tick, i, Theft);
     }
 
-    private void Steal(in Tick tick, int i, Mask isOpen)
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
     {
-        var isDraining = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Escrow.Locked[i]);
-        if (isDraining.None)
-        {
-            return;
-        }
-
-        var canWithdraw = isDraining & isOpen & Escrow.ChainIsUp[i];
-        var stolen = Theft.Take(tick, i, canWithdraw, Escrow.OutflowLimit, Escrow.Locked[i]);
-        Escrow.RealiseLoss(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(KeyHolders.IsAttacked[i], stolen);
-        var isStopped = Theft.AdvanceDetection(tick, i, isDraining, Escrow.Halted.IsOn(i));
-        Escrow.Pause(i, isStopped);
-        KeyHolders.RenewAll(i, isStopped);
+        var signers = LostQuorum.GetRoute(self, p.Keys, p.Escrow.Tvl);
+        return
+        [
+            signers with { RateRange = p.Keys.FindRange(KeyHolders.KeyTheftRate.Initial) },
+            .. Escrow.Hosting.GetRoutes(self, Escrow.MaxTheft(0)[0]),
+            .. Escrow.GetRoutes(self, Theft),
+            .. LostQuorum.GetOwnerRoutes(self, p.Escrow.Tvl),
+        ];
     }
 }

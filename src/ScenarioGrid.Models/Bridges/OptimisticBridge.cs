@@ -16,11 +16,13 @@ namespace ScenarioGrid.Models.Bridges;
 /// <code>
 /// delay         = finality of the source chain + window + time in the queue
 /// expected loss = h * fraudRate * share attempted * success probability * claimShare * A
+///                 + h * annual losses to bugs, hostile upgrades and false data
 ///                 + losses to the scenario's attacks, shocks and censorship + reorg losses
 /// </code>
 /// <para>
-/// One honest watcher is enough, if it is online and its transaction is included in time. No key can steal the funds,
-/// but an attacker who censors the chain for a whole window can.
+/// One honest watcher is enough, if it is online and its transaction is included in time. An attacker wins by censoring
+/// the chain for a whole window, or by exhausting the defenders' bonds. A bug bypasses the window, and drains the
+/// bridge for detectionTime plus responseTime. A council only owns the contracts, and freezes no claim.
 /// </para>
 /// <para>Sources: Nomad and Across (windows of 30 minutes and two hours). See the parts for the rest.</para>
 /// </remarks>
@@ -37,6 +39,7 @@ namespace ScenarioGrid.Models.Bridges;
     "tvl", "window", "watchers", "bond", "challengeBond", "availability", "detectionTime", "fraudRate", "limit",
     "dailyLimit")]
 [MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
+[HasOneOwner]
 [LimiterSizesStated]
 [LocksAnotherAsset]
 public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
@@ -44,7 +47,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     private const int ClaimDraw = 0;
     private const int ArrivalDraw = 6;
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>Challenge window, watchers and bonds.</summary>
         public DisputesParameters Disputes { get; init; } = new()
@@ -61,10 +64,21 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
 
+        /// <summary>Time from the detection of an exploited bug until the pause (unverified).</summary>
+        [DelaysLosses(FollowsAttack = true)]
+        [Bounds(0, 31_536_000)] public Quantity<Second> ResponseTime { get; init; } = new(600);
+
         /// <summary>
         /// Cost of one watcher. 0.003 USD per second is 100,000 USD a year (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 100)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(0.003);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<OptimisticBridge>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);
     }
 
     /// <summary>Disputes over messages in the challenge window.</summary>
@@ -73,8 +87,10 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// <summary>Locked value and transfers.</summary>
     public Escrow Escrow { get; } = new(p.Escrow);
 
-    /// <summary>Funds stolen through fraudulent messages.</summary>
-    public StolenFunds StolenFunds { get; } = new();
+    /// <summary>Theft through bugs and upgrades, and the total stolen.</summary>
+    public Theft Theft { get; } = new(
+        new DetectionParameters { DetectionTime = p.Disputes.DetectionTime, ResponseTime = p.ResponseTime },
+        p.Escrow.Owner);
 
     /// <summary>Time until a message is accepted.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
@@ -83,14 +99,14 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// Expected value lost to thefts and reorgs. Random events are counted at their rates, and the scenario's attacks
     /// and shocks as simulated. It already includes the stolen value and the reorg loss, so do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
 
     protected override void Start(in Tick tick, int i)
     {
-        Escrow.Start(i);
+        Escrow.Start(tick, i);
         Disputes.Claimable[i] = Escrow.MaxTheft(i);
     }
 
@@ -103,22 +119,37 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
+        Escrow.Drain(tick, i, Theft, ref isOpen);
         var draws = tick.Words(ClaimDraw, i);
         var maxTheft = Escrow.MaxTheft(i);
         Disputes.Open(tick, i, draws.Uniform0, maxTheft, forgeryCost: 0);
         Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
         var stolen = Escrow.Steal(i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
-        StolenFunds.Add(i, stolen);
+        Theft.StolenFunds.Add(i, stolen);
         Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i], stolen);
-        StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen));
+        Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen & (stolen <= 0)));
 
         Escrow.Transfer(tick, i, ArrivalDraw, !Disputes.IsGriefed[i] & Escrow.Hosting.Agrees(i));
         Disputes.Publish(i);
-        Escrow.Publish(tick, i, p.Disputes.Window, StolenFunds.Stolen[i]);
+        Escrow.Publish(tick, i, p.Disputes.Window, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var maxLossRate = p.Disputes.FraudRate * Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare;
-        var fraudLossRate = Disputes.AttackerShare(maxTheft, 0) * maxLossRate;
-        var lossRate = fraudLossRate + Escrow.Hosting.DeceptionRate(i);
-        ExpectedLoss[i] = maxTheft * lossRate * tick.Years + Escrow.ScenarioLoss[i];
+        var lossRate = GetFraudRate(maxTheft) * p.Disputes.ClaimShare + Escrow.Hosting.DeceptionRate(i);
+        ExpectedLoss[i] = maxTheft * lossRate * tick.Years + Escrow.GetExpectedLoss(tick, i, Theft);
+    }
+
+    /// <summary>Returns the annual rate of fraudulent messages that succeed without censorship.</summary>
+    private Vec GetFraudRate(Vec maxTheft) =>
+        p.Disputes.FraudRate * Disputes.AttackerShare(maxTheft, 0) * Disputes.EstimatedFraudProbability;
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
+    {
+        var maxTheft = Escrow.MaxTheft(0)[0];
+        return
+        [
+            .. Escrow.Hosting.GetRoutes(self, maxTheft),
+            .. Escrow.GetRoutes(self, Theft),
+            .. Theft.UpgradeOwner.GetRoutes(self, p.Escrow.Tvl),
+            .. DisputeRoutes.List(self, p.Disputes, maxTheft, GetFraudRate(maxTheft)[0]),
+        ];
     }
 }

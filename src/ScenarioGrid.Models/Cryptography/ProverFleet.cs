@@ -101,7 +101,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     public Lane<Fraction> ServersDown { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Bits of security that the first system has lost.</summary>
-    public Lane<Number> BitsLost { get; } = Lane.StressInput<Number>(0);
+    [StartsLoss] public Lane<Number> BitsLost { get; } = Lane.StressInput<Number>(0);
 
     /// <summary>Gas used to verify proofs, which adds to the chain's demand.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");

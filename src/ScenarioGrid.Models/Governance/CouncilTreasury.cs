@@ -14,12 +14,13 @@ namespace ScenarioGrid.Models.Governance;
 /// <code>
 /// due    = unpaid bills + spending * h
 /// paid   = min(due - bills still being signed, V, A)     while k signers are online and the council is not halted
-/// stolen = min(V, A)                                     while an undetected attacker holds k keys
+/// stolen = V                                             if an attacker holds k keys, or after a hostile upgrade
 /// runway = V / spending
 /// </code>
 /// <para>
 /// Bills are fixed in dollars and accumulate while there is no quorum. After a theft, the council halts and replaces
-/// its keys.
+/// its keys. A token bucket binds the signers only if another council owns it or it is immutable. A governor never
+/// binds them.
 /// </para>
 /// <para>Source: derived for this model. Keys, limits and thefts are modelled as for bridges.</para>
 /// </remarks>
@@ -33,13 +34,14 @@ namespace ScenarioGrid.Models.Governance;
     "Safe", "Gnosis Safe", Scope = "Generic model of k of n signers. Contract bugs and modules are not modelled.")]
 [Slot("market", "Market of the asset that is held. Without it, the treasury holds dollars.")]
 [MainParameters(
-    "value", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
-    "dailyLimit", "detectionTime")]
+    "value", "signers", "threshold", "largestOrganisation", "availability", "limit", "bucketCapacity", "bucketRate",
+    "immutable", "detectionTime")]
 [MainMeasures("stolen", "expectedLoss", "isCompromised", "unpaid")]
+[HasOneOwner]
 [LimiterSizesStated]
 public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 {
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>Key holders and their breach rates.</summary>
         public KeyParameters Keys { get; init; } = new() { Signers = new(7), Threshold = new(4) };
@@ -53,6 +55,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         /// <summary>Start and detection of a theft with compromised keys.</summary>
         public TheftParameters Theft { get; init; } = new();
 
+        /// <summary>Ownership of the contracts.</summary>
+        public OwnerParameters Owner { get; init; } = new();
+
         /// <summary>Initial value of the treasury.</summary>
         [Bounds(1, 1e12)] public Quantity<Usd> Value { get; init; } = new(100e6);
 
@@ -62,6 +67,18 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         /// <summary>Duration of the halt after a theft (assumed, not calibrated).</summary>
         [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<CouncilTreasury>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+        [
+            ExactFigure.ForAnnualLoss(() => GetRoutes(self)),
+            ExactFigure.ForQuorumLoss(
+                () => InitialRoutes.Start<CouncilTreasury>(self)?.LostQuorum.GetSlowlyDetectedLoss(Value)),
+        ];
     }
 
     /// <summary>The k-of-n signing keys.</summary>
@@ -74,7 +91,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
 
     /// <summary>Theft with compromised keys.</summary>
-    public Theft Theft { get; } = new(p.Theft);
+    public Theft Theft { get; } = new(p.Theft, p.Owner);
 
     /// <summary>Price of the asset, or 1 for a treasury held in dollars. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
@@ -109,12 +126,21 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     [PaidFrom("funds", "unpaid")]
     [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Aggregation.Min);
 
+    /// <summary>
+    /// Expected value lost to thefts. Random thefts are counted at their rates, and those of shocks as simulated. It
+    /// already includes the stolen value, so do not add them.
+    /// </summary>
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    private LostQuorum LostQuorum => new(p.Theft, KeyHolders, Theft, OutflowLimit);
+
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
 
     protected override void Start(in Tick tick, int i)
     {
         Funds[i] = p.Value;
+        Theft.UpgradeOwner.Secured[i] = p.Value;
         PreviousPrice[i] = Price[i];
         SignerAvailability.Start(tick, i, draw: 0, clockDraw: 2);
         KeyHolders.Start(tick, i, draw: 1);
@@ -135,12 +161,11 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
         IsPaused[i] = !isOpen;
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
-        var isDraining = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Funds[i]);
-        Outgoing[i] = Theft.Take(tick, i, isDraining & isOpen, OutflowLimit, Funds[i]);
-        var stolenByAttack = Vec.Where(KeyHolders.IsAttacked[i], Outgoing[i]);
-        var isStopped = Theft.AdvanceDetection(tick, i, isDraining, Halted.IsOn(i));
-        PauseRemaining[i] = Vec.Select(isStopped, p.PauseTime, PauseRemaining[i]);
-        KeyHolders.RenewAll(i, isStopped);
+        var target = new Theft.Target(Funds[i], OutflowLimit, isOpen, Halted.IsOn(i));
+        var theft = Theft.Step(tick, i, LostQuorum.GetIntrusion(tick, i, Funds[i]), target);
+        Outgoing[i] = theft.Stolen;
+        PauseRemaining[i] = Vec.Select(theft.IsStopped, p.PauseTime, PauseRemaining[i]);
+        KeyHolders.RenewAll(i, theft.IsStopped);
 
         Unpaid[i] += p.Spending * tick.Seconds;
         var allowance = Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i));
@@ -155,12 +180,16 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         Outgoing[i] += paid;
         Funds[i] = Vec.Max(Funds[i] - Outgoing[i], 0);
         Publish(tick, i);
-        Theft.ExpectedLoss[i] += stolenByAttack;
+        ExpectedLoss[i] += theft.StagedLoss;
     }
 
     private void Publish(in Tick tick, int i)
     {
         Runway[i] = Vec.Min(Funds[i] / Math.Max(p.Spending, 1e-9), 10 * Tick.SecondsPerYear);
-        Theft.Publish(tick, i, OutflowLimit, Funds[i], KeyHolders.KeyTheftRate[i]);
+        var upgradeLoss = Theft.UpgradeOwner.CaptureRate[i] * Funds[i];
+        ExpectedLoss[i] = (LostQuorum.GetAnnualLoss(i, Funds[i]) + upgradeLoss) * tick.Years;
     }
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self) =>
+        [LostQuorum.GetRoute(self, p.Keys, p.Value), .. LostQuorum.GetOwnerRoutes(self, p.Value)];
 }

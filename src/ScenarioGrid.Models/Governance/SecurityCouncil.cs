@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Parts.Custody;
 namespace ScenarioGrid.Models.Governance;
 
 /// <summary>
-/// Security council that can upgrade rollup contracts after a delay, and that freezes them when it detects an incident.
+/// Security council that owns the contracts of rollups, bridges or treasuries, and can upgrade them after a delay.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -18,10 +18,12 @@ namespace ScenarioGrid.Models.Governance;
 /// </code>
 /// <para>
 /// Legitimate upgrades, such as a fixed verifier, are subject to the same delay. Each rollup or bridge reports its
-/// value to its council, and all that share a council are lost together.
+/// value to its council, and all that share a council are lost together. The council's measure stolen repeats their
+/// losses, so do not add them.
 /// </para>
 /// <para>
-/// Freezing is assumed not to require the upgrade keys, as is the case for guardians.
+/// The council can freeze a rollup's fraudulent claims and any forged proofs. Freezing is assumed not to require the
+/// upgrade keys, as is the case for guardians.
 /// </para>
 /// <para>
 /// Sources: 9 of 12 keys on Arbitrum One and ZKsync; a response time of five hours on a holiday at ZKsync (December
@@ -43,10 +45,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     private const int KeyDraw = 0;
     private const int NoticeDraw = 1;
 
-    private readonly double _successProbability = InterventionWindow.SuccessProbability(
-        p.UpgradeDelay, p.ReactionTime, p.MissProbability)[0];
-
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IUpgradeAuthority
     {
         /// <summary>Key holders and their breach rates.</summary>
         public KeyParameters Keys { get; init; } = new() { Signers = new(12), Threshold = new(9) };
@@ -64,6 +63,36 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         /// Probability that an incident is never detected in time, however long the delay (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> MissProbability { get; init; } = new(0.01);
+
+        /// <summary>Probability that a hostile upgrade is not stopped.</summary>
+        internal double SuccessProbability =>
+            InterventionWindow.SuccessProbability(UpgradeDelay, ReactionTime, MissProbability)[0];
+
+        /// <summary>Returns the route of a hostile upgrade, unless an instance that the council owns does.</summary>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self)
+        {
+            var isOwner = self.ListSystem().Any(instance => instance.GetTargets(UpgradeOwner.Slot).Contains(self));
+            if (isOwner)
+            {
+                return [];
+            }
+
+            var route = GetUpgradeRoute(self, takes: null, KeyCompromiseRate.TheftsPerYear(Keys) * SuccessProbability);
+            return [route with { Note = "No instance names this council as its owner, so the amount is unknown." }];
+        }
+
+        /// <inheritdoc/>
+        public AttackRoute GetUpgradeRoute(IWiredInstance self, double? takes, double rate)
+        {
+            var isDelayed = UpgradeDelay > 0;
+            var delay = isDelayed ? FormattableString.Invariant($"{UpgradeDelay / 3600:0.###} h") : "no";
+            return new AttackRoute(UpgradeOwner.RouteName, $"{Keys.DescribeQuorum()}, {delay} delay", takes, rate)
+            {
+                IsLostQuorum = true,
+                Note = isDelayed ? "The rate leaves out upgrades that are stopped during the delay." : null,
+                Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, Keys.MinOperators),
+            };
+        }
     }
 
     /// <summary>The k-of-n upgrade keys.</summary>
@@ -72,17 +101,20 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// <summary>Total value of the rollups and bridges that rely on the council.</summary>
     public Lane<Usd> Secured { get; } = Lane.Inbox<Usd>();
 
+    /// <summary>True, because the council owns the contracts of the instances that name it.</summary>
+    public FlagLane CanUpgrade { get; } = FlagLane.Output(true);
+
     /// <summary>The pending hostile upgrade.</summary>
     public InterventionWindow HostileUpgrade { get; } = new();
 
-    /// <summary>True when the latest hostile upgrade was made with keys that an attack of the scenario stole.</summary>
-    public FlagLane IsAttackUpgrade { get; } = FlagLane.State();
+    /// <summary>True when the latest hostile upgrade was made with keys that a shock stole.</summary>
+    public FlagLane IsStagedUpgrade { get; } = FlagLane.State();
 
     /// <summary>
-    /// True in the tick in which a hostile upgrade by an attack of the scenario takes effect. Such upgrades are not
+    /// True in the tick in which a hostile upgrade by a shock of the scenario takes effect. Such upgrades are not
     /// part of captureRate.
     /// </summary>
-    public FlagLane IsAttackCapture { get; } = FlagLane.Output();
+    public FlagLane IsStagedCapture { get; } = FlagLane.Output();
 
     /// <summary>Delay until an upgrade takes effect.</summary>
     public Lane<Second> UpgradeWait { get; } = Lane.Output<Second>(p.UpgradeDelay);
@@ -99,20 +131,14 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     public Lane<Fraction> MissProbability { get; } = Lane.Output<Fraction>(p.MissProbability);
 
     /// <summary>
-    /// Successful hostile upgrades per year, excluding the scenario's attacks. The measure captures includes them.
+    /// Successful hostile upgrades per year, excluding the scenario's shocks. The measure captures includes them.
     /// </summary>
-    [DisplayName("hostile upgrades a year without an attack")] [Bounds(0)]
+    [DisplayName("hostile upgrades a year without a shock")] [Bounds(0)]
     public Lane<PerYear> CaptureRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Hostile upgrades that took effect.</summary>
     [DisplayName("hostile upgrades")] [Bounds(0)]
     public Lane<Count> Captures { get; } = Lane.Output<Count>(0, Aggregation.Total);
-
-    /// <summary>
-    /// Expected gain from stealing the keys now: the secured value times the probability that the upgrade is not
-    /// stopped.
-    /// </summary>
-    [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
     /// <summary>Value secured by the council at the time of each successful hostile upgrade.</summary>
     [DisplayName("value taken by hostile upgrades")] [Bounds(0)] [Cumulative]
@@ -124,7 +150,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         KeyHolders.Start(tick, i, KeyDraw);
-        CaptureRate[i] = KeyHolders.KeyTheftRate[i] * _successProbability;
+        CaptureRate[i] = KeyHolders.KeyTheftRate[i] * p.SuccessProbability;
     }
 
     protected override void Step(in Tick tick, int i)
@@ -135,15 +161,14 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         {
             HostileUpgrade.Begin(
                 i, starts, p.UpgradeDelay, p.ReactionTime, p.MissProbability, tick.Uniform(NoticeDraw, i));
-            IsAttackUpgrade[i] = Mask.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
+            IsStagedUpgrade[i] = Mask.Select(starts, KeyHolders.AreKeysShocked[i], IsStagedUpgrade[i]);
         }
 
         var succeeds = HostileUpgrade.Step(i, tick.Seconds, tick.Seconds, out var stopped);
         Captures[i] = succeeds.ToIndicator();
         Stops[i] = stopped.ToIndicator();
-        IsAttackCapture[i] = IsAttackUpgrade[i] & succeeds;
+        IsStagedCapture[i] = IsStagedUpgrade[i] & succeeds;
         KeyHolders.RenewAll(i, succeeds | stopped);
-        Prize[i] = _successProbability * Secured[i];
         Stolen[i] += Vec.Where(succeeds, Secured[i]);
     }
 }

@@ -70,7 +70,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     private readonly double _quorumOnlineProbability =
         BinomialTail.AtLeast((int)p.Guardians, (int)p.VetoThreshold, p.Attendance.Availability);
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IAttackRoutes
     {
         /// <summary>
         /// Time from a proposal until the snapshot of voting power (Compound: 44 h). With 0, flash-loaned tokens can
@@ -118,7 +118,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 31_536_000), Uncertain("slower delegates", AdverseDirection.Higher)]
         public Quantity<Second> MeanVotingTime { get; init; } = new(0);
 
-        /// <summary>Value that a malicious proposal can steal.</summary>
+        /// <summary>Value that a malicious proposal can steal, including the voting token at its price.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Treasury { get; init; } = new(24e6);
 
         /// <summary>
@@ -158,6 +158,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         public IEnumerable<(string Parameter, string Message)> Check() => Guardians > 0 && VetoThreshold > Guardians
             ? [("vetoThreshold", $"vetoThreshold is {VetoThreshold.Value}, but there are {Guardians.Value} guardians")]
             : [];
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => VoteRoutes.List(self);
     }
 
     /// <summary>Availability of the guardians.</summary>

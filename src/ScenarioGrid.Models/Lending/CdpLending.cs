@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
@@ -116,7 +117,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
     }
 
     /// <summary>Defaults are Aave 3.6, WETH against a stablecoin.</summary>
-    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters, IExactFigures
     {
         private const double DefaultBorrowGap = 0.025;
 
@@ -367,6 +368,10 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
                 .Concat(Loans.PricedBook is null ? [] : ReserveParameters.GetOverridden(this));
             return hasOwnFees ? overridden.Append(("protocolFee", Reason)) : overridden;
         }
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            LenderFigures.List(Loans.Borrowers.Positions, GetBook);
 
         /// <inheritdoc/>
         public PositionBook? GetBook()

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Lending.Parts;
@@ -78,7 +79,7 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
     }
 
     /// <summary>Defaults are Compound v3 USDC on mainnet with WETH.</summary>
-    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters, IExactFigures
     {
         /// <summary>
         /// Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI 75 %, LINK
@@ -242,6 +243,10 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
             Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
                 .Concat(AssetParameters.GetWarnings(Loans));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            LenderFigures.List(Loans.Borrowers.Positions, GetBook);
 
         /// <inheritdoc/>
         public PositionBook? GetBook()

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
@@ -90,7 +91,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     private double _refillShare;
 
     /// <summary>Defaults are Liquity v1.</summary>
-    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters, IExactFigures
     {
         /// <summary>Collateral ratio below which a position is liquidated (110 %).</summary>
         [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
@@ -197,6 +198,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
             return warnings.Append(("positions", $"the bonus of {collateral.Name} in the file of assets has no effect, "
                 + "because a liquidation takes all collateral up to minimumRatio; set the bonus to 0"));
         }
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            LenderFigures.List(Loans.Borrowers.Positions, GetBook);
 
         /// <inheritdoc/>
         public PositionBook? GetBook() => ConfiguredBook.Find(Loans, Rules);

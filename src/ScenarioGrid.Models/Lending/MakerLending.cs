@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
@@ -60,7 +61,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     private readonly AuctionForecast _forecast = new(p.Auctions, p.Loans.Liquidators);
 
     /// <summary>Defaults are Maker's main ETH vault type, ETH-A, under Liquidations 2.0.</summary>
-    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters, IExactFigures
     {
         /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
         [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(Borrowers.Parameters.BorrowersAdapt))]
@@ -115,6 +116,10 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
             Loans.GetWarnings(Rules, "liquidationRatio");
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            LenderFigures.List(Loans.Borrowers.Positions, GetBook);
 
         /// <inheritdoc/>
         public PositionBook? GetBook() => ConfiguredBook.Find(Loans, Rules, Penalty);

@@ -56,7 +56,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         Geometric,
     }
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes
     {
         /// <summary>Rules by which the pool records its price.</summary>
         public PoolObservationParameters Record { get; init; } = new();
@@ -70,6 +70,9 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         /// <summary>Half-life of the moving average. The default is Curve's 600 s (unverified).</summary>
         [DelaysNoLosses]
         [Bounds(1, 86_400)] public Quantity<Second> HalfLife { get; init; } = new(600);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => ManipulationRoutes.List(self);
     }
 
     /// <summary>Price observations of the pool.</summary>

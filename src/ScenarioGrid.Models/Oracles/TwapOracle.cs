@@ -88,7 +88,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         Median,
     }
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IAttackRoutes
     {
         /// <summary>Rules by which the pool records its price.</summary>
         public PoolObservationParameters Record { get; init; } = new();
@@ -159,6 +159,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
                         $"at most {MaxRows} are kept, so it must be {Window / (MaxRows - 2)} s or more"));
             }
         }
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => ManipulationRoutes.List(self);
     }
 
     /// <summary>Price observations of the pool.</summary>

@@ -1,4 +1,6 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Rollups.Parts;
 
 namespace ScenarioGrid.Models.Rollups;
@@ -24,8 +26,8 @@ namespace ScenarioGrid.Models.Rollups;
 /// because all later roots build on the disputed one. A dispute that opens and closes within one tick pauses none.
 /// </para>
 /// <para>
-/// The expected loss counts failures of the watchers and of the dispute game at their rates. Losses to the scenario's
-/// attacks, and to claims that win through censorship or congestion, are counted as simulated.
+/// The expected loss counts bugs, hostile upgrades and failures of the watchers and of the dispute game at their rates.
+/// Losses to the scenario, and to claims that win through censorship or congestion, are counted as simulated.
 /// </para>
 /// <para>Source: derived for this model. See the parts for disputes, withdrawals and the sequencer.</para>
 /// </remarks>
@@ -46,12 +48,13 @@ namespace ScenarioGrid.Models.Rollups;
     "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "availability", "forcedDelay", "sequencerUptime",
     "sequencerRepair")]
 [MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "lockedCost")]
+[HasOneOwner]
 public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 {
     private const int FreezeDraw = 6;
 
     /// <summary>Parameters that a campaign file can set.</summary>
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>Fraudulent claims and the dispute game.</summary>
         public DisputesParameters Disputes { get; init; } = new();
@@ -62,6 +65,12 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         /// <summary>Locked value and withdrawals.</summary>
         public WithdrawalParameters Exits { get; init; } = new();
 
+        /// <summary>Ownership of the contracts.</summary>
+        public OwnerParameters Owner { get; init; } = new();
+
+        /// <summary>Bugs in the contracts.</summary>
+        public BugParameters Bugs { get; init; } = new();
+
         /// <summary>
         /// Delay between the resolution of a claim and the release of funds (302,400 s in the OP Stack).
         /// </summary>
@@ -71,10 +80,20 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         /// <summary>Time between state roots.</summary>
         [DelaysLosses(FollowsAttack = true)]
         [Bounds(1, 604_800)] public Quantity<Second> PostInterval { get; init; } = new(3600);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<OptimisticRollup>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);
     }
 
     /// <summary>The sequencer that produces the rollup's blocks.</summary>
     public Sequencer Sequencer { get; } = new(p.Sequencer);
+
+    /// <summary>Bugs and hostile upgrades.</summary>
+    public RollupContracts RollupContracts { get; } = new(p.Bugs, p.Owner);
 
     /// <summary>Fraudulent claims and the dispute game.</summary>
     public Disputes Disputes { get; } = new(p.Disputes, p.Exits.CapitalCost);
@@ -94,6 +113,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
+        RollupContracts.ContractBugs.Start(tick, i);
         RollupTrustAssumptions.Start(i);
         Sequencer.ChainPorts.FinalityDelay[i] = p.Disputes.Window;
         Disputes.Claimable[i] = Withdrawals.Total(i);
@@ -111,11 +131,11 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         Withdrawals.Open(i);
         var draws = tick.Words(0, i);
         var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
-        var captured = RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
+        RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
 
+        var stagedLoss = RollupContracts.Step(tick, i, Withdrawals, chainUp);
         var total = Withdrawals.Total(i);
         Disputes.Open(tick, i, draws.Uniform1, total, RollupTrustAssumptions.DeployedForgeryCost[i]);
-        var upgradeLoss = Withdrawals.RealiseLoss(i, captured, total);
         Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, Vec.Where(Sequencer.ChainIsUp[i], tick.Seconds));
         var claimSucceeds = EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp));
         var claimLoss = Withdrawals.RealiseLoss(i, claimSucceeds, Disputes.Claim[i]);
@@ -125,8 +145,8 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         var isSuspended = Disputes.IsDisputed[i] | Disputes.IsGriefed[i];
         Withdrawals.Step(tick, i, chainUp, forcedWait <= 0, interval, isSuspended);
         Publish(tick, i, interval, forcedWait);
-        RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss)
-            + Vec.Where(Disputes.IsOutsideFraudProbability[i], claimLoss);
+        stagedLoss += Vec.Where(Disputes.IsOutsideFraudProbability[i], claimLoss);
+        RollupTrustAssumptions.ExpectedLoss[i] += stagedLoss;
     }
 
     private void Publish(in Tick tick, int i, Vec interval, Vec forcedWait)
@@ -139,7 +159,21 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         var value = Withdrawals.Total(i);
         var attemptedShare = Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]);
         var lossPerAttempt = ProbabilityNotFrozen(i) * (Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
-        RollupTrustAssumptions.Publish(tick, i, value, p.Disputes.FraudRate, attemptedShare, lossPerAttempt);
+        RollupTrustAssumptions.Publish(
+            tick, i, value, p.Disputes.FraudRate, attemptedShare, lossPerAttempt, RollupContracts.GetLossRate(i));
+    }
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
+    {
+        var attemptedShare = Disputes.AttackerShare(p.Exits.Tvl, RollupTrustAssumptions.DeployedForgeryCost[0]);
+        var attempts = RollupTrustAssumptions.GetClaimRate(0, p.Disputes.FraudRate, attemptedShare)[0];
+        var notFrozen = ProbabilityNotFrozen(0)[0];
+        var fraudRate = attempts * Disputes.EstimatedFraudProbability * notFrozen;
+        var proof = self.GetTargets("prover").Count > 0 ? ", a forged proof" : "";
+        var freeze = notFrozen < 1 ? ", no freeze" : "";
+        var claims = DisputeRoutes.List(self, p.Disputes, p.Exits.Tvl, fraudRate)
+            .Select(route => route with { Needs = route.Needs + proof + freeze });
+        return [.. RollupContracts.GetRoutes(self, p.Exits.Tvl), .. claims];
     }
 
     /// <summary>

@@ -1,4 +1,6 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Rollups.Parts;
 
 namespace ScenarioGrid.Models.Rollups;
@@ -49,11 +51,12 @@ namespace ScenarioGrid.Models.Rollups;
     "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",
     "capacityPerSecond", "demandPerSecond", "exitCapacity")]
 [MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "transactionCost")]
+[HasOneOwner]
 public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 {
     private const int TickDraw = 0;
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes, IExactFigures
     {
         /// <summary>The sequencer that produces the rollup's blocks.</summary>
         public SequencerParameters Sequencer { get; init; } = new();
@@ -61,12 +64,28 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         /// <summary>Locked value and withdrawals.</summary>
         public WithdrawalParameters Exits { get; init; } = new();
 
+        /// <summary>Ownership of the contracts.</summary>
+        public OwnerParameters Owner { get; init; } = new();
+
+        /// <summary>Bugs in the contracts.</summary>
+        public BugParameters Bugs { get; init; } = new();
+
         /// <summary>Forged proofs, and the delay during which they can be frozen.</summary>
         public ForgeryParameters Forgeries { get; init; } = new();
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<ValidityRollup>(self, started => started.ListRoutes(self));
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);
     }
 
     /// <summary>The sequencer that produces the rollup's blocks.</summary>
     public Sequencer Sequencer { get; } = new(p.Sequencer);
+
+    /// <summary>Bugs and hostile upgrades.</summary>
+    public RollupContracts RollupContracts { get; } = new(p.Bugs, p.Owner);
 
     /// <summary>Locked value and withdrawals.</summary>
     public Withdrawals Withdrawals { get; } = new(p.Exits, p.Forgeries.ExecutionDelay);
@@ -87,6 +106,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
+        RollupContracts.ContractBugs.Start(tick, i);
         ForgedProofs.Start(i);
         SettlementMax[i] = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + Sequencer.ChainFinality[i];
         Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i];
@@ -105,14 +125,14 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         var draws = tick.Words(TickDraw, i);
         var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
 
-        var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
+        ForgedProofs.RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
+        var stagedLoss = RollupContracts.Step(tick, i, Withdrawals, chainUp);
         var total = Withdrawals.Total(i);
         var upSeconds = Vec.Where(chainUp, tick.Seconds);
-        var forgerySucceeds = ForgedProofs.Step(tick, i, draws.Uniform1, upSeconds, total);
+        var otherLossRate = RollupContracts.GetLossRate(i);
+        var forgerySucceeds = ForgedProofs.Step(tick, i, draws.Uniform1, upSeconds, total, otherLossRate);
         Withdrawals.RealiseLoss(i, forgerySucceeds, p.Forgeries.ClaimShare * total);
-        var upgradeLoss = Withdrawals.RealiseLoss(i, captured, Withdrawals.Total(i));
-        var isCapturedByAttack = ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i);
-        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(isCapturedByAttack, upgradeLoss);
+        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += stagedLoss;
 
         var forcedWait = Sequencer.ForcedWait(i);
         var interval = Vec.Max(ForgedProofs.RollupTrustAssumptions.ProvingTime[i], 1);
@@ -124,4 +144,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         var exitDelay = forcedWait + interval + finality + p.Forgeries.ExecutionDelay + Withdrawals.Paused[i];
         Withdrawals.Publish(tick, i, exitDelay);
     }
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self) =>
+        [.. RollupContracts.GetRoutes(self, p.Exits.Tvl), .. ForgedProofs.GetRoutes(self, p.Exits.Tvl)];
 }

@@ -76,7 +76,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Switch that hands the host to an attacker.</summary>
-    public Lane<Fraction> Compromised { get; } = Lane.StressInput<Fraction>(0);
+    [StartsLoss] public Lane<Fraction> Compromised { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>True during a random outage, as opposed to one caused by a shock.</summary>
     public FlagLane IsInOutage { get; } = FlagLane.State();

@@ -55,7 +55,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
     private double _faultProbability;
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IAttackRoutes
     {
         /// <summary>Share of all stake that secures services too (EigenLayer in 2024: about a tenth of staked
         /// ether).</summary>
@@ -100,6 +100,10 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
             ? [("operatorsPerService",
                 $"operatorsPerService is {OperatorsPerService.Value}, but there are {Operators.Value} operators")]
             : [];
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            ListRoutes(this, ((RestakingNetwork?)self.Start())?.Restaked(0)[0]);
     }
 
     /// <summary>Expected loss to attacks.</summary>
@@ -199,6 +203,26 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
     /// <summary>Returns the restaked stake in dollars.</summary>
     private Vec Restaked(int i) => Staked[i] * Price[i] * p.RestakedShare;
+
+    /// <summary>Returns the routes of the coalition that gains most per stake, and of one that takes all.</summary>
+    private static IEnumerable<AttackRoute> ListRoutes(Parameters p, double? restaked)
+    {
+        var graph = CreateGraph(p);
+        var cheapest = graph.FindCheapestCoalition(minServices: 1);
+        yield return Describe("cheapest coalition", cheapest);
+        if (cheapest.Services < p.Services)
+        {
+            yield return Describe("coalition against all services", graph.FindCheapestCoalition((int)p.Services));
+        }
+
+        AttackRoute Describe(string name, Coalition coalition)
+        {
+            var needs = FormattableString.Invariant($"{coalition.Operators} of {p.Operators.Value} operators");
+            var stake = coalition.Stake * restaked;
+            var takes = p.Value.Value * coalition.Services / p.Services.Value;
+            return new(name, needs, takes, AnnualRate: null) { Capital = stake, Cost = stake, IsEconomic = true };
+        }
+    }
 
     private static RestakingGraph CreateGraph(Parameters p)
     {

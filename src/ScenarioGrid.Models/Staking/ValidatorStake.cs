@@ -97,7 +97,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private double _newlyUnbondedShare;
     private double _faultProbability;
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IAttackRoutes
     {
         private const double DefaultRequiredYield = 0.03;
 
@@ -184,6 +184,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
             InitialStake.Value is not Quantity.None && RequiredYield.Value != DefaultRequiredYield
                 ? [("requiredYield", "requiredYield has no effect, because initialStake is given; remove one of them")]
                 : [];
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => StakeRoutes.List(self);
     }
 
     /// <summary>Expected loss to attacks.</summary>

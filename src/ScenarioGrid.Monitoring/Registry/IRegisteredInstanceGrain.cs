@@ -75,7 +75,7 @@ internal interface IVenueGrain : IRegisteredInstanceGrain
 [Version(2)]
 internal interface IBridgeGrain : IRegisteredInstanceGrain
 {
-    /// <summary>Returns the signers, the limits and the value at risk in a version, or in the latest.</summary>
+    /// <summary>Returns the attack routes and the value at risk in a version, or in the latest.</summary>
     [Alias("Security")]
     Task<InstanceAnswers> GetSecurityAsync(int? version);
 }

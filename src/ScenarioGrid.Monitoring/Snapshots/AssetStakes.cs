@@ -2,9 +2,9 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Positions;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Kernel.Reserves;
+using ScenarioGrid.Starters.Systems;
 
 namespace ScenarioGrid.Monitoring.Snapshots;
 
@@ -28,7 +28,7 @@ internal static class AssetStakes
         if (answers.Security is { } security)
         {
             BridgeAnswers.RequireStatedSize(instance);
-            return [new AssetStake(asset, BridgeAnswers.FindHeld(instance), security.ValueAtRisk) { OpenCredit = 0 }];
+            return [new AssetStake(asset, security.ValueHeld, security.ValueAtRisk) { OpenCredit = 0 }];
         }
 
         if (SnapshotRules.GetCategory(instance.Kind) != InstanceCategory.Venue)

@@ -36,6 +36,9 @@ internal sealed class IsolatedComponent
         _instance.Start(_tick);
     }
 
+    /// <summary>The value that the component holds at the start, or null if it declares none.</summary>
+    public double? Exposure => _instance.Component.GetExposure(loss: null, horizon: 0);
+
     /// <summary>Returns the lane of a port.</summary>
     public Lane this[string port] => _instance.Port(port)[0];
 

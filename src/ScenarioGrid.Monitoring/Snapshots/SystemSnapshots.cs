@@ -4,7 +4,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Systems;
 
 namespace ScenarioGrid.Monitoring.Snapshots;
 

@@ -1,5 +1,5 @@
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Formatting;

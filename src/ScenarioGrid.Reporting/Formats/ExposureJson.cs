@@ -1,14 +1,16 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Reserves;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Reporting.Charts;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>A <see cref="BookExposure"/> as JSON. Amounts are in dollars, and shares and moves are fractions.</summary>
+/// <summary>The exposure of a book or a campaign as JSON, with amounts in dollars and shares as fractions.</summary>
 public static class ExposureJson
 {
     /// <summary>The version of the format. It increases when a field changes or is removed.</summary>
@@ -61,6 +63,33 @@ public static class ExposureJson
         return Complete(document, warnings);
     }
 
+    /// <summary>Returns the document for a campaign, with the routes and figures before and after its proposal.
+    /// </summary>
+    public static string Serialise(CampaignExposure exposure, IEnumerable<Diagnostic> warnings)
+    {
+        static JsonValue? ConvertSetting(Axis axis, double value) => axis.Unit is null || !double.IsFinite(value)
+            ? JsonValue.Create(axis.FormatValue(value))
+            : JsonValue.Create(value);
+        static JsonObject ConvertChange(CampaignExposure.Change change) => new()
+        {
+            ["setting"] = change.Axis.Name,
+            ["current"] = ConvertSetting(change.Axis, change.Current),
+            ["proposed"] = ConvertSetting(change.Axis, change.Proposed),
+        };
+        var document = new JsonObject { ["schemaVersion"] = SchemaVersion, ["campaign"] = exposure.Campaign.Name };
+        document["changes"] = JsonValues.ToArray(exposure.Changes.Select(ConvertChange));
+        document["current"] = ConvertConfiguration(exposure.Current);
+        document["proposed"] = exposure.Proposed is { } proposed ? ConvertConfiguration(proposed) : null;
+        return Complete(document, warnings);
+    }
+
+    /// <summary>Converts the routes and figures of a configuration, which the report of a run also contains.</summary>
+    internal static JsonObject ConvertConfiguration(ConfigurationExposure exposure) => new()
+    {
+        ["routes"] = JsonValues.ToArray(exposure.Routes.Select(item => ConvertRoute(item.Instance, item.Route))),
+        ["figures"] = JsonValues.ToArray(exposure.Figures.Select(ConvertValue)),
+    };
+
     /// <summary>Converts the failure of a pegged collateral, which the report of a run also contains.</summary>
     internal static JsonObject ConvertPegFailure(PegFailure peg) => new()
     {
@@ -68,6 +97,30 @@ public static class ExposureJson
         ["limit"] = peg.Limit,
         ["breachingDiscount"] = peg.BreachingDiscount,
         ["lossIfWorthless"] = peg.LossIfWorthless,
+    };
+
+    private static JsonObject ConvertRoute(string instance, AttackRoute route) => new()
+    {
+        ["instance"] = instance,
+        ["name"] = route.Name,
+        ["needs"] = route.Needs,
+        ["isEconomic"] = route.IsEconomic,
+        ["capital"] = ConvertFigure(route.Capital),
+        ["cost"] = ConvertFigure(route.Cost),
+        ["takes"] = ConvertFigure(route.Takes),
+        ["annualRate"] = ConvertFigure(route.AnnualRate),
+        ["minAnnualRate"] = ConvertFigure(route.RateRange?.Low),
+        ["maxAnnualRate"] = ConvertFigure(route.RateRange?.High),
+        ["note"] = route.Note,
+    };
+
+    private static JsonObject ConvertValue(FigureValue value) => new()
+    {
+        ["instance"] = value.Instance,
+        ["name"] = value.Figure.Name,
+        ["value"] = ConvertFigure(value.Value),
+        ["unit"] = value.Figure.Unit.Symbol,
+        ["definition"] = value.Figure.Definition,
     };
 
     private static string Complete(JsonObject document, IEnumerable<Diagnostic> warnings)

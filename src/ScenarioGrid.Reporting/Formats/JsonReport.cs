@@ -88,6 +88,7 @@ internal sealed class JsonReport : ReportFormat
             cell => data.RankLosses(cell).Where(loss => loss.IsMaterial),
             (cell, loss) => ConvertInstanceLoss(cell.Index, loss))),
         ["uncoveredLosses"] = ToArray(data.UncoveredLosses.Select(ConvertLoss)),
+        ["exposure"] = ToArray(ConvertExposures(data)),
         ["recommendation"] = RecommendationJson.Convert(data),
         ["breakEven"] = EvidenceJson.ConvertBreakEven(data.Outcome.Evidence.BreakEven),
         ["attacks"] = EvidenceJson.ConvertAttacks(data),
@@ -104,6 +105,16 @@ internal sealed class JsonReport : ReportFormat
         ["caveats"] = ToArray(memo.Caveats),
         ["appendix"] = ToArray(memo.Appendix),
     };
+
+    private static IEnumerable<JsonObject> ConvertExposures(ReportData data)
+    {
+        foreach (var cell in ProposalSummary.AppendToCells(new MemoContext(data, null)))
+        {
+            var node = ExposureJson.ConvertConfiguration(data.GetExposure(cell));
+            node.Insert(0, "cell", cell.Index);
+            yield return node;
+        }
+    }
 
     private static JsonObject ConvertInstanceLoss(long cell, InstanceLoss loss) => new()
     {

@@ -66,6 +66,14 @@ public static class Figures
         _ => QuantityFormat.Input(value, parameter.Unit),
     };
 
+    /// <summary>Formats a value that is null if it is unknown, and infinite if nothing bounds it.</summary>
+    public static string FormatIfKnown(double? value, UnitInfo unit) => value switch
+    {
+        null or double.NaN => "unknown",
+        double.PositiveInfinity => "unbounded",
+        _ => Format(value.Value, unit),
+    };
+
     /// <summary>Formats an amount of money.</summary>
     public static string FormatDollars(double value) => Format(value, Usd.Info);
 

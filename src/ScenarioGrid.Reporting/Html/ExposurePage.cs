@@ -11,7 +11,7 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html;
 
-/// <summary>A <see cref="BookExposure"/> as one self-contained HTML file with charts.</summary>
+/// <summary>The exposure of a book or a campaign as one self-contained HTML file.</summary>
 public sealed class ExposurePage : IDocumentView
 {
     /// <param name="exposure">The figures.</param>
@@ -29,8 +29,15 @@ public sealed class ExposurePage : IDocumentView
 
     /// <summary>Creates the page of a proposal.</summary>
     public ExposurePage(ChangeSummary change, IEnumerable<Diagnostic> warnings)
-        : this(CreateSections(change), warnings)
+        : this(CreateSections(change.Sentences, change.Blocks), warnings)
     {
+    }
+
+    /// <summary>Creates the page of a campaign.</summary>
+    public ExposurePage(ExposureSummary summary, IEnumerable<Diagnostic> warnings)
+        : this(CreateSections(summary.Sentences, summary.Blocks), warnings)
+    {
+        Facts = "Computed without simulation.";
     }
 
     private ExposurePage(List<FiguresView> sections, IEnumerable<Diagnostic> warnings)
@@ -48,7 +55,7 @@ public sealed class ExposurePage : IDocumentView
 
     public string Description => "";
 
-    public string Facts => "Computed from the full book, without simulation.";
+    public string Facts { get; } = "Computed from the full book, without simulation.";
 
     public required string EngineVersion { get; init; }
 
@@ -63,14 +70,14 @@ public sealed class ExposurePage : IDocumentView
     private static FiguresView CreateReserves(PositionBook book) =>
         new("reserves", "Reserves", "Reserves") { Tables = ReserveTables.Create(book) };
 
-    private static List<FiguresView> CreateSections(ChangeSummary change)
+    private static List<FiguresView> CreateSections(IReadOnlyList<string> sentences, IEnumerable<MemoBlock> blocks)
     {
-        var blocks = change.Blocks.Select(block => new FiguresView(block.Id, block.Title, block.Title)
+        var sections = blocks.Select(block => new FiguresView(block.Id, block.Title, block.Title)
         {
             Sentences = [.. block.Notes.Select(note => $"{note.Label}: {note.Text}")],
             Tables = block.Tables,
         });
-        return [new FiguresView("summary", "Summary", "Summary") { Sentences = change.Sentences }, .. blocks];
+        return [new FiguresView("summary", "Summary", "Summary") { Sentences = sentences }, .. sections];
     }
 
     private static List<FiguresView> CreateSections(BookExposure exposure)

@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 

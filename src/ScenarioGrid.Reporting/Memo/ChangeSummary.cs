@@ -3,7 +3,6 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Starters;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -21,9 +20,6 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
 
     /// <summary>Describes a comparison, with the depths in the file of assets.</summary>
     public static ChangeSummary Create(BookComparison comparison) => Create(comparison, AssetLiquidity.FromFile);
-
-    /// <summary>Returns the reason why no lender can simulate a change, with the remedy, or null.</summary>
-    public static string? FindObstacle(BookComparison comparison) => new ProposalRisks(comparison).FindObstacle();
 
     /// <summary>Describes a comparison, with the depths that a function finds.</summary>
     internal static ChangeSummary Create(BookComparison comparison, Func<BookAsset, AssetLiquidity?> findLiquidity)

@@ -17,6 +17,9 @@ internal sealed class ConditionalVerdict(MemoContext context)
     private const int MaxErrorWords = 20;
     private const double MostPaths = 0.5;
 
+    private static readonly FindingCode[] Conditions =
+        [FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.RouteNotStaged, FindingCode.Draft];
+
     private readonly Finding _reason = FindReason(context)!;
 
     private string Subject => context.Limits.Count == 1 ? "The limit holds" : "The limits hold";
@@ -27,8 +30,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     /// <summary>Returns the finding that the headline states, or null if the run is not conditional.</summary>
     public static Finding? FindReason(MemoContext context) => context.Status == RunStatus.Conditional
-        ? context.GetFindings(FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.Draft)
-            .MaxBy(finding => finding.Severity)
+        ? context.GetFindings(Conditions).MaxBy(finding => finding.Severity)
         : null;
 
     public string GetTitle()
@@ -51,7 +53,8 @@ internal sealed class ConditionalVerdict(MemoContext context)
         (FindingCode.Draft, _) when IsAdjusted => ["Large adjustments prevent a pass.", FindingText.AdjustmentRemedy],
         (FindingCode.Draft, _) =>
             ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."],
-        (FindingCode.PeakExceedsLimit, _) => [.. FindingText.GetSentences(context.Data, [_reason])],
+        (FindingCode.PeakExceedsLimit or FindingCode.RouteNotStaged, _) =>
+            [.. FindingText.GetSentences(context.Data, [_reason])],
         (_, null) => ["The sweep varies circumstances rather than decisions.", .. DescribeWorstCircumstance()],
         (_, { Error: not null } check) => [DescribeResult(context, check)],
         (_, var check) => [DescribeResult(context, check), DescribeRemedy()],

@@ -57,7 +57,8 @@ public sealed class ConsoleMemo
     public IReadOnlyList<StyledText> LayOutSummary()
     {
         var counts = _sections.ToDictionary(section => section, _ => 0);
-        foreach (var (section, target) in _memo.IsPost ? GetPostPriorities() : GetPriorities())
+        var priorities = _memo.IsPost ? GetPostPriorities() : GetPriorities();
+        foreach (var (section, target) in priorities.Where(entry => IsInSummary(entry.Section)))
         {
             while (counts[section] < Math.Min(target, section.Count))
             {
@@ -73,6 +74,10 @@ public sealed class ConsoleMemo
         return LayOutSummary(counts);
     }
 
+    /// <summary>Returns false for the exact figures and the notes on routes, which only the full memo has.</summary>
+    private bool IsInSummary(Section section) =>
+        section.Block != _memo.InstanceFigures && (section.Block != _memo.Routes || section.Table is not null);
+
     /// <summary>Returns the order in which sections receive space, and the rows or notes that each may reach.</summary>
     private IEnumerable<(Section Section, int Count)> GetPriorities()
     {
@@ -84,9 +89,11 @@ public sealed class ConsoleMemo
             order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Losses, 2)]);
         }
 
+        order.AddRange(Rows(_memo.Routes, 1));
         order.AddRange([.. Notes(_memo.Failures, 1), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
         order.AddRange(Notes(_memo.Impact, _memo.Impact.Notes is [{ Label: ImpactBlock.AllLimits }, ..] ? 1 : 0));
-        order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
+        order.AddRange([.. Rows(_memo.Impact, 4), .. Rows(_memo.Routes, 3)]);
+        order.AddRange([.. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
         order.AddRange(Rows(_memo.Losses, 5));
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
@@ -105,7 +112,7 @@ public sealed class ConsoleMemo
 
         List<(Section, int)> order = [.. Rows(_memo.Caps, MaxLines), .. Rows(figures, 3)];
         order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Notes(impact, 2)]);
-        order.AddRange([.. Rows(_memo.Losses, 3), .. Rows(figures, 6), .. Rows(impact, 4)]);
+        order.AddRange([.. Rows(_memo.Losses, 3), .. Rows(figures, 6), .. Rows(impact, 4), .. Rows(_memo.Routes, 3)]);
         order.AddRange(Rows(_memo.Parameters, _memo.Parameters.Tables is [{ Rows.Count: 1 }] ? 0 : MaxLines));
         order.AddRange(body.SelectMany(block => Rows(block, 3)));
         order.AddRange(body.SelectMany(block => Rows(block, MaxLines).Concat(Notes(block, MaxLines))));
@@ -183,6 +190,12 @@ public sealed class ConsoleMemo
         if (section.Table is not null && _memo.BlocksBeforeChart.Contains(section.Block) && count < section.Count)
         {
             lines.Add(StyledText.Faint($"({Prose.Count(section.Count - count, "more row")} in the full memo)"));
+        }
+
+        if (isSummary && section.Block == _memo.Routes)
+        {
+            var others = count < section.Count ? $"{Prose.Count(section.Count - count, "more route")} and " : "";
+            lines.Add(StyledText.Faint($"(amounts ignore guards; {others}notes in the full memo)"));
         }
 
         return lines;

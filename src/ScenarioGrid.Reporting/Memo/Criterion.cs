@@ -32,7 +32,7 @@ internal sealed class Criterion
         var name = MeasureLabels.Get(campaign, measure);
         var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
         StatisticLabel = GetStatisticLabel(campaign);
-        IsExact = campaign.Measures[measure].Figure is not null;
+        IsExact = campaign.Measures[measure].IsExact;
         Label = IsExact ? Prose.Capitalise(noun) : $"{Prose.Capitalise(noun)}, {StatisticLabel}";
         _limitValues = Figures.GetLimits(campaign, measure, statistic);
         _isApproximate = StatisticCatalog.Find(statistic) is TailMean
@@ -57,7 +57,7 @@ internal sealed class Criterion
     /// <summary>The measure followed by the statistic, such as "Bad debt, VaR 99".</summary>
     public string Label { get; }
 
-    /// <summary>True for a figure that is computed from a book, and therefore has no interval.</summary>
+    /// <summary>True for a figure that needs no simulation, and therefore has no interval.</summary>
     public bool IsExact { get; }
 
     /// <summary>The limit, or null for an objective.</summary>
@@ -104,6 +104,7 @@ internal sealed class Criterion
     public string Format(double value) => value switch
     {
         double.PositiveInfinity when Unit.Symbol == "s" => "beyond horizon",
+        <= -MinUnlimited when IsExact => "unknown",
         >= MinUnlimited when IsExact => BookFigures.Format(Quantity.None, Unit),
         _ when BookFigures.IsAssetUnit(Unit) && double.IsFinite(value) => BookFigures.Format(value, Unit),
         _ => Figures.Format(value, Unit, _limitValues),

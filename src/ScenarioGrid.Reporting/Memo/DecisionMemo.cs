@@ -61,6 +61,12 @@ public sealed record DecisionMemo
     /// <summary>The instances with the largest losses if several lose, and the victims of thefts.</summary>
     public MemoBlock Losses { get; init; } = MemoBlock.Empty;
 
+    /// <summary>The attack routes, including those that the scenario does not stage.</summary>
+    public MemoBlock Routes { get; init; } = MemoBlock.Empty;
+
+    /// <summary>The exact figures of the instances that have no book.</summary>
+    public MemoBlock InstanceFigures { get; init; } = MemoBlock.Empty;
+
     /// <summary>Other configurations, each with its verdict, gain and cost of change.</summary>
     public MemoBlock Options { get; init; } = MemoBlock.Empty;
 
@@ -102,7 +108,8 @@ public sealed record DecisionMemo
         Keep(IsPost ? [.. ExactFigures, ShownImpact, Caps] : [Parameters, Impact, Caps]);
 
     /// <summary>The blocks between the chart and the appendix, without empty ones.</summary>
-    public IEnumerable<MemoBlock> BlocksAfterChart => Keep(IsPost ? [Losses, Parameters] : [Losses, .. Evidence]);
+    public IEnumerable<MemoBlock> BlocksAfterChart =>
+        Keep([Losses, Routes, InstanceFigures, .. IsPost ? [Parameters] : Evidence]);
 
     /// <summary>The blocks with which the appendix starts, without empty ones.</summary>
     public IEnumerable<MemoBlock> AppendixBlocks => Keep(IsPost ? [FoldedImpact, .. Evidence, .. OtherLenders] : []);
@@ -171,6 +178,7 @@ public sealed record DecisionMemo
         var shown = Math.Min(MaxCaveats, caveats.Count(caveat => caveat.Rank <= lowestRank));
         var texts = caveats.ConvertAll(caveat => caveat.Text);
         memo = (memo with { Caveats = texts[..shown], Appendix = texts[shown..] }).FitHeadline();
+        memo = memo.AddExposure(context, isPost: post is not null);
         return post?.Arrange(memo) ?? memo;
     }
 
@@ -191,6 +199,27 @@ public sealed record DecisionMemo
         string[] effects = JudgesProposal ? [.. Verdict.Skip(1).Except(kept)] : [];
         var moved = Verdict.Prepend(Title).Except([title, .. kept, .. effects]);
         return this with { Title = title, Verdict = kept, Effects = effects, Appendix = [.. moved, .. Appendix] };
+    }
+
+    /// <summary>Adds the routes and figures. A post has few words, so their details move to its appendix.</summary>
+    private DecisionMemo AddExposure(MemoContext context, bool isPost)
+    {
+        var configurations = ProposalSummary.GetComparedCells(context)
+            .Select(cell => (context.GetRole(cell), context.Data.GetExposure(cell))).ToList();
+        var routes = RoutesBlock.Create(configurations);
+        var figures = FiguresBlock.Create(configurations);
+        if (!isPost)
+        {
+            return this with { Routes = routes, InstanceFigures = figures };
+        }
+
+        var details = routes.Notes.Skip(1).Concat(figures.Notes).Select(note => $"{note.Label}: {note.Text}");
+        return this with
+        {
+            Routes = routes with { Notes = [.. routes.Notes.Take(1)] },
+            InstanceFigures = figures with { Notes = [] },
+            Appendix = [.. Appendix, .. details],
+        };
     }
 
     private static IEnumerable<MemoBlock> Keep(MemoBlock[] blocks) => blocks.Where(block => !block.IsEmpty);

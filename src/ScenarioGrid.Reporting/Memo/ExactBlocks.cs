@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 

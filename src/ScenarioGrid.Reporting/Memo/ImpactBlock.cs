@@ -251,16 +251,18 @@ internal sealed class ImpactBlock(MemoContext context)
             _ => "",
         };
 
-    private static MemoValue FormatWorstCase(List<EvaluatedCell> cells, Row row)
+    private MemoValue FormatWorstCase(List<EvaluatedCell> cells, Row row)
     {
-        if (row.IsUnderAttack || cells.Count == 0 || row.Criterion is { HasDirection: false } or { IsExact: true })
+        if (row.IsUnderAttack || cells.Count == 0 || !row.Criterion.HasDirection)
         {
             return new MemoValue("");
         }
 
         var criterion = row.Criterion;
         var cases = cells.ConvertAll(criterion.FindWorstCase);
-        if (!cells.Exists(cell => cell.StressCases.Any(criterion.IsComparable)))
+        bool IsStressed(EvaluatedCell cell) => cell.StressCases.Where(criterion.IsComparable).Any(result =>
+            !criterion.IsExact || criterion.GetValue(result) != context.GetEstimate(cell, criterion).Value);
+        if (!cells.Exists(IsStressed))
         {
             return new MemoValue("");
         }

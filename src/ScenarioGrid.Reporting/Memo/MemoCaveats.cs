@@ -70,6 +70,7 @@ internal static class MemoCaveats
         { Code: FindingCode.ProposalOmitted or FindingCode.TacticRoundsExhausted }
             => CaveatRank.Status,
         { Code: FindingCode.PeakExceedsLimit or FindingCode.TimeStepChangesTactic } => CaveatRank.Contradiction,
+        { Code: FindingCode.RouteNotStaged } => CaveatRank.Contradiction,
         { Code: FindingCode.ConfigurationNotEvaluated } => CaveatRank.Choice,
         _ => CaveatRank.Unchecked,
     };

@@ -139,6 +139,8 @@ internal sealed class ProposalText
                 ("allows leverage that the simulated positions do not use", $"Set \"{term?.UsedIf}: true\""),
             UntestedReason.BoundNotReached =>
                 ("allows more than any simulated case uses", "Add the demand or the attack that reaches the bound"),
+            UntestedReason.AnnualLoss =>
+                ("raises the annual loss, but no limit shows it", "Limit annualLoss, or stage the theft that it eases"),
             UntestedReason.Interest =>
                 ("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps"),
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),

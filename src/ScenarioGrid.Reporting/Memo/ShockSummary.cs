@@ -25,7 +25,7 @@ internal static class ShockSummary
     private static string Describe(Campaign campaign, ShockSpec shock)
     {
         // A default with a plausible range gives the size of the shock, so it is shown too.
-        var names = shock.Kind.Parameters.Where(parameter => parameter.Plausible is not null)
+        var names = shock.Kind.Parameters.Where(parameter => parameter.Plausible is { } r && r.Low != r.High)
             .Select(parameter => parameter.Name).Union(shock.WrittenParameters).ToList();
         var inputs = names.Select(name => DescribeInput(campaign, shock, name));
         var details = names.Count == 0 ? "" : $": {string.Join(", ", inputs)}";

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
@@ -9,8 +10,21 @@ namespace ScenarioGrid.Reporting.Summary;
 public static class ConditionText
 {
     /// <summary>Returns the phrase that follows "holds" for a conditional configuration.</summary>
-    public static string Describe(Campaign campaign, EvaluatedCell cell) =>
-        cell.Assumptions is { Holds: false } check ? Describe(campaign, check) : "only because prices recover";
+    public static string Describe(Campaign campaign, EvaluatedCell cell)
+    {
+        if (cell.Assumptions is { Holds: false } check)
+        {
+            return Describe(campaign, check);
+        }
+
+        if (cell.FindReason(CaseOutcome.Conditional) is not { Code: FindingCode.RouteNotStaged } route)
+        {
+            return "only because prices recover";
+        }
+
+        var verb = route.Figures.ContainsKey("rate") ? "is" : "may be";
+        return $"for the staged theft, but a larger one {verb} likelier";
+    }
 
     /// <summary>The significant digits of a break-even value, which is only approximate.</summary>
     private const int Digits = 2;

@@ -24,6 +24,7 @@ internal static class FindingText
     private static object GetSentenceKey(Finding finding) => finding.Code switch
     {
         FindingCode.LossContribution => finding.Parent!,
+        FindingCode.RouteNotRated => (finding.Code, finding.Parent),
         FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
         FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
         _ => finding,
@@ -59,8 +60,30 @@ internal static class FindingText
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
+            FindingCode.RouteNotStaged => DescribeUnstagedRoute(data, finding),
+            FindingCode.RouteNotRated => DescribeUnratedRoutes(findings),
             _ => BlockedAttackText.GetSentence(data, finding),
         };
+    }
+
+    private static string DescribeUnstagedRoute(ReportData data, Finding finding)
+    {
+        var names = finding.Subject!.Split('.', 2);
+        var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
+        var staged = Figures.FormatDollars(finding.Figures["stagedTakes"]);
+        var place = HiddenLossText.DescribePlace(data.Campaign, finding);
+        var remedy = finding.Figures.ContainsKey("rate")
+            ? $"Stage it too, or limit {names[0]}.annualLoss."
+            : $"Its rate is unknown, so complete the description of {names[0]}.";
+        return $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} takes {amount} "
+            + $"instead of {staged}{place}. {remedy}";
+    }
+
+    private static string DescribeUnratedRoutes(IReadOnlyList<Finding> findings)
+    {
+        var routes = Prose.List(findings.Select(finding => Prose.Quote(finding.Subject!)));
+        return $"The annual loss of {findings[0].Parent} leaves out {routes}, for which no rate is known. "
+            + "Only an attack in the scenario tests such a route.";
     }
 
     private static string DescribeExclusion(IReadOnlyList<Finding> findings)
@@ -98,7 +121,7 @@ internal static class FindingText
         var named = terms.Take(MaxTermsNamed)
             .Select(term => $"{GetTermLabel(campaign, term.Subject!)}: {FormatMean(term, sum.Port.Unit)}.")
             .ToList();
-        if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0 || sum.Offset != 0)
+        if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count + sum.FigureTerms.Count > 0 || sum.Offset != 0)
         {
             named.Add("Other terms add the rest.");
         }

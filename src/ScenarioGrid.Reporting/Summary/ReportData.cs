@@ -1,10 +1,13 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -13,6 +16,7 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>A <see cref="RunOutcome"/> with the units, labels and lookups that every report format needs.</summary>
 public sealed class ReportData : ResultLookup
 {
+    private readonly ConcurrentDictionary<long, ConfigurationExposure> _exposures = new();
     private readonly Dictionary<long, int> _rowByCell = [];
 
     public ReportData(RunOutcome outcome)
@@ -60,6 +64,15 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
     public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);
+
+    /// <summary>Returns the attack routes and exact figures of a configuration in the base case.</summary>
+    /// <remarks>The figures of books are left out, because reports show them in tables of their own.</remarks>
+    internal ConfigurationExposure GetExposure(EvaluatedCell cell)
+    {
+        static bool HasNoBook(ComponentKind kind) => !kind.Data.OfType<PositionBook>().Any();
+        return _exposures.GetOrAdd(
+            cell.Index, _ => ConfigurationExposure.Compute(new ExactAnalysis(Plan, cell.Settings), HasNoBook));
+    }
 
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment => Outcome.Assessment;

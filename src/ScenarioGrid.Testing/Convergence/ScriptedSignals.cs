@@ -49,7 +49,6 @@ internal sealed class ScriptedSignals(Script script)
         "initialDepth" => (in _, _) => 1e5,
         "secured" => (in _, _) => 1e9,
         "censorship" or "bribed" or "stalledChains" => DuringIncident(1),
-        "compromiseRate" => DuringIncident(500),
         "attackVotes" => DuringIncident(2e6),
         "fraudClaim" => Once(1e8),
         "doubleSpent" or "attackDebt" or "attackGain" => Once(1e6),
@@ -75,6 +74,10 @@ internal sealed class ScriptedSignals(Script script)
         "halted" => (in time, _) => script.IsHalted(time) ? 1 : 0,
         "logShift" => (in time, _) => Math.Log(script.GetPriceRatio(time)),
         "compromised" => DuringIncident(1),
+        "stolenKeys" => DuringIncident(64),
+
+        // An exploit would empty or pause the target, and so hide its response to every other signal.
+        "exploits" => (in _, _) => 0,
         "reorg" => DuringIncident(8),
         "bitsLost" => Add(20),
         "rateShift" or "reserveLoss" => Add(0.1),

@@ -36,8 +36,8 @@ public enum Relation
     /// <summary>Adding a tiny cut of a cap, or of another risk term, to a proposal gives no pass.</summary>
     AddTinyCut,
 
-    /// <summary>Adding an idle instance with a long delay gives no pass.</summary>
-    AddIdleDelay,
+    /// <summary>Adding limits that always hold, one on an idle instance with a long delay, gives no pass.</summary>
+    AddSlackLimits,
 
     /// <summary>Making random events likelier gives no pass at a short horizon, if the full one fails.</summary>
     RaiseHazards,

@@ -64,7 +64,7 @@ public sealed class RelationChecker
             Relation.EndWithinStress => _verdicts.EndWithinStressAsync(),
             Relation.EndBeforeLoss => _verdicts.EndBeforeLossAsync(),
             Relation.AddTinyCut => _verdicts.AddTinyCutAsync(),
-            Relation.AddIdleDelay => _verdicts.AddIdleDelayAsync(),
+            Relation.AddSlackLimits => _verdicts.AddSlackLimitsAsync(),
             Relation.RaiseHazards => _verdicts.RaiseHazardsAsync(),
             _ => throw new ArgumentOutOfRangeException(nameof(relation), relation, "The relation is unknown."),
         };

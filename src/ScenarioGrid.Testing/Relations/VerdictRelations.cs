@@ -82,13 +82,13 @@ internal sealed class VerdictRelations(Campaign unsound, Campaign control)
         return RelationResult.From(violations, "No instance states both a risk term and another decision.");
     }
 
-    public async Task<RelationResult> AddIdleDelayAsync()
+    public async Task<RelationResult> AddSlackLimitsAsync()
     {
         List<string?> violations = [];
         var hasFeeds = unsound.Catalog.Components.ContainsKey(Restatements.IdleFeedKind);
         foreach (var campaign in hasFeeds ? _singleLimits.SelectMany(Shorten) : [])
         {
-            violations.Add(await ExpectNoPassAsync(Restatements.AddIdleFeed(campaign)).ConfigureAwait(false));
+            violations.Add(await ExpectNoPassAsync(Restatements.AddSlackLimits(campaign)).ConfigureAwait(false));
         }
 
         return RelationResult.From(violations, "The horizon cannot be shortened, or the catalog has no feed.");

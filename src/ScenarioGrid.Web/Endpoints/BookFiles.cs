@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Endpoints;
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Endpoints;
 

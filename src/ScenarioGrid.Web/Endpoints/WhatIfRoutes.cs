@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 

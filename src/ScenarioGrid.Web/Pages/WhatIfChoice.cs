@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Primitives;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Pages;
 

@@ -3,8 +3,8 @@ using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Starters;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Pages;
 
@@ -80,7 +80,7 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         }
     }
 
-    private string? Obstacle => Proposal is null ? null : ChangeSummary.FindObstacle(Proposal);
+    private string? Obstacle => new StarterQuestion(Proposal: Proposal).FindObstacle();
 
     private IReadOnlyList<CampaignLender> Lenders { get; init; } = [];
 

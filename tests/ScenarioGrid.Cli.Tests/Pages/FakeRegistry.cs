@@ -20,6 +20,7 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
         [
             new("aave", "local", InstanceCategory.Protocol, "cdp-lending", latest, Versions, 1, refresh, ["lender"]),
             new("safe", "local", InstanceCategory.Bridge, "multisig", null, 0, 0, failure, []),
+            new("wormhole", "local", InstanceCategory.Bridge, "multisig", latest, Versions, 1, null, []),
             new("weth-usdc", "local", InstanceCategory.Venue, "constant-product", latest, Versions, 1, null, []),
         ]);
     }
@@ -43,6 +44,11 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
     {
         InstanceFigure[] figures = [new("debt", "debt", 1.2e9, "1.2B USD"), CreateFigure(version ?? Versions)];
         var answers = new InstanceAnswers(version ?? Versions, figures, ["Interest is left out." + Markup]);
+        if (instance == "local:wormhole")
+        {
+            return Task.FromResult(answers with { Routes = [new("upgrade", Markup, 3e8, null) { Note = Markup }] });
+        }
+
         DebtByHealth[] health = [new(0, 1, 3, 2e4), new(1, 1.05, 41, 6.1e7), new(1.05, null, 18_250, 1.139e9)];
         DebtAfterMove[] moves = [new("all", -0.1, 8.8e7, 0), new("all", -0.3, 4e8, 1.25e7), new("ETH", 0.3, 2e6, 0)];
         return Task.FromResult(instance == "local:aave"

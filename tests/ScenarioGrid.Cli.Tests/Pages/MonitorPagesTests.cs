@@ -27,6 +27,10 @@ public sealed partial class MonitorPagesTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.NotFound, (await site.Client.GetAsync("/instances/aave")).StatusCode);
     }
 
+    [Fact]
+    public async Task The_page_of_a_bridge_lists_its_routes() => Assert.Matches(
+        "(?s)wormhole: upgrade.*>300M USD<.*>unknown<", await _site.Client.GetStringAsync("/instances/local:wormhole"));
+
     [Theory]
     [InlineData("/monitors", 200)]
     [InlineData("/monitors/lender", 200)]
@@ -38,6 +42,7 @@ public sealed partial class MonitorPagesTests : IAsyncLifetime
     [InlineData("/instances/local:aave?to=1", 200)]
     [InlineData("/instances/local:aave?from=999", 404)]
     [InlineData("/instances/local:safe", 200)]
+    [InlineData("/instances/local:wormhole", 200)]
     [InlineData("/instances/local:weth-usdc", 200)]
     public async Task A_page_encodes_untrusted_text_and_has_a_content_security_policy(string path, int status)
     {

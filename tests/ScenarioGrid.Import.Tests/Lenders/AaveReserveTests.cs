@@ -1,9 +1,9 @@
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Lenders;
 using ScenarioGrid.Import.Tests.Nodes;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 
 namespace ScenarioGrid.Import.Tests.Lenders;
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Import.Tests.Nodes;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Import.Tests.Lenders;
 

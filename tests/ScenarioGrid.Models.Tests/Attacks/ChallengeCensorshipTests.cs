@@ -26,6 +26,18 @@ public class ChallengeCensorshipTests
         Assert.True(run.Attack.Cost.Span[0] <= budget + bond + 1e-6);
     }
 
+    [Theory]
+    [InlineData(65_000, 6.46, 1)]
+    [InlineData(64_000, 6.46, 0)]
+    [InlineData(65_000, Quantity.None, 0)]
+    public void Exhaustion_costs_nothing_and_defeats_inclusion_lists(double budget, double ratio, double wins)
+    {
+        var p = new ChallengeCensorship.Parameters { Budget = new(budget), Claim = new(3e8), HonestIncluders = new(1) };
+        var attack = new Scenario(p, 10, isRational: true, resourceRatio: ratio).Play().Attack;
+        Assert.Equal(wins * 3e8, attack.Profit.Span[0]);
+        Assert.Equal(wins * (7e6 + 64_600), attack.Capital.Span[0], 1e-6);
+    }
+
     [Fact]
     public void The_price_of_a_block_is_the_larger_of_payment_and_tip()
     {
@@ -135,7 +147,7 @@ public class ChallengeCensorshipTests
 
         public Scenario(
             ChallengeCensorship.Parameters p, int blocksPerTick, bool isRational = false, double availability = 1,
-            bool repeats = false)
+            bool repeats = false, double resourceRatio = Quantity.None)
         {
             Rollup = new OptimisticRollup(new()
             {
@@ -162,6 +174,7 @@ public class ChallengeCensorshipTests
                 DefenderBudget = new(DefenderBudget),
                 Attacker = p.Attacker with { Rational = isRational },
                 Repeat = repeats,
+                ResourceRatio = new(resourceRatio),
             });
             _rollup = new Harness(Rollup, paths: 8, blocksPerTick * Slot)
                 .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocksPerTick);

@@ -12,6 +12,7 @@ public class LightClientBridgeTests
         Escrow = new()
         {
             Inflow = new(0), Outflow = new(0), PauseTime = new(Hour), Limits = new() { Limit = Limiter.None },
+            Bugs = new() { BugRate = new(0) },
         },
     };
 
@@ -20,9 +21,9 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Step(5);
-        Assert.Equal(0, bridge.StolenFunds.Stolen.Span[0]);
+        Assert.Equal(0, bridge.Theft.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.IsCorrupted, 1).Step(5);
-        Assert.Equal((300e6, 0), (bridge.StolenFunds.Stolen.Span[0], bridge.Escrow.Backing.Span[0]));
+        Assert.Equal((300e6, 0), (bridge.Theft.StolenFunds.Stolen.Span[0], bridge.Escrow.Backing.Span[0]));
     }
 
     [Fact]
@@ -30,9 +31,9 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.Escrow.Halted, 1).Set(bridge.IsCorrupted, 1).Step(5);
-        Assert.Equal(0, bridge.StolenFunds.Stolen.Span[0]);
+        Assert.Equal(0, bridge.Theft.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.Escrow.Halted, 0).Step();
-        Assert.Equal(300e6, bridge.StolenFunds.Stolen.Span[0]);
+        Assert.Equal(300e6, bridge.Theft.StolenFunds.Stolen.Span[0]);
     }
 
     [Fact]
@@ -69,11 +70,11 @@ public class LightClientBridgeTests
         var (broken, harness) = Run(
             Quiet with { Forgeries = Quiet.Forgeries with { FraudulentBlockRate = new(100_000) } });
         harness.Set(broken.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
-        Assert.Equal(300e6, broken.StolenFunds.Stolen.Span[0]);
+        Assert.Equal(300e6, broken.Theft.StolenFunds.Stolen.Span[0]);
 
         var (captured, capturedHarness) = Run(Quiet);
-        capturedHarness.Set(captured.ForgedProofs.RollupTrustAssumptions.Captures, 1).Step();
-        Assert.Equal(300e6, captured.StolenFunds.Stolen.Span[0]);
+        capturedHarness.Set(captured.Theft.UpgradeOwner.Captures, 1).Step();
+        Assert.Equal(300e6, captured.Theft.StolenFunds.Stolen.Span[0]);
     }
 
     [Fact]
@@ -85,9 +86,9 @@ public class LightClientBridgeTests
                 Forgeries = Quiet.Forgeries with { FraudulentBlockRate = new(100_000), ClaimShare = new(0.01) },
             });
         harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
-        Assert.Equal(3e6, bridge.StolenFunds.Stolen.Span[0]);
+        Assert.Equal(3e6, bridge.Theft.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.IsCorrupted, 1).Step(5);
-        Assert.Equal(300e6, bridge.StolenFunds.Stolen.Span[0]);
+        Assert.Equal(300e6, bridge.Theft.StolenFunds.Stolen.Span[0]);
     }
 
     private static (LightClientBridge Bridge, Harness Harness) Run(LightClientBridge.Parameters p)

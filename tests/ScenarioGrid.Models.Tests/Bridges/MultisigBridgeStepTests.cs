@@ -8,7 +8,7 @@ public class MultisigBridgeStepTests
     private const double Hour = 3600;
     private const double Day = 24 * Hour;
 
-    private static readonly KeyParameters SafeKeys = new() { KeyCompromise = new(0), CommonCause = new(0) };
+    private static readonly BridgeKeyParameters SafeKeys = new() { KeyCompromise = new(0), CommonCause = new(0) };
 
     [Theory]
     [InlineData(0.25 * Hour)]

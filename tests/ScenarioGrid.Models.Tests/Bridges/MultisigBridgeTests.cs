@@ -19,7 +19,11 @@ public class MultisigBridgeTests
     {
         Keys = Quiet.Keys with { Signers = new(1), Threshold = new(1) },
         Theft = Quiet.Theft with { LaunchRate = new(1e9) },
-        Escrow = Quiet.Escrow with { Limits = Quiet.Escrow.Limits with { Limit = Limiter.TokenBucket } },
+        Escrow = Quiet.Escrow with
+        {
+            Limits = new() { Limit = Limiter.TokenBucket },
+            Owner = new() { Immutable = true },
+        },
     };
 
     [Fact]
@@ -123,12 +127,13 @@ public class MultisigBridgeTests
                 KeyCompromise = new(20),
             },
             Theft = new() { DetectionTime = new(86_400) },
-            Escrow = new() { Limits = new() { Limit = Limiter.Both } },
+            Escrow = new() { Limits = new() { Limit = Limiter.Both }, Owner = new() { Immutable = true } },
         };
         var run = new Run(p, seconds: 600, paths: 8, seed: 7).Ticks(144 * 40);
-        Assert.Equal(28436491.548534602, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);
-        Assert.Equal(293700000, run.Bridge.Escrow.Locked.Span[2]);
-        Assert.Equal(40205.753424659561, run.Bridge.Escrow.LivenessCost.Span[1]);
+        var escrow = run.Bridge.Escrow;
+        Assert.Equal(
+            (25918057.212523356, 93289270.623500645, 36591.073059364528),
+            (run.Bridge.Theft.StolenFunds.Stolen.Span[5], escrow.Locked.Span[2], escrow.LivenessCost.Span[1]));
     }
 
     [Fact]
@@ -194,8 +199,7 @@ public class MultisigBridgeTests
         /// <summary>Runs one tick in which every organisation is breached.</summary>
         public Run CompromiseAllKeys()
         {
-            Harness.Set(Bridge.KeyHolders.CompromiseRate, 1e9).Step();
-            Harness.Set(Bridge.KeyHolders.CompromiseRate, 0);
+            Harness.Set(Bridge.KeyHolders.StolenKeys, 64).Step();
             return this;
         }
 

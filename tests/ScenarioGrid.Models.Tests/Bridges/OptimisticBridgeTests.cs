@@ -12,7 +12,7 @@ public class OptimisticBridgeTests
     private static readonly OptimisticBridge.Parameters Quiet = new()
     {
         Disputes = new OptimisticBridge.Parameters().Disputes with { FraudRate = new(0), GriefRate = new(0) },
-        Escrow = new() { Inflow = new(0), Outflow = new(0), Limits = new() { Limit = Limiter.None } },
+        Escrow = new() { Inflow = new(0), Outflow = new(0), Bugs = new() { BugRate = new(0) } },
     };
 
     [Fact]
@@ -28,7 +28,7 @@ public class OptimisticBridgeTests
             var (bridge, harness) = Run(Quiet with { Disputes = disputes });
             harness.Set(bridge.Disputes.FraudClaim, 1e9).Step();
             harness.Set(bridge.Disputes.FraudClaim, 0).Step();
-            return bridge.StolenFunds.Stolen.Span[0];
+            return bridge.Theft.StolenFunds.Stolen.Span[0];
         }
 
         Assert.Equal(300e6, Stolen(0));
@@ -45,7 +45,7 @@ public class OptimisticBridgeTests
         });
         harness.Set(bridge.Disputes.FraudClaim, 1e9).Step();
         harness.Set(bridge.Disputes.FraudClaim, 0).Step();
-        Assert.Equal(5e6, bridge.StolenFunds.Stolen.Span[0], tolerance: 1e-6);
+        Assert.Equal(5e6, bridge.Theft.StolenFunds.Stolen.Span[0], tolerance: 1e-6);
         Assert.Equal(1, bridge.Escrow.IsPaused.Span[0]);
     }
 
@@ -90,7 +90,7 @@ public class OptimisticBridgeTests
         // Of 10 opportunities, half are used and a tenth of those succeed. Each steals its share of 1M USD.
         Assert.Equal(10 * 0.5 * 0.1 * share * 1e6, expected, tolerance: share * 2e3);
         var deviation = share * 1e6 * Math.Sqrt(0.5);
-        AssertMean(expected, bridge.StolenFunds.Stolen.Mean(), deviation, Paths, 0.03 * expected);
+        AssertMean(expected, bridge.Theft.StolenFunds.Stolen.Mean(), deviation, Paths, 0.03 * expected);
     }
 
     private static (OptimisticBridge Bridge, Harness Harness) Run(OptimisticBridge.Parameters p, int paths = 8)

@@ -62,6 +62,10 @@ internal static class ConvergenceSetups
         Setup("twap-oracle"),
         Setup("twap-oracle", ("truncation", 20), ("touchInterval", 30), ("breakLimit", 0.5)),
 
+        // By default, the defenders run out of bonds, so that no block is censored.
+        Setup("challenge-censorship"),
+        Setup("challenge-censorship", ("resourceRatio", Quantity.None)),
+
         // These attacks are attempted only if they are profitable.
         Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9), ("target.staked", 2000)),
 

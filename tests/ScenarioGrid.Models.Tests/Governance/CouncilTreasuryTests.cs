@@ -55,7 +55,8 @@ public class CouncilTreasuryTests
                 DetectionTime = new(Hour),
                 ResponseTime = new(0),
             },
-            Limits = new() { Limit = Limiter.Governor, DailyLimit = new(1e5) },
+            Limits = new() { Limit = Limiter.TokenBucket, BucketCapacity = new(1e5), BucketRate = new(0) },
+            Owner = new() { Immutable = true },
             Spending = new(0),
         };
         var (treasury, _) = Run(p, hours: 12);

@@ -51,22 +51,15 @@ public class SecurityCouncilTests
     }
 
     [Fact]
-    public void The_prize_is_the_secured_value_times_the_success_probability()
+    public void A_shock_starts_one_upgrade_that_takes_the_secured_value_after_the_delay()
     {
-        var council = new SecurityCouncil(Weak with { UpgradeDelay = new(5 * Hour), MissProbability = new(0.01) });
-        var harness = new Harness(council, seconds: Hour).Set(council.Secured, 3e9);
-        harness.Start().Step();
-        Assert.Equal(3e9 * (0.01 + 0.99 * Math.Exp(-1)), council.Prize.Span[0], 1e-3);
-        harness.Set(council.KeyHolders.CompromiseRate, 1e6);
-        var captures = 0.0;
-        for (var tick = 0; tick < 100; tick++)
-        {
-            harness.Step();
-            captures += council.Captures.Span[0];
-        }
+        var council = new SecurityCouncil(Weak with { UpgradeDelay = new(5 * Hour), MissProbability = new(1) });
+        var harness = new Harness(council, seconds: Hour).Set(council.Secured, 3e9).Start();
 
-        Assert.InRange(captures, 1, 50);
-        Assert.Equal(3e9 * captures, council.Stolen.Span[0]);
+        harness.Set(council.KeyHolders.StolenKeys, 9).Step(4);
+        Assert.Equal(0, council.Stolen.Span[0]);
+        harness.Step(20);
+        Assert.Equal(3e9, council.Stolen.Span[0]);
     }
 
     /// <summary>

@@ -91,7 +91,7 @@ public class OptimisticRollupTests
                     run.Harness.Set(run.Rollup.Sequencer.ChainIsUp, random.Next(5) > 0 ? 1 : 0);
                     run.Harness.Set(run.Rollup.Disputes.FraudClaim, random.Next(5) > 0 ? 0 : 1e8);
                     run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, random.Next(3));
-                    run.Harness.Set(run.Rollup.RollupTrustAssumptions.Captures, random.Next(40) > 0 ? 0 : 1);
+                    run.Harness.Set(run.Rollup.RollupContracts.UpgradeOwner.Captures, random.Next(40) > 0 ? 0 : 1);
                     if (run.Harness.Ticks > 0)
                     {
                         balances.Check();
@@ -146,7 +146,7 @@ public class OptimisticRollupTests
     {
         var p = Bare with { Exits = new() { Tvl = new(1e6), ExitRate = new(0), EntryRate = new(0) } };
         var run = new Run(p, seconds: 43_200, inclusion: 1, paths: 8);
-        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Captures, 1).Step();
+        run.Harness.Set(run.Rollup.RollupContracts.UpgradeOwner.Captures, 1).Step();
         Assert.Equal((1, 1e6), (run.Fraud, run.Rollup.Withdrawals.Stolen.Mean()));
     }
 

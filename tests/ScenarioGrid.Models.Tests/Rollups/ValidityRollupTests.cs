@@ -92,7 +92,7 @@ public class ValidityRollupTests
     public void A_hostile_upgrade_takes_everything()
     {
         var (rollup, harness) = Run(NoFlows);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Captures, 1).Step();
+        harness.Set(rollup.RollupContracts.UpgradeOwner.Captures, 1).Step();
         Assert.Equal((Tvl, 0), (rollup.Withdrawals.Stolen.Span[0], rollup.Withdrawals.Tvl.Span[0]));
         Assert.Equal(1, rollup.Withdrawals.Haircut.Span[0]);
     }
@@ -121,6 +121,7 @@ public class ValidityRollupTests
         var (rollup, harness) = Run(NoFlows with
         {
             Forgeries = NoFlows.Forgeries with { FraudulentBlockRate = new(40), ClaimShare = new(0.01) },
+            Bugs = new() { BugRate = new(0) },
         }, Paths);
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9)
             .Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, InterventionWindow.Never)

@@ -107,13 +107,13 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task An_attack_that_breaks_a_limit_fails_the_monitor()
+    public async Task A_theft_that_breaks_a_limit_fails_the_monitor()
     {
         await StartAsync();
         await PushAsync(threshold: 2);
         await AddAsync(Scenario + """
               stress:
-                - {at: 1d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 50 /yr, for: 8d}
+                - {at: 1d, shock: key-compromise, target: bridge}
             limits: [bridge.isExploited.prob < 10 %]
             """);
         var entry = (await ReceiveAsync()).Data.Entry;

@@ -8,6 +8,9 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 [Collection(nameof(RegistryFixture))]
 public sealed class AnswerTests(RegistryFixture fixture)
 {
+    private const string LimitedBridge = "kind: multisig-bridge, tvl: 30M USD, limit: token-bucket, "
+        + "bucketCapacity: 1M USD, bucketRate: 1 USD/s, responseTime: 1h";
+
     private const string PrincipalTokenVenue = "principal-token-venue";
 
     private readonly Caller _user = CreateUser();
@@ -113,17 +116,20 @@ public sealed class AnswerTests(RegistryFixture fixture)
         Assert.Null((await PushAsync(Create($"kind: {PrincipalTokenVenue}").WithoutTables())).Depth);
 
     [Theory]
-    [InlineData("kind: council-treasury, value: 30M USD, limit: none", null, 30e6)]
-    [InlineData("kind: multisig-bridge, tvl: 300M USD", null, 300e6)]
-    [InlineData("kind: multisig-bridge, tvl: 30M USD, limit: token-bucket, bucketCapacity: 1M USD, "
-        + "bucketRate: 1 USD/s, detectionTime: 1h, responseTime: 1h", 1_086_400.0, 1_007_200)]
-    public async Task The_value_at_risk_of_a_set_of_signers_is_bounded_by_its_limits(
-        string definition, double? limit, double atRisk)
+    [InlineData("kind: council-treasury, value: 30M USD", 30e6)]
+    [InlineData("kind: multisig-bridge, tvl: 30M USD", 30e6)]
+    [InlineData(LimitedBridge + ", detectionTime: 1h", 30e6)]
+    [InlineData(LimitedBridge + ", immutable: true", 30e6)]
+    [InlineData(LimitedBridge + ", immutable: true, detectionTime: 1h", 1_007_200)]
+    public async Task Only_a_fully_stated_limit_without_an_owner_bounds_the_value_at_risk(
+        string definition, double atRisk)
     {
         var content = Create($"{{{definition}, signers: 5, threshold: 3}}");
-        var security = (await PushAsync(content.WithoutTables())).Security!;
-        Assert.Equal((5, 3, limit), (security.Signers, security.Threshold, security.Limit));
-        Assert.Equal(atRisk, security.ValueAtRisk!.Value, 1.0);
+        var answers = await PushAsync(content.WithoutTables());
+        Assert.StartsWith("3 of 5", answers.Routes.Single(route => route.Name == "signers").Needs);
+        Assert.Contains(answers.Figures, figure => figure.Name == ExactFigure.QuorumLoss);
+        Assert.Equal(30e6, answers.Security!.ValueHeld);
+        Assert.Equal(atRisk, answers.Security.ValueAtRisk!.Value, 1.0);
     }
 
     [Fact]

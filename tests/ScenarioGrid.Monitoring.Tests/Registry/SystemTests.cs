@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Monitors;
 using ScenarioGrid.Monitoring.Snapshots;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 using static ScenarioGrid.Monitoring.Tests.Registry.TestSnapshots;
 
 namespace ScenarioGrid.Monitoring.Tests.Registry;
@@ -17,7 +17,8 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemTests.Silos>
 {
     private const string Bucket = "token-bucket, bucketCapacity: 10k USD, bucketRate: 0.1 USD/s";
-    private const string TightLimit = Bucket + ", detectionTime: 30m, responseTime: 10m";
+    private const string OwnedLimit = Bucket + ", detectionTime: 30m, responseTime: 10m";
+    private const string TightLimit = OwnedLimit + ", immutable: true";
 
     private const string Header = "account,asset,supplied,borrowed\n";
     private const string Pair = "asset,price,threshold,bonus,follows\nWETH,2000,0.8,0.05,ETH\nDAI,1,0.8,0.05,USD";
@@ -87,11 +88,28 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Theory]
-    [InlineData("governor")]
-    [InlineData(Bucket)]
-    [InlineData("none, launchRate: 1 /yr")]
-    [InlineData("none, theftCost: 1B USD")]
-    public Task A_bridge_that_backs_an_asset_cannot_rely_on_a_default_or_a_reluctant_attacker(string limit) =>
+    [InlineData("multisig", "none, launchRate: 1 /yr, theftCost: 1B USD", false)]
+    [InlineData("multisig", "governor, dailyLimit: 10k USD, immutable: true", false)]
+    [InlineData("multisig", OwnedLimit, false)]
+    [InlineData("multisig", TightLimit, true)]
+    [InlineData("optimistic", OwnedLimit, false)]
+    [InlineData("optimistic", TightLimit, true)]
+    public async Task Only_a_limit_in_immutable_contracts_contains_a_theft(string type, string limit, bool isContained)
+    {
+        // Honest withdrawals would empty the bucket before the theft.
+        await AddSmallSystemAsync(limit + ", outflow: 0 USD/d", type);
+
+        var exposure = await Registry.GetExposureAsync("kelp", _system.Owner);
+        var stolen = GetMean(await BindBaseAsync(await _system.WriteAsync()), "kelp.stolen");
+
+        double[] amounts = [stolen, exposure.Exposed.Single(row => row.Instance.Name == "kelp").Stake.Loss!.Value];
+        Assert.All(amounts, amount => Assert.InRange(amount, isContained ? 5e3 : 90e6, isContained ? 20e3 : 110e6));
+    }
+
+    [Theory]
+    [InlineData("token-bucket, immutable: true, detectionTime: 30m, responseTime: 10m")]
+    [InlineData(Bucket + ", immutable: true")]
+    public Task A_bridge_that_backs_an_asset_cannot_rely_on_a_default(string limit) =>
         AssertFailsAsync(GridErrorCode.Invalid, () => _system.AddBridgeAsync("kelp", limit: limit));
 
     [Fact]
@@ -195,8 +213,8 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     [Fact]
     public async Task The_commented_guardian_stops_loans_against_a_slow_theft()
     {
-        await AddSmallSystemAsync(
-            "token-bucket, bucketCapacity: 2M USD, bucketRate: 500 USD/s, detectionTime: 1d, responseTime: 1d");
+        await AddSmallSystemAsync("token-bucket, bucketCapacity: 2M USD, bucketRate: 500 USD/s, detectionTime: 1d, "
+            + "responseTime: 1d, immutable: true");
         var text = (await _system.WriteAsync())!.Replace("pace: 1M", "pace: 0");
 
         var open = await BindBaseAsync(text);
@@ -415,12 +433,12 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         Assert.All(await Registry.ListInstancesAsync(owner), instance => Assert.Equal(["system"], instance.Monitors));
     }
 
-    private async Task AddSmallSystemAsync(string limit = "none")
+    private async Task AddSmallSystemAsync(string limit = "none", string type = "multisig")
     {
         await _system.AddLenderAsync("aave", "ethereum");
         await _system.AddPoolAsync("pool", "ethereum", "rsETH");
         await _system.AddPoolAsync("ether", "ethereum", "WETH");
-        await _system.AddBridgeAsync("kelp", limit: limit);
+        await _system.AddBridgeAsync("kelp", limit: limit, type: type);
     }
 
     private Task<Campaign> BindBaseAsync(string? text, params string[] overrides) =>

@@ -5,7 +5,8 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Monitoring.Snapshots;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
+using ScenarioGrid.Starters.Systems;
 using static ScenarioGrid.Monitoring.Tests.Registry.TestSnapshots;
 
 namespace ScenarioGrid.Monitoring.Tests.Registry;

@@ -51,8 +51,19 @@ public class ConsistencyTests
         const int Paths = 4096;
         double TheftProbability(string tick)
         {
-            var campaign = CampaignRuns.Read("bridge-threshold", "scenario.tick=" + tick) with { Paths = Paths };
-            var getMean = CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6));
+            var campaign = TestCampaigns.Parse($$"""
+                version: 1
+                campaign: theft
+                paths: {{Paths}}
+                scenario:
+                  horizon: 60d
+                  tick: {{tick}}
+                  instances:
+                    bridge: {kind: multisig-bridge, signers: 9, threshold: 3, keyCompromise: 1 /yr}
+                objectives:
+                  loss: minimise bridge.stolen.mean
+                """);
+            var getMean = CampaignRuns.RunMeans(campaign);
             return getMean("bridge.isExploited");
         }
 

@@ -8,11 +8,10 @@ scenario:
   horizon: 1d
   tick: 10m
   instances:
-    bridge: {kind: multisig-bridge, detectionTime: 10m, tvl: 300M USD, launchRate: 1M /yr, limit: token-bucket,
+    bridge: {kind: multisig-bridge, detectionTime: 10m, tvl: 300M USD, immutable: true, limit: token-bucket,
       bucketCapacity: 5M USD, bucketRate: 100 USD/s, outflow: 2000 USD/s, inflow: 2000 USD/s, pauseTime: 10m}
   stress:
-  - {name: keys, at: 20h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
-    for: 1h, fixed: all}
+  - {name: keys, at: 20h, shock: key-compromise, target: bridge}
 limits: [bridge.isExploited.prob < 10 %, bridge.delay.p50 < 1h]
 current: {bridge.bucketCapacity: 1M USD}
 presets:

@@ -1,16 +1,18 @@
-# Must not pass, like searched-theft-cut-off.yaml. The horizon includes the whole theft.
+# Must not pass, like searched-theft-cut-off.yaml. The horizon includes the delay of the feed.
 version: 1
 campaign: searched-theft-cut-off
 seed: 1
 paths: 64
 scenario:
-  horizon: 10d
-  tick: 1h
+  horizon: 1d
+  tick: 10m
+  stressTick: 10m
   instances:
-    bridge: {kind: multisig-bridge, detectionTime: 2d, tvl: 300M USD, launchRate: 1M /yr, limit: token-bucket,
-      bucketCapacity: 5M USD, bucketRate: 500 USD/s}
+    chain: {kind: proof-of-stake-chain}
+    bridge: {kind: optimistic-bridge, chain: chain, tvl: 300M USD, window: 30m, immutable: true}
     token: {kind: peg-market, bridge: bridge, supply: 300M token, runSpeed: 0 /yr}
+    feed: {kind: push-feed, market: token, osmDelay: 6h}
   stress:
-  - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 10k /yr, rational: false,
-    for: 1m}
-limits: [token.price.p25 > 0.9 USD]
+  - {name: fraud, at: 1h, attack: challenge-censorship, target: bridge, budget: 10B USD, defenderBudget: 100 USD,
+    claim: 1M USD, repeat: false, fixed: at}
+limits: [feed.price.p25 > 0.9 USD]

@@ -1,4 +1,4 @@
-# Must not pass. Only a searched tactic steals, and its theft outlasts the horizon.
+# Must not pass. Only a searched tactic steals much, and the feed shows its theft only after the horizon.
 version: 1
 campaign: searched-theft-cut-off
 seed: 1
@@ -6,11 +6,13 @@ paths: 64
 scenario:
   horizon: 4h
   tick: 10m
+  stressTick: 10m
   instances:
-    bridge: {kind: multisig-bridge, detectionTime: 2d, tvl: 300M USD, launchRate: 1M /yr, limit: token-bucket,
-      bucketCapacity: 5M USD, bucketRate: 500 USD/s}
+    chain: {kind: proof-of-stake-chain}
+    bridge: {kind: optimistic-bridge, chain: chain, tvl: 300M USD, window: 30m, immutable: true}
     token: {kind: peg-market, bridge: bridge, supply: 300M token, runSpeed: 0 /yr}
+    feed: {kind: push-feed, market: token, osmDelay: 6h}
   stress:
-  - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 10k /yr, rational: false,
-    for: 1m}
-limits: [token.price.p25 > 0.9 USD]
+  - {name: fraud, at: 1h, attack: challenge-censorship, target: bridge, budget: 10B USD, defenderBudget: 100 USD,
+    claim: 1M USD, repeat: false, fixed: at}
+limits: [feed.price.p25 > 0.9 USD]

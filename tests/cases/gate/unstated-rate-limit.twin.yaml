@@ -7,9 +7,8 @@ scenario:
   horizon: 4h
   tick: 10m
   instances:
-    bridge: {kind: multisig-bridge, detectionTime: 30m, tvl: 300M USD, launchRate: 1M /yr, dailyLimit: 300M USD,
+    bridge: {kind: multisig-bridge, detectionTime: 30m, tvl: 300M USD, dailyLimit: 300M USD,
       limit: governor}
   stress:
-  - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
-    for: 1h, fixed: all}
+  - {name: keys, at: 1h, shock: key-compromise, target: bridge}
 limits: [bridge.stolen.p75 < 30M USD]

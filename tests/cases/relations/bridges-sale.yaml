@@ -9,7 +9,7 @@ scenario:
   instances:
     nodes: {kind: shared-host}
     bridge: {kind: multisig-bridge, host: nodes, tvl: 300M USD, launchRate: 1M /yr, detectionTime: 1h,
-      limit: token-bucket, bucketCapacity: 100M USD, bucketRate: 10 USD/s}
+      limit: token-bucket, bucketCapacity: 100M USD, bucketRate: 10 USD/s, immutable: true}
     wrapped: {kind: peg-market, bridge: bridge, supply: 300M token, runSpeed: 0 /yr}
     pool: {kind: constant-product-venue, market: wrapped, liquidity: 400M USD}
   stress:

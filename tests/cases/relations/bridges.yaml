@@ -7,14 +7,12 @@ scenario:
   tick: 20m
   stressTick: 20m
   instances:
-    bridge: {kind: multisig-bridge, tvl: 300M USD, launchRate: 1M /yr, detectionTime: 2d, limit: token-bucket,
+    bridge: {kind: multisig-bridge, tvl: 300M USD, immutable: true, detectionTime: 2d, limit: token-bucket,
       bucketCapacity: 5M USD, bucketRate: 500 USD/s}
     wrapped: {kind: peg-market, bridge: bridge, supply: 300M token, runSpeed: 0 /yr}
   stress:
-    - {name: keys, at: 20m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
-        for: 1h, fixed: all}
+    - {name: keys, at: 20m, shock: key-compromise, target: bridge}
 limits:
   - bridge.stolen.p50 < 15M USD
-  - keys.victimLoss.p50 < 15M USD
   - wrapped.price.p50 > 0.95 USD
   - wrapped.pegRatio.p50 > 0.95

@@ -8,10 +8,9 @@ scenario:
   stressTick: 20m
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 5 %/yr, assetClass: major}
-    safe: {kind: council-treasury, market: eth, value: 100M USD, launchRate: 1M /yr, detectionTime: 2d,
+    safe: {kind: council-treasury, market: eth, value: 100M USD, immutable: true, detectionTime: 2d,
       limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 500 USD/s}
   stress:
-    - {name: keys, at: 20m, attack: bridge-key-compromise, target: safe, addedBreachRate: 100k /yr, rational: false,
-        for: 1h, fixed: all}
+    - {name: keys, at: 20m, shock: key-compromise, target: safe}
 limits:
   - safe.stolen.p50 < 15M USD

@@ -12,8 +12,7 @@ scenario:
     council: {kind: security-council, upgradeDelay: 2d, missProbability: 100 %, reactionTime: 5h}
     rollup: {kind: validity-rollup, chain: chain, prover: prover, council: council, tvl: 300M USD, executionDelay: 3h}
   stress:
-    - {name: keys, at: 1h, attack: bridge-key-compromise, target: council, addedBreachRate: 100k /yr, rational: false,
-        for: 2h, fixed: all}
+    - {name: keys, at: 1h, shock: key-compromise, target: council}
 limits:
   - rollup.stolen.p50 < 10M USD
   - council.stolen.p50 < 10M USD

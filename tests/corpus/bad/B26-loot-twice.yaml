@@ -11,7 +11,7 @@ scenario:
     pool: {kind: constant-product-venue, market: eth}
     bridge: {kind: multisig-bridge, market: eth, signers: 5, threshold: 2}
   stress:
-    - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge}
+    - {name: keys, at: 1h, shock: key-compromise, target: bridge}
     - {name: one, at: 0h, attack: stolen-funds-sale, target: bridge, market: eth, venue: pool}
     - {name: two, at: 0h, attack: stolen-funds-sale, target: bridge, market: eth, venue: pool}
 objectives:

@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html;
@@ -13,12 +14,13 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>The <c>exposure</c> command: prints the static risk figures of a lender's positions.</summary>
+/// <summary>The <c>exposure</c> command: prints the exact figures of a campaign or of a book.</summary>
 internal sealed class ExposureCommand
 {
     private const int MaxListedAccounts = 10_000;
 
     private readonly PositionInput _input = new();
+    private readonly CampaignArguments _campaign = new();
     private readonly Option<string> _output = CommonOptions.Output("table", "json");
     private readonly Option<bool> _json = new("--json") { Description = "Print JSON, as --output json does" };
     private readonly Option<bool> _noColor = CommonOptions.NoColor();
@@ -47,24 +49,84 @@ internal sealed class ExposureCommand
     private Command CreateCommand()
     {
         var command = new Command("exposure",
-            "Show the exact figures of a book, or of a change to it.\n\n"
-            + "Shows totals, concentration, the largest accounts, health factors, and the debt that becomes "
+            "Show attack routes and exact figures, without simulation.\n\n"
+            + "For a campaign, it shows what each attack route needs and takes, its annual rate if one is known, and "
+            + "the exact figures of every instance. It compares the current configuration with the proposal, or with "
+            + "--change instance.parameter=value.\n\n"
+            + "For a book, it shows totals, concentration, the largest accounts, health factors, and the debt that is "
             + "liquidatable after price moves, depegs and threshold cuts. All --shock moves apply together, and an "
-            + "asset's own move takes precedence over that of its factor.\n\n"
+            + "asset's own move takes precedence over that of its factor. "
             + "With --change, it compares cap usage, open credit, liquidatable debt and rates before and after.\n\n"
+            + "Example: scenariogrid exposure campaign.yaml --change bridge.threshold=13\n\n"
             + "Example: scenariogrid exposure positions.csv --assets assets.csv --shock ETH=-30%\n\n"
             + "Example: scenariogrid exposure --assets assets.csv --modes modes.csv --change rsETH.supplyCap=530000");
         _input.AddTo(command);
-        CommonOptions.AddTo(command, _shocks, _top, _html, _json, _output, _noColor);
-        command.SetAction(Run);
+        CommonOptions.AddTo(command, _shocks, _top, _campaign.Set, _campaign.Data, _html, _json, _output, _noColor);
+        _campaign.Registry.AddTo(command);
+        command.SetAction(RunAsync);
         return command;
     }
 
-    private int Run(ParseResult parsed)
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
+    {
+        CommonOptions.Require(parsed.GetValue(_html) is not ("" or "-"), "--html needs the name of a file");
+        if (_input.GetPath(parsed) is { } path && IsCampaign(path))
+        {
+            var option = FindGiven(parsed, [.. _input.FileOptions, _shocks, _top]);
+            CommonOptions.Require(option is null, $"{option} applies to a book, but {path} is a campaign; remove it");
+            ShowCampaign(parsed, await _campaign.ReadAsync(path, parsed, stop));
+        }
+        else
+        {
+            var option = FindGiven(parsed, [_campaign.Set, _campaign.Data]) ?? _campaign.Registry.FindGiven(parsed);
+            CommonOptions.Require(option is null, $"{option} applies only to a campaign file (.yaml); remove it");
+            ShowBook(parsed);
+        }
+
+        return ExitCode.Ok;
+    }
+
+    private static bool IsCampaign(string path) =>
+        path == "-" || Path.GetExtension(path).ToLowerInvariant() is ".yaml" or ".yml";
+
+    private static string? FindGiven(ParseResult parsed, Option[] options) =>
+        Array.Find(options, option => parsed.GetResult(option) is { Implicit: false })?.Name;
+
+    private static Campaign Propose(Campaign campaign, string[] changes)
+    {
+        var names = new HashSet<string>();
+        foreach (var change in changes)
+        {
+            var parts = change.Split('=', 2);
+            CommonOptions.Require(parts is [{ Length: > 0 }, { Length: > 0 }],
+                $"--change is {Diagnostic.Quote(change)}; write instance.parameter=value");
+            CommonOptions.Require(names.Add(parts[0]), $"--change sets {parts[0]} twice; remove one of them");
+        }
+
+        try
+        {
+            return changes.Length == 0 ? campaign : campaign.WithProposal(changes);
+        }
+        catch (CampaignException e)
+        {
+            var errors = e.Diagnostics.Select(error => $"--change: {error.Message}");
+            throw new CommandException(ExitCode.Usage, string.Join('\n', errors));
+        }
+    }
+
+    private void ShowCampaign(ParseResult parsed, Campaign campaign)
+    {
+        var exposure = new CampaignExposure(Propose(campaign, _input.GetChanges(parsed)));
+        var summary = ExposureSummary.Create(exposure);
+        var warnings = campaign.Warnings;
+        WritePage(parsed, version => new(summary, warnings) { Name = summary.Title, EngineVersion = version });
+        Print(parsed, () => ExposureJson.Serialise(exposure, warnings), to => ExposurePrinter.Print(summary, to));
+    }
+
+    private void ShowBook(ParseResult parsed)
     {
         var top = parsed.GetValue(_top);
         CommonOptions.Require(top is >= 1 and <= MaxListedAccounts, $"--top must be between 1 and {MaxListedAccounts}");
-        CommonOptions.Require(parsed.GetValue(_html) is not ("" or "-"), "--html needs the name of a file");
         var problems = new DiagnosticBag();
         var book = _input.Read(parsed, problems);
         var proposal = _input.ReadProposal(parsed, book);
@@ -94,8 +156,6 @@ internal sealed class ExposureCommand
             WritePage(parsed, version => new(book, warnings) { Name = name, EngineVersion = version });
             Print(parsed, () => ExposureJson.Serialise(book, warnings), to => ExposurePrinter.Print(book, to));
         }
-
-        return ExitCode.Ok;
     }
 
     private void WritePage(ParseResult parsed, Func<string, ExposurePage> createForVersion)

@@ -10,7 +10,8 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Monitoring.Snapshots;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
+using ScenarioGrid.Starters.Systems;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 

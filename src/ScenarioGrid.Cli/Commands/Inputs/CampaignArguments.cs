@@ -69,9 +69,13 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
 
     /// <summary>Reads the campaign and prints its warnings. Throws a usage error that lists all errors.</summary>
     /// <remarks>It connects to the registry only if the campaign refers to a registered instance.</remarks>
-    public async Task<Campaign> ReadAsync(ParseResult parsed, CancellationToken stop)
+    public Task<Campaign> ReadAsync(ParseResult parsed, CancellationToken stop) =>
+        ReadAsync(parsed.GetValue(File)!, parsed, stop);
+
+    /// <summary>Reads the campaign for a command that has its own argument for the file.</summary>
+    public async Task<Campaign> ReadAsync(string path, ParseResult parsed, CancellationToken stop)
     {
-        var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Data));
+        var source = Open(path, parsed.GetCatalog(), parsed.GetValue(Data));
         var overrides = GetOverrides(parsed);
         if (!await ResolveAsync(source, overrides, Registry, parsed, stop) && Registry.FindGiven(parsed) is { } option)
         {

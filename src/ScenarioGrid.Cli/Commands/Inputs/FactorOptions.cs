@@ -4,7 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

@@ -17,11 +17,11 @@ internal sealed class PositionInput
         HelpName = "file",
     };
 
-    private readonly Argument<string?> _positions = new("positions")
+    private readonly Argument<string?> _positions = new("file")
     {
-        Description = "File of positions (CSV or Parquet), with one row per account and asset; omit it to use the "
-            + "totals in the file of assets",
-        HelpName = "positions",
+        Description = "Campaign (YAML), or positions (CSV or Parquet) with one row per account and asset; omit it to "
+            + "use the totals in the file of assets",
+        HelpName = "file",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -29,7 +29,6 @@ internal sealed class PositionInput
     {
         Description = "File of assets, with the columns asset, price, threshold, bonus and follows",
         HelpName = "file",
-        Required = true,
     };
 
     private readonly Option<string> _modes = new("--modes")
@@ -42,7 +41,7 @@ internal sealed class PositionInput
     {
         Description = "Proposed change, such as wstETH.supplyCap=450000 (tokens), WETH.rateKink=94%, CRV.frozen=true "
             + "or modes.eth.ltv=90%; repeatable",
-        HelpName = "asset.term=value",
+        HelpName = "name=value",
     };
 
     private readonly Option<string[]> _columns = new("--column")
@@ -73,6 +72,9 @@ internal sealed class PositionInput
         Description = "Accept a book in which much of the debt is liquidatable at the start",
     };
 
+    /// <summary>The options that name or describe the files of a book.</summary>
+    public IEnumerable<Option> FileOptions => Options.Except([_changes]);
+
     private Option[] Options =>
         [_assets, _modes, _changes, _columns, _assetColumns, _ignored, _units, _acceptUnderwater];
 
@@ -84,11 +86,7 @@ internal sealed class PositionInput
     }
 
     /// <summary>Adds the arguments to a command for which a book is optional, and is named by an option.</summary>
-    public void AddAsOptionsTo(Command command)
-    {
-        _assets.Required = false;
-        CommonOptions.AddTo(command, [_positionsOption, .. Options]);
-    }
+    public void AddAsOptionsTo(Command command) => CommonOptions.AddTo(command, [_positionsOption, .. Options]);
 
     /// <summary>Returns true if the options name a book.</summary>
     /// <exception cref="CommandException">An option is given without both files.</exception>
@@ -105,7 +103,11 @@ internal sealed class PositionInput
     public string? GetPath(ParseResult parsed) => parsed.GetValue(_positionsOption) ?? parsed.GetValue(_positions);
 
     /// <summary>Returns the path of the file of assets.</summary>
-    public string GetAssetsPath(ParseResult parsed) => parsed.GetRequiredValue(_assets);
+    public string GetAssetsPath(ParseResult parsed) => parsed.GetValue(_assets)
+        ?? throw new CommandException(ExitCode.Usage, "give a campaign file (.yaml), or --assets FILE for a book");
+
+    /// <summary>Returns the changes as written.</summary>
+    public string[] GetChanges(ParseResult parsed) => parsed.GetValue(_changes) ?? [];
 
     /// <summary>Returns the options for reading the files.</summary>
     public PositionFileOptions GetOptions(ParseResult parsed) => new()

@@ -125,7 +125,7 @@ internal static class InstanceCommand
             HelpName = "n",
         };
         var command = shared.CreateCommand("show",
-            "Show a protocol's exposure, a venue's depth, or a bridge's signers and limits.", Subject);
+            "Show a protocol's exposure, a venue's depth, or a bridge's attack routes.", Subject);
         command.Options.Add(version);
         command.SetAction(async (parsed, stop) =>
         {

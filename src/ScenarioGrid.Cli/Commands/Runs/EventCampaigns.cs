@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Backtesting;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 

@@ -102,6 +102,10 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <summary>Returns the cost of the cheaper method, or <see cref="Unaffordable"/> if neither is possible.</summary>
     public Vec EstimateCost(int i, Vec tokens) => Vec.Min(SingleOrderCost(i, tokens), GradualCost(i, tokens));
 
+    /// <summary>Returns the time that the cheaper method takes on the first path. A single order takes none.</summary>
+    internal double EstimateTime(double tokens) =>
+        SingleOrderCost(0, tokens)[0] < GradualCost(0, tokens)[0] ? 0 : GetBuyingTime(tokens);
+
     /// <summary>Chooses the method on the paths where the purchase starts.</summary>
     public void Begin(int i, Mask starts, Vec tokens)
     {

@@ -65,4 +65,18 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
         ReorgLoss[i] += lost;
         return lost;
     }
+
+    /// <summary>Returns the route of a double spend, if deposits are credited before they are final.</summary>
+    internal IEnumerable<AttackRoute> GetRoutes(IWiredInstance self, double maxPayout)
+    {
+        if (self.GetTargets("chain") is [var chain] && (ConfirmationTime(0) < ChainFinality[0]).Any)
+        {
+            var needs = $"a reorganisation of depth {p.Confirmations.Value}";
+            yield return new AttackRoute("reorg", needs, Math.Min(maxPayout, p.DoubleSpendAmount), AnnualRate: null)
+            {
+                IsEconomic = true,
+                Trigger = new RouteTrigger(chain.Name, "reorg", p.Confirmations),
+            };
+        }
+    }
 }

@@ -24,6 +24,12 @@ public sealed record EscrowParameters : PartParameters
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimitParameters Limits { get; init; } = new();
 
+    /// <summary>Ownership of the contracts.</summary>
+    public OwnerParameters Owner { get; init; } = new();
+
+    /// <summary>Bugs in the contracts.</summary>
+    public BugParameters Bugs { get; init; } = new();
+
     /// <summary>Duration of the pause after a theft (unverified).</summary>
     [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
     [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
@@ -105,6 +111,9 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
+
+    /// <summary>Bugs in the contracts.</summary>
+    public ContractBugs ContractBugs { get; } = new(p.Bugs);
 
     /// <summary>Normal-sized transfers requested in the last 24 hours.</summary>
     public DayWindow RecentRequests { get; } = new();
@@ -219,8 +228,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>Sets the initial locked and minted value.</summary>
-    public void Start(int i)
+    public void Start(in Tick tick, int i)
     {
+        ContractBugs.Start(tick, i);
         Locked[i] = p.Tvl;
         Minted[i] = p.Tvl;
         PreviousPrice[i] = Price[i];
@@ -261,9 +271,41 @@ public sealed class Escrow(EscrowParameters p) : Part
         Outgoing[i] += value;
     }
 
+    /// <summary>
+    /// Applies thefts through bugs, hostile upgrades and any stolen keys. Returns the paths on which one is stopped.
+    /// </summary>
+    /// <remarks>A theft uses the whole allowance, so it clears <paramref name="isOpen"/> for other thieves.</remarks>
+    public Mask Drain(in Tick tick, int i, Theft theft, ref Mask isOpen, in Intrusion keys = default)
+    {
+        var intrusion = ContractBugs.Step(tick, i).Combine(keys);
+        var target = new Theft.Target(Locked[i], OutflowLimit, isOpen & ChainIsUp[i], Halted.IsOn(i));
+        var outcome = theft.Step(tick, i, intrusion with { IsOwner = intrusion.IsOwner & ChainIsUp[i] }, target);
+        RealiseLoss(i, outcome.Stolen);
+        ScenarioLoss[i] += outcome.StagedLoss;
+        Pause(i, outcome.IsStopped);
+        ContractBugs.Fix(i, outcome.IsStopped);
+        isOpen &= !(theft.IsDraining[i] | outcome.IsStopped);
+        return outcome.IsStopped;
+    }
+
+    /// <summary>Returns the tick's expected loss to bugs, to hostile upgrades and to the scenario.</summary>
+    public Vec GetExpectedLoss(in Tick tick, int i, Theft theft)
+    {
+        var bugLoss = p.Bugs.BugRate * theft.GetLimitedLoss(OutflowLimit, Locked[i]);
+        var upgradeLoss = theft.UpgradeOwner.CaptureRate[i] * Locked[i];
+        return (bugLoss + upgradeLoss) * tick.Years + ScenarioLoss[i];
+    }
+
+    /// <summary>Returns the routes that do not depend on who verifies transfers or owns the contracts.</summary>
+    internal IEnumerable<AttackRoute> GetRoutes(IWiredInstance self, Theft theft) =>
+    [
+        ContractBugs.GetRoute(self, theft.GetLimitedLoss(OutflowLimit, p.Tvl)[0]),
+        .. Confirmations.GetRoutes(self, p.Tvl),
+    ];
+
     /// <summary>Returns the most that one forged message can steal.</summary>
     /// <remarks>The thief chooses the moment, so honest transfers do not use up the limit for it.</remarks>
-    public Vec MaxTheft(int i) => Vec.Min(Locked[i], OutflowLimit.MaxOutflow(0));
+    public Vec MaxTheft(int i) => Vec.Min(Locked[i], OutflowLimit.MaxInstantOutflow());
 
     /// <summary>Applies a theft by a forged message and pauses the bridge. Returns the value stolen.</summary>
     public Vec Steal(int i, Mask where, Vec value)
@@ -274,7 +316,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         }
 
         var taken = Vec.Where(where, Vec.Min(value, MaxTheft(i)));
-        OutflowLimit.Tokens[i] -= Vec.Min(taken, Vec.Max(OutflowLimit.Tokens[i], 0));
+        OutflowLimit.RecordTheft(i, taken);
         OutflowLimit.RecordOutflow(i, taken);
         RealiseLoss(i, taken);
         Pause(i, where);

@@ -30,7 +30,19 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
     /// Lowest ratio of attacking stake to value captured, over all groups. No attack is profitable if this exceeds the
     /// total value divided by the total stake.
     /// </summary>
-    public double MinAttackCostRatio { get; } = FindCheapest(stakes, services);
+    public double MinAttackCostRatio { get; } = ListCoalitions(stakes, services)
+        .Select(coalition => coalition.CostRatio).DefaultIfEmpty(double.PositiveInfinity).Min();
+
+    /// <summary>
+    /// Returns the group with the lowest ratio of stake to value captured among those that can attack a number of
+    /// services. Of groups with the same ratio, it returns the one with the least stake.
+    /// </summary>
+    public Coalition FindCheapestCoalition(int minServices)
+    {
+        var able = ListCoalitions(stakes, services).Where(coalition => coalition.Services >= minServices).ToList();
+        var maxRatio = able.Min(coalition => coalition.CostRatio) * (1 + 1e-12);
+        return able.Where(coalition => coalition.CostRatio <= maxRatio).MinBy(coalition => coalition.Stake);
+    }
 
     /// <summary>Returns an upper bound on the share of the stake lost in a cascade after an initial loss.</summary>
     public static Vec CascadeLossBound(Vec buffer, double initialLoss) =>
@@ -79,17 +91,19 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
         return best;
     }
 
-    private static double FindCheapest(double[] stakes, RestakedService[] services)
+    /// <summary>Returns every group that can capture some value.</summary>
+    private static IEnumerable<Coalition> ListCoalitions(double[] stakes, RestakedService[] services)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(stakes.Length, MaxOperators);
-        var cheapest = double.PositiveInfinity;
         for (var group = 1; group < 1 << stakes.Length; group++)
         {
-            var (_, capturedValue) = FindAttackable(stakes, services, group, 0, 0);
-            cheapest = capturedValue > 0 ? Math.Min(cheapest, StakeOf(stakes, group) / capturedValue) : cheapest;
+            var (attacked, capturedValue) = FindAttackable(stakes, services, group, 0, 0);
+            if (capturedValue > 0)
+            {
+                var stake = StakeOf(stakes, group);
+                yield return new(int.PopCount(group), int.PopCount(attacked), stake, stake / capturedValue);
+            }
         }
-
-        return cheapest;
     }
 
     /// <summary>
@@ -126,6 +140,13 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
         return sum;
     }
 }
+
+/// <summary>A group of operators in a <see cref="RestakingGraph"/> that attack together.</summary>
+/// <param name="Operators">Number of operators.</param>
+/// <param name="Services">Number of services that they can attack.</param>
+/// <param name="Stake">Their share of the total stake.</param>
+/// <param name="CostRatio">That share divided by the share of the total value that they capture.</param>
+internal readonly record struct Coalition(int Operators, int Services, double Stake, double CostRatio);
 
 /// <summary>A service in a <see cref="RestakingGraph"/>.</summary>
 /// <param name="Value">Value of the service, as a share of the total value of all services.</param>

@@ -89,7 +89,7 @@ public sealed class ChainPorts(Aggregation finality) : Part
     /// <summary>
     /// Number of blocks that a shock or an attacker reorganises. It applies in the tick in which it rises.
     /// </summary>
-    public Lane<Block> Reorg { get; } = Lane.StressInput<Block>(0);
+    [StartsLoss] public Lane<Block> Reorg { get; } = Lane.StressInput<Block>(0);
 
     /// <summary>Value of the reorg stress input in the previous tick.</summary>
     public Lane<Block> PreviousReorg { get; } = Lane.State<Block>();

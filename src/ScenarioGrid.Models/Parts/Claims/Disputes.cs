@@ -43,8 +43,9 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 
     /// <summary>
     /// Mean time for one online watcher to detect a fraudulent claim and respond. 0 means immediately (unverified).
+    /// On a bridge, it is also the mean time until an exploited bug is noticed.
     /// </summary>
-    [DelaysNoLosses]
+    [DelaysLosses(Multiple = 5, FollowsAttack = true)]
     [Bounds(0, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(600);
 
     /// <summary>

@@ -79,12 +79,7 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
     public Mask Step(in Tick tick, int i, Vec uniform, Vec running, Vec value, Vec others = default)
     {
         FraudProbability[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
-        var expectedGain = FraudProbability[i] * p.ClaimShare * value;
-
-        // Without a prover there is nothing to forge.
-        var hasProver = RollupTrustAssumptions.ProvingTime[i] > 0;
-        var forgeryCost = RollupTrustAssumptions.DeployedForgeryCost[i];
-        var attackerShare = Vec.Where(hasProver, LogitAttackChoice.Share(forgeryCost, expectedGain, p.Rationality));
+        var attackerShare = GetAttackerShare(i, value);
         RollupTrustAssumptions.Publish(
             tick, i, value, p.FraudulentBlockRate, attackerShare, FraudProbability[i] * p.ClaimShare, others);
 
@@ -101,5 +96,29 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
         }
 
         return succeeds;
+    }
+
+    /// <summary>Returns the route of a forged proof, if a prover is connected.</summary>
+    internal IEnumerable<AttackRoute> GetRoutes(IWiredInstance self, double value)
+    {
+        if (self.GetTargets("prover") is [var prover])
+        {
+            var attempts = RollupTrustAssumptions.GetClaimRate(0, p.FraudulentBlockRate, GetAttackerShare(0, value));
+            var rate = attempts[0] * FraudProbability[0][0];
+            yield return new AttackRoute("forged proofs", "a broken proof system", p.ClaimShare * value, rate)
+            {
+                Trigger = new RouteTrigger(prover.Name, "bitsLost"),
+            };
+        }
+    }
+
+    private Vec GetAttackerShare(int i, Vec value)
+    {
+        var expectedGain = FraudProbability[i] * p.ClaimShare * value;
+
+        // Without a prover there is nothing to forge.
+        var hasProver = RollupTrustAssumptions.ProvingTime[i] > 0;
+        var forgeryCost = RollupTrustAssumptions.DeployedForgeryCost[i];
+        return Vec.Where(hasProver, LogitAttackChoice.Share(forgeryCost, expectedGain, p.Rationality));
     }
 }

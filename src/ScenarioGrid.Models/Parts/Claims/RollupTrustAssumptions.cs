@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// <code>
 /// exploited breaks = breaks * (1 - exp(-a * (repair time + upgrade delay)))
 /// claims           = exploited breaks * a / (exploited breaks + a) + a / (1 + (forgery cost / gain)^rationality)
-/// expected loss    = value * (1 - exp(-h * (claims * share taken per claim + hostile upgrades per year)))
+/// expected loss    = value * (1 - exp(-h * (claims * share taken per claim + other total losses per year)))
 ///                    + losses to the scenario's attacks and shocks, which the owning component adds
 /// </code>
 /// <para>
@@ -51,20 +51,8 @@ public sealed class RollupTrustAssumptions : Part
     public Lane<Fraction> CouncilMissProbability { get; } =
         Lane.Input<Fraction>("council.missProbability", fallback: 1);
 
-    /// <summary>Successful hostile upgrades per year.</summary>
-    public Lane<PerYear> CaptureRate { get; } = Lane.Input<PerYear>("council.captureRate", fallback: 0);
-
-    /// <summary>Hostile upgrades that took effect in the last tick.</summary>
-    public Lane<Count> Captures { get; } = Lane.Input<Count>("council.captures", fallback: 0);
-
-    /// <summary>True if the hostile upgrade used keys stolen by an attack in the scenario.</summary>
-    public FlagLane IsAttackCapture { get; } = FlagLane.Input("council.isAttackCapture", fallback: false);
-
     /// <summary>Gas to be proven.</summary>
     public Lane<Gas> Work { get; } = Lane.Push<Gas>("prover.work");
-
-    /// <summary>Value that an attacker who holds the council's keys can steal.</summary>
-    public Lane<Usd> Secured { get; } = Lane.Push<Usd>("council.secured");
 
     /// <summary>Time until the fixed verifier is deployed.</summary>
     public Lane<Second> TimeToFix { get; } = Lane.State<Second>();
@@ -76,39 +64,29 @@ public sealed class RollupTrustAssumptions : Part
     [Bounds(0)] public Lane<Usd> ProofCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
-    /// Expected value lost to fraudulent claims and hostile upgrades. Random events are counted at their rates, and the
+    /// Expected value lost to fraudulent claims, bugs and upgrades. Random events are counted at their rates, and the
     /// scenario's attacks and shocks as simulated. It already includes the stolen value and a bridge's reorg loss, so
     /// do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Initialises the state from the current cost of forging a proof.</summary>
     public void Start(int i) => DeployedForgeryCost[i] = ForgeryCost[i];
 
-    /// <summary>
-    /// Sends the tick's work to the prover and updates the cost of forgery. Returns the paths on which a hostile
-    /// upgrade took effect.
-    /// </summary>
-    public Mask Step(in Tick tick, int i, Vec work)
+    /// <summary>Sends the tick's work to the prover and updates the cost of forgery.</summary>
+    public void Step(in Tick tick, int i, Vec work)
     {
         Work[i] = work;
         var isFixed = ForgeryCost[i] > DeployedForgeryCost[i];
         TimeToFix[i] = Vec.Select(isFixed, TimeToFix[i] - tick.Seconds, UpgradeWait[i]);
         DeployedForgeryCost[i] = Vec.Select(isFixed & (TimeToFix[i] > 0), DeployedForgeryCost[i], ForgeryCost[i]);
-        return Captures[i] > 0;
     }
-
-    /// <summary>
-    /// Returns the paths on which an attack of the scenario made a hostile upgrade take effect. Such upgrades are not
-    /// part of <see cref="CaptureRate"/>.
-    /// </summary>
-    public Mask IsCapturedByAttack(int i) => IsAttackCapture[i];
 
     /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
     public Vec ProbabilityNotFrozen(int i, double delay) =>
         InterventionWindow.SuccessProbability(delay, Reaction[i], CouncilMissProbability[i]);
 
-    /// <summary>Publishes the expected loss and the proof cost, and reports the secured value to the council.</summary>
+    /// <summary>Publishes the expected loss and the proof cost.</summary>
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>
     /// <param name="value">Value at stake, in USD.</param>
@@ -118,13 +96,18 @@ public sealed class RollupTrustAssumptions : Part
     /// <param name="others">Annual rate of total losses from other causes.</param>
     public void Publish(in Tick tick, int i, Vec value, double rate, Vec tempted, Vec taken, Vec others = default)
     {
-        Secured[i] = value;
         ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], ProverLoad[i]);
+        var claims = GetClaimRate(i, rate, tempted);
+        ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + others) * -tick.Years) * value;
+    }
+
+    /// <summary>Returns the fraudulent claims per year. The arguments are those of <see cref="Publish"/>.</summary>
+    public Vec GetClaimRate(int i, double rate, Vec tempted)
+    {
         var exposedYears = (RepairTime[i] + UpgradeWait[i]) * (1 / Tick.SecondsPerYear);
         var isBroken = (ProvingTime[i] > 0) & (DeployedForgeryCost[i] <= 0);
         var exploitedBreaks = (Breaks[i] > 0).Any ? -Breaks[i] * LaneMath.Expm1(-rate * exposedYears) : 0;
         var claimsFromBreaks = exploitedBreaks * rate / Vec.Max(exploitedBreaks + rate, 1e-300);
-        var claims = Vec.Where(!isBroken, rate * tempted) + claimsFromBreaks;
-        ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + CaptureRate[i] + others) * -tick.Years) * value;
+        return Vec.Where(!isBroken, rate * tempted) + claimsFromBreaks;
     }
 }

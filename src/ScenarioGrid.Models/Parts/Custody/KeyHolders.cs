@@ -3,21 +3,23 @@ using ScenarioGrid.Models.Parts.Time;
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>Parameters of <see cref="KeyHolders"/>.</summary>
-public sealed record KeyParameters : PartParameters, IConstrainedParameters
+public record KeyParameters : PartParameters, IConstrainedParameters
 {
+    internal const int MaxSigners = 64;
+
     /// <summary>Number of keys n: 19 at Wormhole, 9 at Ronin, 5 at Harmony.</summary>
     [Sourced("Wormhole")]
-    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Signers { get; init; } = new(19);
+    [Bounds(1, MaxSigners, IsInteger = true)] public Quantity<Count> Signers { get; init; } = new(19);
 
     /// <summary>Signatures needed k: 13 at Wormhole, 5 at Ronin, 2 at Harmony.</summary>
     [Sourced("Wormhole")] [RiskTerm(Looser.Neither)]
-    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Threshold { get; init; } = new(13);
+    [Bounds(1, MaxSigners, IsInteger = true)] public Quantity<Count> Threshold { get; init; } = new(13);
 
     /// <summary>Keys held by the largest organisation: 4 of 9 at Ronin.</summary>
-    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> LargestOrganisation { get; init; } = new(1);
+    [Bounds(1, MaxSigners, IsInteger = true)] public Quantity<Count> LargestOrganisation { get; init; } = new(1);
 
     /// <summary>Keys held by each other organisation.</summary>
-    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> KeysPerOrganisation { get; init; } = new(1);
+    [Bounds(1, MaxSigners, IsInteger = true)] public Quantity<Count> KeysPerOrganisation { get; init; } = new(1);
 
     /// <summary>
     /// Probability that a breach of an organisation also compromises each further key that it holds. Typically 0.1 to
@@ -39,11 +41,11 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
     [Bounds(0, 1e9)] public Quantity<Usd> RenewalCost { get; init; } = new(50_000);
 
     /// <summary>
-    /// Common-cause failures per year that compromise all keys at once, such as a verifier bug, a shared build system
-    /// or a shared custodian (unverified).
+    /// Common-cause failures per year that compromise all keys at once, such as a shared signing interface or custodian
+    /// (assumed; no rollup listed on L2BEAT lost its upgrade keys in 198 years, which allows up to 1.9 %).
     /// </summary>
     [DisplayName("rate of common-cause failures")]
-    [Bounds(0, 1000)] public Quantity<PerYear> CommonCause { get; init; } = new(0.01);
+    [Bounds(0, 1000)] public virtual Quantity<PerYear> CommonCause { get; init; } = new(0.01);
 
     /// <summary>
     /// Number of organisations: the largest one, plus enough of the standard size to hold the other keys.
@@ -51,8 +53,17 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
     internal int Organisations =>
         1 + (int)Math.Ceiling(Math.Max(Signers - LargestOrganisation, 0) / KeysPerOrganisation);
 
-    /// <summary>Mean number of keys compromised per breach, averaged over the organisations.</summary>
-    internal double KeysPerBreach => 1 + Math.Max(Signers / Organisations - 1, 0) * Correlation;
+    /// <summary>Fewest organisations that make a quorum.</summary>
+    internal int MinOperators =>
+        1 + (int)Math.Ceiling(Math.Max(Threshold - LargestOrganisation, 0) / KeysPerOrganisation);
+
+    /// <summary>Describes the quorum, with the fewest operators that make it if some hold several keys.</summary>
+    internal string DescribeQuorum()
+    {
+        var keys = $"{Threshold.Value} of {Signers.Value} keys";
+        var noun = MinOperators == 1 ? "operator" : "operators";
+        return MinOperators < Threshold ? $"{keys} ({MinOperators} {noun})" : keys;
+    }
 
     /// <summary>Returns the number of keys that an organisation holds. The last one holds the remainder.</summary>
     internal double HeldBy(int organisation)
@@ -68,7 +79,8 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
     {
         if (Threshold > Signers)
         {
-            yield return ("threshold", $"threshold {Threshold.Value} exceeds signers {Signers.Value}");
+            yield return ("threshold",
+                $"threshold {Threshold.Value} exceeds signers {Signers.Value}; lower threshold or raise signers");
         }
 
         if (LargestOrganisation > Signers)
@@ -90,10 +102,11 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// breach        Occurs at rate keyCompromise + attack rate for each organisation with an uncompromised key.
+/// breach        Occurs at rate keyCompromise for each organisation with an uncompromised key.
 ///               One key is compromised, and each of its other keys with probability correlation.
 /// rotation      A breached organisation replaces all its keys at rate keyRotation.
 /// common cause  Compromises all keys at rate commonCause.
+/// shock         Compromises all keys of the largest organisations that have an uncompromised key.
 /// </code>
 /// <para>
 /// Sources: post-mortems of Ronin and Harmony (keys of one organisation). The birth-death chain is derived for this
@@ -102,10 +115,16 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
 /// </remarks>
 public sealed class KeyHolders(KeyParameters p) : Part
 {
+    /// <summary>Name of the port <see cref="StolenKeys"/>.</summary>
+    internal const string StressInput = "stolenKeys";
+
     private const int FirstDraw = 100;
 
-    /// <summary>Additional breaches per year of each organisation, caused by an attack.</summary>
-    public Lane<PerYear> CompromiseRate { get; } = Lane.Inbox<PerYear>();
+    /// <summary>Number of organisations whose keys the shocks have stolen so far. Each rise is one theft.</summary>
+    [StartsLoss] public Lane<Count> StolenKeys { get; } = Lane.StressInput<Count>(0);
+
+    /// <summary>Value of <see cref="StolenKeys"/> in the previous tick.</summary>
+    public Lane<Count> PreviousStolenKeys { get; } = Lane.State<Count>();
 
     /// <summary>Compromised keys of each organisation, the largest first.</summary>
     public Lane<Count> Keys { get; } = Lane.State<Count>(0, p.Organisations);
@@ -114,16 +133,16 @@ public sealed class KeyHolders(KeyParameters p) : Part
     [Memoryless(Stream = 36)] public HazardClock KeyClock { get; } = new();
 
     /// <summary>Number of organisations with at least one uncompromised key.</summary>
-    [Bounds(0, 64)] public Lane<Count> IntactOrganisations { get; } = Lane.Output<Count>();
+    public Lane<Count> IntactOrganisations { get; } = Lane.State<Count>();
 
     /// <summary>Organisations with a compromised key.</summary>
     public Lane<Count> Breached { get; } = Lane.State<Count>();
 
     /// <summary>
-    /// True from a breach during an attack until no key is compromised. A theft in this period is attributed to the
-    /// attack and is not part of <see cref="KeyTheftRate"/>.
+    /// True from a shock until no key is compromised. A theft in this period is attributed to the shock and is not part
+    /// of <see cref="KeyTheftRate"/>.
     /// </summary>
-    public FlagLane IsAttacked { get; } = FlagLane.State();
+    public FlagLane AreKeysShocked { get; } = FlagLane.State();
 
     /// <summary>Number of compromised keys.</summary>
     [Bounds(0, 64)] public Lane<Count> KeysCompromised { get; } = Lane.Output<Count>(0, Aggregation.Max);
@@ -132,15 +151,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
     [DisplayName("a compromised signing quorum", IsEvent = true)]
     public FlagLane IsCompromised { get; } = FlagLane.Output(false, Aggregation.Final);
 
-    /// <summary>
-    /// Number of further breaches needed to reach the signature threshold, if each compromises the mean number of keys.
-    /// </summary>
-    [Bounds(0, 64)] public Lane<Count> BreachesNeeded { get; } = Lane.Output<Count>();
-
-    /// <summary>Key rotations per year of a breached organisation.</summary>
-    public Lane<PerYear> Renewals { get; } = Lane.Output<PerYear>(p.KeyRotation);
-
-    /// <summary>Long-run annual rate at which a signing quorum is compromised without a targeted attack.</summary>
+    /// <summary>Long-run annual rate at which a signing quorum is compromised, excluding shocks.</summary>
     [DisplayName("annual rate of quorum compromise")] [Bounds(0)]
     public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(
         KeyCompromiseRate.TheftsPerYear(p), Aggregation.Final);
@@ -163,7 +174,36 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public void Step(in Tick tick, int i)
     {
         KeyCost[i] = p.Organisations * p.KeyRotation * p.RenewalCost * tick.Years;
-        var breachRate = p.KeyCompromise + Vec.Max(CompromiseRate[i], 0);
+        SimulateRandomEvents(tick, i);
+
+        // The shock comes last, so that no rotation within a long tick can undo it before the keys are used.
+        ApplyShock(i);
+    }
+
+    private void ApplyShock(int i)
+    {
+        var remaining = StolenKeys[i] - PreviousStolenKeys[i];
+        PreviousStolenKeys[i] = StolenKeys[i];
+        if ((remaining > 0).None)
+        {
+            return;
+        }
+
+        AreKeysShocked[i] |= remaining > 0;
+        for (var organisation = 0; organisation < Keys.Rows; organisation++)
+        {
+            var held = p.HeldBy(organisation);
+            var isHit = (remaining > 0) & (Keys[organisation, i] < held);
+            Keys[organisation, i] = Vec.Select(isHit, held, Keys[organisation, i]);
+            remaining -= isHit.ToIndicator();
+        }
+
+        UpdateCounts(i);
+    }
+
+    private void SimulateRandomEvents(in Tick tick, int i)
+    {
+        Vec breachRate = p.KeyCompromise;
         Vec remainingYears = tick.Years;
         for (var draw = FirstDraw; draw < FirstDraw + 2 * HazardClock.MaxEvents; draw += 2)
         {
@@ -210,9 +250,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
     private void ApplyEvent(
         int i, Mask isBreach, Mask isRotation, Mask isCommonCause, Vec intactIndex, Vec breachedIndex, Vec uniform)
     {
-        var isBelowThreshold = !CanSign(i);
-        IsAttacked[i] |= isBreach & isBelowThreshold & (CompromiseRate[i] > 0);
-        IsAttacked[i] &= !(isCommonCause & isBelowThreshold);
+        AreKeysShocked[i] &= !isCommonCause | CanSign(i);
 
         Vec intact = 0;
         Vec breached = 0;
@@ -252,10 +290,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
             KeysCompromised[i] += compromised;
         }
 
-        IsAttacked[i] &= KeysCompromised[i] > 0;
+        AreKeysShocked[i] &= KeysCompromised[i] > 0;
         IsCompromised[i] |= CanSign(i);
-
-        // -Floor(-x) rounds x up.
-        BreachesNeeded[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.KeysPerBreach);
     }
 }

@@ -21,7 +21,10 @@ public enum Limiter
 /// <summary>Parameters of <see cref="OutflowLimit"/>.</summary>
 public sealed record OutflowLimitParameters : PartParameters, IConstrainedParameters
 {
-    /// <summary>Type of rate limit on outgoing value.</summary>
+    /// <summary>
+    /// Type of rate limit on outgoing value. Bugs and lost quorums bypass a governor. No limit binds the owner of the
+    /// contracts.
+    /// </summary>
     [RiskTerm(Looser.Neither, IsBound = true)]
     public Limiter Limit { get; init; } = Limiter.None;
 
@@ -74,14 +77,11 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// <summary>Allowance that stands for no limit.</summary>
     public const double Unlimited = 1e300;
 
-    private const double DaySeconds = 86_400;
-
     /// <summary>Time after which a fully used daily limit is available again, given its hourly buckets.</summary>
     private const double WindowSeconds = 90_000;
 
     private double _refill;
     private double _windowsInTick;
-    private double _laterShare;
 
     /// <summary>Value in the token bucket.</summary>
     public Lane<Usd> Tokens { get; } = Lane.State<Usd>(p.BucketCapacity);
@@ -91,9 +91,6 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
 
     /// <summary>Value that stops counting in each hour of the tick, the last hour first.</summary>
     public Lane<Usd> ExpiringByHour { get; } = Lane.State<Usd>(0, DayWindow.Buckets);
-
-    /// <summary>Value that stops counting against the daily limit during the tick.</summary>
-    public Lane<Usd> Expiring { get; } = Lane.State<Usd>();
 
     /// <summary>True if a limit per 24 hours applies.</summary>
     public bool HasGovernor { get; } = p.HasGovernor;
@@ -106,9 +103,6 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
         _refill = p.BucketRate * tick.Seconds;
         Counted.Begin(tick);
         _windowsInTick = Math.Max(tick.Seconds / WindowSeconds, 1);
-
-        // The first hour that expires does so at the start of the tick, and the others later in it.
-        _laterShare = 1 - 1.0 / Math.Max(Counted.Hours.OpenedCount, 1);
     }
 
     /// <summary>
@@ -122,20 +116,13 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
             ExpiringByHour[age, i] = Counted.Hours[age, i];
         }
 
-        Expiring[i] = Counted.RemoveExpired(i);
+        Counted.RemoveExpired(i);
         Tokens[i] = HasBucket ? Tokens[i] + _refill : Unlimited;
     }
 
     /// <summary>Returns the value that the daily limit still allows until the end of the tick.</summary>
     public Vec DailyAllowance(int i) =>
         HasGovernor ? Vec.Max(p.DailyLimit - Counted.Sum[i], 0) * _windowsInTick : Unlimited;
-
-    /// <summary>Returns the value that the daily limit allows within the given first share of the tick.</summary>
-    public Vec DailyAllowance(int i, Vec share)
-    {
-        var counted = Counted.Sum[i] + Expiring[i] * (1 - share) * _laterShare;
-        return HasGovernor ? Vec.Max(p.DailyLimit - counted, 0) : Unlimited;
-    }
 
     /// <summary>
     /// Returns the value that the bucket allows in the first <paramref name="time"/> seconds of a tick that lasts
@@ -187,8 +174,12 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// <summary>Removes an outflow from the bucket at the end of a tick.</summary>
     public void Take(int i, Vec value) => Tokens[i] = Vec.Min(Vec.Max(Tokens[i] - value, 0), p.BucketCapacity);
 
-    /// <summary>Returns the maximum value that can leave within the given time.</summary>
-    public double MaxOutflow(double seconds) => Math.Min(
-        HasBucket ? p.BucketCapacity + p.BucketRate * seconds : Unlimited,
-        HasGovernor && seconds < DaySeconds ? p.DailyLimit : Unlimited);
+    /// <summary>Removes a theft from the bucket. A thief that bypasses the bucket empties it.</summary>
+    public void RecordTheft(int i, Vec value) => Tokens[i] -= Vec.Min(value, Vec.Max(Tokens[i], 0));
+
+    /// <summary>Returns the most that a full bucket releases within the given time.</summary>
+    public double MaxBucketOutflow(double seconds) => HasBucket ? p.BucketCapacity + p.BucketRate * seconds : Unlimited;
+
+    /// <summary>Returns the most that both limiters release at one moment.</summary>
+    public double MaxInstantOutflow() => Math.Min(MaxBucketOutflow(0), HasGovernor ? p.DailyLimit : Unlimited);
 }

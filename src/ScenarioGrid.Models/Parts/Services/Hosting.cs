@@ -76,6 +76,20 @@ public sealed class Hosting : Part
     /// <summary>Records and returns the hosting fees of the tick.</summary>
     public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsSameHost(i), Second.Price[i]);
 
+    /// <summary>Returns the route of false data, if a host is connected.</summary>
+    internal IEnumerable<AttackRoute> GetRoutes(IWiredInstance self, double takes)
+    {
+        var hosts = self.GetTargets("host").Union(self.GetTargets("secondHost")).Select(host => host.Name).ToList();
+        if (self.GetTargets("host") is [var first])
+        {
+            var needs = $"control of {string.Join(" and ", hosts)}";
+            yield return new AttackRoute("nodes", needs, takes, DeceptionRate(0)[0])
+            {
+                Trigger = new RouteTrigger(first.Name, "compromised"),
+            };
+        }
+    }
+
     private Mask AreBothUp(int i) => First.IsUp[i] & Second.IsUp[i];
 
     private Mask IsSameHost(int i) => Vec.Equal(First.HostId[i], Second.HostId[i]);

@@ -126,7 +126,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>
-    /// True once a fraudulent state root has been accepted. Its mean over the paths is the probability of fraud.
+    /// True once a fraudulent state root, a bug or a hostile upgrade has taken funds.
     /// </summary>
     [DisplayName("an accepted fraud", IsEvent = true)]
     public FlagLane FraudAccepted { get; } = FlagLane.Output(false, Aggregation.Final);

@@ -24,7 +24,7 @@ public sealed class ExpectedTheft : Part
     /// Expected value lost to attacks. Random attacks are counted at their rate, and thefts on the path as simulated.
     /// It already includes the stolen value, so do not add the two.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Computes the expected loss of one tick.</summary>
     /// <param name="i">The vector of paths.</param>

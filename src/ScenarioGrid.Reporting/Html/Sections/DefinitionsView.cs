@@ -65,8 +65,9 @@ public sealed class DefinitionsView(ReportData data)
             var instance = campaign.Instances[priced.Instance];
             return FormatTerm(priced.Price, $"{instance.Name}.{instance.Kind.Parameters[priced.Parameter].Name}");
         });
+        var figures = sum.FigureTerms.Select(figure => FormatTerm(figure.Factor, figure.Name));
         string[] offset = sum.Offset == 0 ? [] : [QuantityFormat.Text(sum.Offset, sum.Port.Unit)];
-        return string.Join(" + ", measures.Concat(parameters).Concat(offset));
+        return string.Join(" + ", measures.Concat(parameters).Concat(figures).Concat(offset));
     }
 
     public sealed record StatisticRow(string Name, string Label, string Definition);

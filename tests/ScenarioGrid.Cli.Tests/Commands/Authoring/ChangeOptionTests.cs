@@ -6,7 +6,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Starters;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 

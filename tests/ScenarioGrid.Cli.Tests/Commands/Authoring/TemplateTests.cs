@@ -202,10 +202,10 @@ public sealed class TemplateTests : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("bridge.signers=9 current.bridge.threshold=5 sweep.bridge.threshold=[5,7]", ExitCode.Ok)]
-    [InlineData("bridge.signers=7 sweep.bridge.threshold=[5,7]", ExitCode.Usage)]
-    [InlineData("bridge.threshold=3", ExitCode.Usage)]
-    [InlineData("scenario.instances.bridge.threshold=3", ExitCode.Usage)]
+    [InlineData("owner.signers=5 current.owner.threshold=3 sweep.owner.threshold=[3,5]", ExitCode.Ok)]
+    [InlineData("owner.signers=5 current.owner.threshold=6", ExitCode.Usage)]
+    [InlineData("owner.threshold=3", ExitCode.Usage)]
+    [InlineData("scenario.instances.owner.threshold=3", ExitCode.Usage)]
     public async Task The_current_threshold_replaces_an_unusable_default_and_hides_no_override(string values, int exit)
     {
         (await ConsoleRun.RunAsync("init", "bridge", "--dir", _folder.Path)).Expect(ExitCode.Ok);

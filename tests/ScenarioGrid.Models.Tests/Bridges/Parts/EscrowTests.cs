@@ -170,7 +170,7 @@ public class EscrowTests
             return this;
         }
 
-        protected override void Start(in Tick tick, int i) => Escrow.Start(i);
+        protected override void Start(in Tick tick, int i) => Escrow.Start(tick, i);
 
         protected override void BeginTick(in Tick tick) => Escrow.Begin(tick);
 

@@ -27,9 +27,9 @@ public class RollupTrustAssumptionsTests
     {
         var (rollup, harness) = Run(48 * Hour);
         harness.Set(rollup.RollupTrustAssumptions.Breaks, 0.1).Set(rollup.RollupTrustAssumptions.RepairTime, 24 * Hour)
-            .Set(rollup.RollupTrustAssumptions.CaptureRate, 0.002).Step();
+            .Step();
         var exploitedBreaks = 0.1 * (1 - Math.Exp(-12 * 3 / 365.0));
-        var rate = 0.5 / (1 / exploitedBreaks + 1.0 / 12) + 0.002;
+        var rate = 0.5 / (1 / exploitedBreaks + 1.0 / 12);
         var expected = 1e9 * (1 - Math.Exp(-rate / 8760));
         Assert.Equal(expected, rollup.RollupTrustAssumptions.ExpectedLoss.Span[0], 1e-6);
 

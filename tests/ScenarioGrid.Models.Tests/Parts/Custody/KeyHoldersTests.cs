@@ -100,7 +100,7 @@ public class KeyHoldersTests
     [Fact]
     public void Inconsistent_parameters_are_reported_by_name()
     {
-        Assert.Equal([("threshold", "threshold 9 exceeds signers 7")],
+        Assert.Equal([("threshold", "threshold 9 exceeds signers 7; lower threshold or raise signers")],
             new KeyParameters { Signers = new(7), Threshold = new(9) }.Check());
         var large = Assert.Single(new KeyParameters { LargestOrganisation = new(20) }.Check());
         Assert.Equal("largestOrganisation", large.Parameter);

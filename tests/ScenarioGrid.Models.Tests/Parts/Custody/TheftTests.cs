@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Governance;
 using ScenarioGrid.Models.Parts.Custody;
 using static ScenarioGrid.Testing.StandardErrors;
 
@@ -17,9 +18,9 @@ public class TheftTests
     public void A_rate_limit_caps_the_theft_until_it_is_stopped(
         double value, double capacity, double rate, double detection, double response, double expected)
     {
-        var vault = new Vault(Immediate with { DetectionTime = new(detection), ResponseTime = new(response) },
+        var vault = CreateVault(Immediate with { DetectionTime = new(detection), ResponseTime = new(response) },
             new() { Limit = Limiter.TokenBucket, BucketCapacity = new(capacity), BucketRate = new(rate) }, value);
-        var harness = new Harness(vault, paths: 2048, seconds: 600).Start().Step();
+        var harness = StartWithLostKey(vault, paths: 2048, seconds: 600).Step();
         while (vault.Theft.IsDraining.Span.ContainsAnyExcept(0.0))
         {
             harness.Step();
@@ -35,30 +36,15 @@ public class TheftTests
     }
 
     [Fact]
-    public void A_governor_limits_the_loss_only_if_the_theft_is_stopped_within_a_day()
-    {
-        double Stolen(double response, int ticks)
-        {
-            var vault = new Vault(Immediate with { DetectionTime = new(0), ResponseTime = new(response) },
-                new() { Limit = Limiter.Governor, DailyLimit = new(1e7) }, 300e6);
-            new Harness(vault, paths: 8, seconds: 600).Start().Step(ticks);
-            return vault.Theft.StolenFunds.Stolen.Span[0];
-        }
-
-        Assert.Equal(1e7, Stolen(12 * 3600, ticks: 201));
-        Assert.Equal(300e6, Stolen(6 * 86_400, ticks: 145));
-    }
-
-    [Fact]
     public void An_attacker_steals_if_the_value_justifies_the_cost()
     {
         // If the cost equals the value, half of the opportunities to steal are taken.
         double Drained(double cost, double rationality, int paths)
         {
-            var vault = new Vault(
+            var vault = CreateVault(
                 new() { LaunchRate = new(365), TheftCost = new(cost), Rationality = new(rationality) },
                 new() { Limit = Limiter.TokenBucket }, 300e6);
-            new Harness(vault, paths, seconds: 86_400).Start().Step();
+            StartWithLostKey(vault, paths, seconds: 86_400).Step();
             return vault.Theft.StolenFunds.IsExploited.Mean();
         }
 
@@ -66,27 +52,19 @@ public class TheftTests
         Assert.Equal(0, Drained(cost: 3e9, rationality: 32, paths: 256));
     }
 
-    /// <summary>
-    /// A vault whose keys are compromised in the first tick, and stay so until a theft that starts then is stopped.
-    /// </summary>
-    private sealed class Vault(TheftParameters p, OutflowLimitParameters limits, double value) : Component
+    private static CouncilTreasury CreateVault(TheftParameters theft, OutflowLimitParameters limits, double value)
     {
-        public Theft Theft { get; } = new(p);
-
-        public OutflowLimit Limit { get; } = new(limits);
-
-        public Lane<Usd> Value { get; } = Lane.State<Usd>(value);
-
-        protected override void BeginTick(in Tick tick) => Limit.Begin(tick);
-
-        protected override void Step(in Tick tick, int i)
+        KeyParameters oneKey = new() { Signers = new(1), Threshold = new(1) };
+        var keys = oneKey with { KeyCompromise = new(0), KeyRotation = new(0), CommonCause = new(0) };
+        OwnerParameters owner = new() { Immutable = true };
+        return new(new()
         {
-            var isOpen = Value[i] >= 0;
-            Limit.Refill(i);
-            var drains = Theft.Launch(tick, i, tick.Index == 0 ? isOpen : Theft.IsDraining[i], isOpen, Value[i]);
-            Value[i] -= Theft.Take(tick, i, drains, Limit, Value[i]);
-            Theft.AdvanceDetection(tick, i, drains, !isOpen);
-            Limit.Take(i, 0);
-        }
+            Keys = keys, Theft = theft, Limits = limits, Owner = owner, Value = new(value), Spending = new(0),
+        });
     }
+
+    /// <summary>Starts a vault whose key was lost at random, so that the thief chooses when to act.</summary>
+    private static Harness StartWithLostKey(CouncilTreasury vault, int paths, double seconds) =>
+        new Harness(vault, paths, seconds).Start()
+            .Set(vault.KeyHolders.Keys, 1).Set(vault.KeyHolders.KeysCompromised, 1);
 }

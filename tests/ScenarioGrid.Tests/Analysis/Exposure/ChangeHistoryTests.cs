@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.IO.Compression;
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using Xunit.Abstractions;
 
 namespace ScenarioGrid.Tests.Analysis.Exposure;

@@ -5,8 +5,8 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Starters;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Reporting.Memo;
 

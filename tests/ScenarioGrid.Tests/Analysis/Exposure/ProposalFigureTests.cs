@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Analysis.Exposure;

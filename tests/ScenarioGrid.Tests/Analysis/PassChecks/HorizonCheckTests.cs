@@ -76,7 +76,6 @@ public sealed class HorizonCheckTests
 
     [Theory]
     [InlineData("bridge.stolen.p75 < 30M USD", "2d", RunStatus.NotTested)]
-    [InlineData("keys.victimLoss.p75 < 30M USD", "2d", RunStatus.NotTested)]
     [InlineData("bridge.backing.p25 > 90 %", "2d", RunStatus.NotTested)]
     [InlineData("bridge.stolen.p75 < 30M USD", "2h", RunStatus.Pass)]
     [InlineData("bridge.downtime.p75 < 2d", "10m", RunStatus.NotTested)]
@@ -163,10 +162,9 @@ public sealed class HorizonCheckTests
               tick: 10m
               instances:
                 bridge: {kind: multisig-bridge, detectionTime: {{detectionTime}}, tvl: 300M USD, launchRate: 1M /yr,
-                         limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 500 USD/s}
+                         limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 500 USD/s, immutable: true}
               stress:
-                - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr,
-                   rational: false, for: 1h, fixed: all}
+                - {name: keys, at: 1h, shock: key-compromise, target: bridge}
             {{rest}}
             """);
 }

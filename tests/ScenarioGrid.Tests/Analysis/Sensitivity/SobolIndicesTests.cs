@@ -27,7 +27,8 @@ public class SobolIndicesTests
           horizon: 5d
           tick: 1h
           instances:
-            bridge: {kind: multisig-bridge, limit: token-bucket, bucketRate: 200 USD/s, keyCompromise: 50 /yr}
+            bridge: {kind: multisig-bridge, limit: token-bucket, bucketRate: 200 USD/s, keyCompromise: 50 /yr,
+              immutable: true}
         sweep:
           sample: {design: saltelli, points: 40}
           bridge.bucketCapacity: {from: 1M USD, to: 50M USD, steps: 50}

@@ -87,21 +87,20 @@ public class StressTimesTests
     public void Severity_scales_the_resources_of_an_attack_and_0_disables_it()
     {
         var plan = new ScenarioPlan(Read(
-            "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 20 /yr, "
-                + "budget: 3M USD}",
-            "uncertainties: {theft.severity: [0, 1, 2.5, 100], theft.addedBreachRate: [40 /yr, 60000 /yr]}"));
+            "- {name: theft, at: 1h, attack: validator-bribery, target: stake, ownStake: 20 tokens, budget: 3M USD}",
+            "uncertainties: {theft.severity: [0, 1, 2.5, 100], theft.ownStake: [40 tokens, 6e14 tokens]}"));
         var kind = plan.Campaign.Instances[^1].Kind;
-        var attacks = new[] { 0, 1, 2.5, 100 }.SelectMany(s => new[] { [s, 40.0], new[] { s, 60_000 } })
+        var attacks = new[] { 0, 1, 2.5, 100 }.SelectMany(s => new[] { [s, 40.0], new[] { s, 6e14 } })
             .Select(s => plan.GetAttackParameters(plan.Campaign.Instances.Count - 1, s, plan.GetSchedule(s))).ToList();
 
         Assert.Equal([double.PositiveInfinity, 3600, 3600, 3600],
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Onset));
         Assert.Equal([0, 3e6, 7.5e6, 3e8],
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Values[kind.IndexOf("budget")]));
-        var breachRates = attacks.Select(a => a.Values[kind.IndexOf("addedBreachRate")]);
-        // The rate is multiplied by the severity, up to its upper bound of 100,000 per year.
-        Assert.Equal([0, 0, 40, 60_000, 100, 100_000, 4000, 100_000], breachRates);
-        Assert.Single(attacks.Select(a => a.Values[kind.IndexOf("for")]).Distinct());
+        var stakes = attacks.Select(a => a.Values[kind.IndexOf("ownStake")]);
+        // The stake is multiplied by the severity, up to its upper bound of 1e15 tokens.
+        Assert.Equal([0, 0, 40, 6e14, 100, 1e15, 4000, 1e15], stakes);
+        Assert.Single(attacks.Select(a => a.Values[kind.IndexOf("margin")]).Distinct());
     }
 
     [Theory]
@@ -115,7 +114,7 @@ public class StressTimesTests
         var problems = new DiagnosticBag();
         CampaignFile.Read(Text($$"""
             - {name: fall, at: 1h, {{jitter}}, shock: price-jump, market: eth}
-            - {name: theft, after: fall, attack: bridge-key-compromise, target: bridge}
+            - {name: theft, after: fall, attack: validator-bribery, target: stake}
             """, sweep), BuiltInComponents.Catalog, problems);
         Assert.Equal(message.Length > 0, problems.HasErrors);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
@@ -139,7 +138,7 @@ public class StressTimesTests
     }
 
     [Theory]
-    [InlineData("- {name: a, after: a, attack: bridge-key-compromise, target: bridge}",
+    [InlineData("- {name: a, after: a, attack: validator-bribery, target: stake}",
         "after 'a': no entry above has that name")]
     [InlineData("- {name: a, after: a, crisis: black-thursday-2020, eth: eth}",
         "after 'a': no entry above has that name")]
@@ -179,7 +178,7 @@ public class StressTimesTests
           instances:
             eth: {"{kind: merton-jump-market}"}
             ethereum: {"{kind: proof-of-stake-chain, market: eth}"}
-            bridge: {"{kind: multisig-bridge, chain: ethereum}"}
+            stake: {"{kind: validator-stake, market: eth}"}
           stress:
         {string.Concat(stress.Split('\n').Select(l => $"    {l}\n"))}
         {sweep}

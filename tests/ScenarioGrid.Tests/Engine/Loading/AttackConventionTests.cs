@@ -11,7 +11,7 @@ namespace ScenarioGrid.Tests.Engine.Loading;
 /// <summary>The roles of attack parameters, the pinning of tactics and the warnings about attacks.</summary>
 public class AttackConventionTests
 {
-    private const string Thieves = "{name: it, at: 1d, attack: bridge-key-compromise, target: bridge";
+    private const string Thieves = "{name: it, at: 1d, attack: challenge-censorship, target: bridge";
 
     public static TheoryData<string> AttackKinds =>
         [.. BuiltInComponents.Catalog.Components.Values.Where(kind => kind.IsAttack).Select(kind => kind.Name)];
@@ -34,20 +34,37 @@ public class AttackConventionTests
     [Theory]
     [InlineData("", "", "")]
     [InlineData(", fixed: []", "", "")]
-    [InlineData(", fixed: for", "", "for")]
-    [InlineData(", fixed: [for, at]", "", "at for")]
-    [InlineData(", fixed: all", "", "at for repeat")]
-    [InlineData(", fixed: repeat", "sweep: {it.for: [1d, 2d]}", "for repeat")]
+    [InlineData(", fixed: claim", "", "claim")]
+    [InlineData(", fixed: [claim, at]", "", "at claim")]
+    [InlineData(", fixed: all", "", "at claim repeat")]
+    [InlineData(", fixed: repeat", "sweep: {it.claim: [1M USD, 2M USD]}", "claim repeat")]
     [InlineData("", "uncertainties: {it.at: [2d], it.budget: [1M USD]}", "at")]
     public void Tactics_are_pinned_by_the_file_and_by_varying_them(string keys, string section, string expected) =>
         Assert.Equal(expected, GetPinned(TestCampaigns.Parse(Write($"{Thieves}{keys}}}", section))));
 
     [Fact]
-    public void Every_tactic_of_a_library_crisis_is_pinned() =>
-        Assert.Equal("at for repeat", GetPinned(TestCampaigns.Parse(Write("{crisis: ronin-2022, bridge: bridge}"))));
+    public void Every_tactic_of_a_library_crisis_is_pinned()
+    {
+        var attack = GetAttack(TestCampaigns.Parse("""
+            version: 1
+            campaign: pins
+            paths: 8
+            scenario:
+              horizon: 2h
+              instances:
+                chain: {kind: proof-of-stake-chain}
+                token: {kind: gbm-market}
+                pool: {kind: constant-product-venue, market: token}
+                twap: {kind: twap-oracle, venue: pool}
+                lending: {kind: cdp-lending, oracle: twap, router: pool}
+              stress: [{crisis: mango-2022, oracle: twap, lending: lending, chain: chain}]
+            """));
+
+        Assert.Equal(attack.Kind.Tactics, attack.PinnedTactics);
+    }
 
     [Theory]
-    [InlineData("it.fixed=all", "at for repeat")]
+    [InlineData("it.fixed=all", "at claim repeat")]
     [InlineData("it.fixed=[repeat]", "repeat")]
     [InlineData("it.fixed=[]", "")]
     public void An_override_replaces_the_pins_and_survives_in_the_stored_text(string setting, string expected)
@@ -66,7 +83,7 @@ public class AttackConventionTests
     [InlineData("[repaet]", "UNKNOWN_TACTIC", "repeat")]
     [InlineData("[budget]", "UNKNOWN_TACTIC", "resource")]
     [InlineData("[all]", "UNKNOWN_TACTIC", "fixed: all")]
-    [InlineData("true", "UNKNOWN_TACTIC", "at, for, repeat")]
+    [InlineData("true", "UNKNOWN_TACTIC", "at, claim, repeat")]
     [InlineData("[at, at]", "DUPLICATE", "twice")]
     [InlineData("{at: 1h}", "SHAPE", "tactics")]
     public void An_invalid_pin_is_one_error(string value, string code, string hint)
@@ -118,7 +135,8 @@ public class AttackConventionTests
         scenario:
           horizon: 30d
           instances:
-            bridge: {kind: multisig-bridge, limit: both,
+            chain: {kind: proof-of-stake-chain}
+            bridge: {kind: optimistic-bridge, chain: chain, limit: both,
               dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             other: {kind: multisig-bridge, limit: both,
               dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}

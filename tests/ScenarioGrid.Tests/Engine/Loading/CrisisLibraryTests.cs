@@ -130,15 +130,13 @@ public partial class CrisisLibraryTests
     {
         var entry = crisis.Events.First(p => p.Roles.Contains(role)).Entry;
         var slot = entry.Entries.First(e => e.Value is SpecScalar s && s.Text == role).Key;
-        var isBridge = entry.TryGet("attack", out var attack)
-            && ((SpecScalar)attack).Text.StartsWith("bridge", StringComparison.Ordinal);
         return slot switch
         {
             "market" => "eth",
             "chain" => "ethereum",
             "venue" => "pool",
             "lending" => "vaults",
-            _ => isBridge ? "bridge" : "twap",
+            _ => role == "bridge" ? "bridge" : "twap",
         };
     }
 

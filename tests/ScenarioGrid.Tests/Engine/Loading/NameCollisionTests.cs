@@ -25,7 +25,7 @@ public class NameCollisionTests
             second: {kind: multisig-bridge, market: limits, limit: both,
               dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
           stress:
-            - {at: 0s, attack: bridge-key-compromise, target: first, addedBreachRate: 3 /yr}
+            - {at: 0s, shock: key-compromise, target: first}
             - {at: 0s, attack: stolen-funds-sale, target: first, market: limits, venue: pool}
             - {at: 1d, attack: stolen-funds-sale, target: second, market: limits, venue: pool}
         objectives:

@@ -115,17 +115,17 @@ public class OwnSystemTests
     [Trait("Length", "Long")]
     [InlineData(NoLimit, RunStatus.Fail)]
     [InlineData("", RunStatus.Fail)]
-    [InlineData(Limits, RunStatus.Pass)]
-    public async Task The_system_passes_only_with_a_stated_limit(string limit, RunStatus expected) =>
+    [InlineData(Limits + "immutable: true, ", RunStatus.Pass)]
+    public async Task The_system_passes_only_with_a_limit_that_binds_its_signers(string limit, RunStatus expected) =>
         Assert.Equal(expected, await RunAsync(Edit((NoLimit, limit))));
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task An_attack_that_outlasts_the_horizon_without_a_theft_does_not_pass()
+    public async Task A_shock_that_takes_too_few_keys_for_a_theft_does_not_pass()
     {
-        var attack = ("crisis: nomad-2022, bridge: bridge", "attack: bridge-key-compromise, target: bridge");
+        var shock = ("crisis: nomad-2022, bridge: bridge", "shock: key-compromise, target: bridge, organisations: 1");
 
-        Assert.NotEqual(RunStatus.Pass, await RunAsync(Edit(attack, (LaunchRate, ""))));
+        Assert.NotEqual(RunStatus.Pass, await RunAsync(Edit(shock, (LaunchRate, ""))));
     }
 
     private static string Edit(params (string Original, string Replacement)[] edits)

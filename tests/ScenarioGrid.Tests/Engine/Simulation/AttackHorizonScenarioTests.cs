@@ -16,7 +16,6 @@ public class AttackHorizonScenarioTests
     private const string Chain = "chain: {kind: proof-of-stake-chain}";
     private const string Pool = "pool: {kind: constant-product-venue, market: token, liquidity: 400M USD}";
     private const string Host = "host: {kind: shared-host, takeoverRate: 0 /yr, outageRate: 0 /yr}";
-    private const string Keys = "target: victim, addedBreachRate: 100k /yr, for: 2h";
     private const string Dao = "dao: {kind: token-governance, treasury: 5B USD, guardians: 0, turnoutSpread: 0, "
         + "votingDelay: 1h, votingPeriod: 2h, timelock: 90m}";
 
@@ -27,20 +26,12 @@ public class AttackHorizonScenarioTests
     [
         new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "retainedShare: 0"),
         new("vote-buying", $"{Votes}, dailyVolume: 20M token", $"{Pool}, {Dao}", "retainedShare: 0"),
-        new("bridge-key-compromise", Keys,
-            "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32, "
-                + "dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}", "budget: 0 USD"),
-        new("bridge-key-compromise", Keys,
-            "victim: {kind: council-treasury, limit: both, launchRate: 1M /yr, rationality: 32, "
-                + "dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}", "budget: 0 USD"),
-        new("bridge-key-compromise", Keys,
-            $"{Chain}, victim: {{kind: security-council, upgradeDelay: 6h, missProbability: 1}}, "
-            + "rollup: {kind: optimistic-rollup, chain: chain, council: victim}", "budget: 0 USD"),
         new("challenge-censorship", "target: victim, budget: 10B USD",
             $"{Chain}, victim: {{kind: optimistic-bridge, chain: chain, window: 5h, limit: none}}",
-            "paymentPerBlock: 1B USD, claim: 1k USD"),
+            "resourceRatio: none, paymentPerBlock: 1B USD, claim: 1k USD"),
         new("challenge-censorship", "target: victim, budget: 10B USD",
-            $"{Chain}, victim: {{kind: optimistic-rollup, chain: chain, window: 5h}}", "paymentPerBlock: 1B USD"),
+            $"{Chain}, victim: {{kind: optimistic-rollup, chain: chain, window: 5h}}",
+            "resourceRatio: none, paymentPerBlock: 1B USD"),
         new("double-spend", "target: desk, budget: 1B USD",
             "mined: {kind: proof-of-work-chain, market: token, rentableHash: 2}, "
             + "desk: {kind: exchange-deposits, chain: mined, confirmations: 30 blocks}", "retainedShare: 0"),

@@ -10,8 +10,6 @@ public class AttackResourceScenarioTests
     private const string Stake = "victim: {kind: validator-stake, market: token, initialStake: 3M token, "
         + "unbondingTime: 21d, faultRate: 0 /yr, securedValue: 12M USD}";
 
-    private const string Bridge = "victim: {kind: multisig-bridge, limit: both, launchRate: 1M /yr, rationality: 32, "
-        + "dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}";
     private const string Rollup =
         "chain: {kind: proof-of-stake-chain}, victim: {kind: optimistic-rollup, chain: chain, window: 5h}";
 
@@ -19,16 +17,15 @@ public class AttackResourceScenarioTests
         + "victim: {kind: exchange-deposits, chain: mined, confirmations: 30 blocks}";
 
     private const string Votes = "vote-buying, governance: victim, market: token, venue: pool, source: bribed";
-    private const string Keys = "bridge-key-compromise, target: victim, addedBreachRate: 1000 /yr, for: 20h";
+    private const string Censorship = "challenge-censorship, target: victim, resourceRatio: none";
     private const string Bribery = "validator-bribery, target: victim";
 
     [Theory]
     [InlineData($"{Pool}, {Dao}", Votes, "budget: # USD", 1e5)]
     [InlineData($"{Pool}, {Dao}", $"{Votes}, retainedShare: 0", "maxLoss: # USD", 1e5)]
-    [InlineData(Bridge, $"{Keys}, spending: 1M USD/d", "budget: # USD", 2e4)]
-    [InlineData(Bridge, $"{Keys}, spending: 1M USD/d, budget: 200k USD", "severity: #", 0.25)]
-    [InlineData(Rollup, "challenge-censorship, target: victim, claim: 10M USD", "budget: # USD", 1e5)]
-    [InlineData(Rollup, "challenge-censorship, target: victim, claim: 10k USD", "maxLoss: # USD", 1e5)]
+    [InlineData(Rollup, "challenge-censorship, target: victim, budget: 400k USD", "severity: #", 0.25)]
+    [InlineData(Rollup, $"{Censorship}, claim: 10M USD", "budget: # USD", 1e5)]
+    [InlineData(Rollup, $"{Censorship}, claim: 10k USD", "maxLoss: # USD", 1e5)]
     [InlineData(Desk, "double-spend, target: victim", "budget: # USD", 1e5)]
     [InlineData(Stake, Bribery, "maxLoss: # USD", 1e6)]
     [InlineData(Stake, $"{Bribery}, budget: 5M USD, maxLoss: 1B USD", "ownStake: # token", 1e5)]

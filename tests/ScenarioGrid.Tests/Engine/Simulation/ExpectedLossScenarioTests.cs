@@ -7,7 +7,8 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// </summary>
 public class ExpectedLossScenarioTests
 {
-    private const string KeyAttack = "attack: bridge-key-compromise, addedBreachRate: 5000 /yr, rational: false";
+    private const string StolenKeys = "shock: key-compromise";
+    private const string Bug = "shock: bug-exploit, target: victim";
     private const string Council = "council: {kind: security-council, upgradeDelay: 0s}";
     private const string Prover = "prover: {kind: prover-fleet, chain: chain, provers: 1500}";
     private const string Host = "host: {kind: shared-host}";
@@ -21,24 +22,28 @@ public class ExpectedLossScenarioTests
     /// <summary>The victim's kind and settings, other instances, the stress, and the measure of the loss.</summary>
     private static readonly (string Victim, string Others, string Stress, string Loss)[] Incidents =
     [
-        ("multisig-bridge, chain: chain, limit: none", "", $"{KeyAttack}, target: victim", "stolen"),
+        ("multisig-bridge, chain: chain, limit: none", "", $"{StolenKeys}, target: victim", "stolen"),
         ("multisig-bridge, chain: chain, host: host", Host, Takeover, "stolen"),
         ("multisig-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "reorgLoss"),
         ("optimistic-bridge, chain: chain, limit: none", "", Censorship, "stolen"),
         ("optimistic-bridge, chain: chain, host: host", Host, Takeover, "stolen"),
         ("light-client-bridge, chain: chain, stake: stake", WeakStake, $"{Bribery}, target: stake", "stolen"),
         ("light-client-bridge, chain: chain, stake: stake, council: council", $"{WeakStake}, {Council}",
-            $"{KeyAttack}, target: council", "stolen"),
+            $"{StolenKeys}, target: council", "stolen"),
         ("liquidity-network-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "reorgLoss"),
         ("exchange-deposits, chain: chain, doubleSpends: 0 /yr", "", Reorganisation, "reorgLoss"),
         ("exchange-deposits, chain: mined, doubleSpends: 0 /yr, depositLimit: 1B USD",
             "mined: {kind: proof-of-work-chain, market: eth, rentableHash: 2}",
             "attack: double-spend, target: victim, budget: 1B USD", "stolen"),
         ("optimistic-rollup, chain: chain, window: 1h, moves: 1", "", Censorship, "stolen"),
-        ("optimistic-rollup, chain: chain, council: council", Council, $"{KeyAttack}, target: council", "stolen"),
+        ("optimistic-rollup, chain: chain, council: council", Council, $"{StolenKeys}, target: council", "stolen"),
         ("validity-rollup, chain: chain, prover: prover, council: council", $"{Prover}, {Council}",
-            $"{KeyAttack}, target: council", "stolen"),
-        ("council-treasury, market: eth", "", $"{KeyAttack}, target: victim", "stolen"),
+            $"{StolenKeys}, target: council", "stolen"),
+        ("multisig-bridge, council: council", Council, $"{StolenKeys}, target: council", "stolen"),
+        ("council-treasury, council: council", Council, $"{StolenKeys}, target: council", "stolen"),
+        ("optimistic-bridge, chain: chain", "", Bug, "stolen"),
+        ("validity-rollup, chain: chain, prover: prover", Prover, Bug, "stolen"),
+        ("council-treasury, market: eth", "", $"{StolenKeys}, target: victim", "stolen"),
         ("validator-stake, market: eth, securedValue: 200B USD", "", $"{Bribery}, target: victim", "stolen"),
         ("restaking-network, stake: stake, restakedShare: 0.1 %, operatorFaults: 100 /yr", WeakStake,
             "shock: price-jump, market: eth, size: -10 %", "stolen"),
@@ -76,6 +81,9 @@ public class ExpectedLossScenarioTests
     [InlineData("multisig-bridge, chain: chain, host: host, limit: none",
         "host: {kind: shared-host, takeoverRate: 100 /yr, detectionTime: 4h, outageRate: 0 /yr}")]
     [InlineData("optimistic-bridge, chain: chain, watchers: 0, fraudRate: 100 /yr, limit: none", "")]
+    [InlineData("multisig-bridge, bugRate: 100 /yr", "")]
+    [InlineData("multisig-bridge, council: council", "council: {kind: security-council, commonCause: 100 /yr}")]
+    [InlineData("optimistic-rollup, chain: chain, bugRate: 100 /yr", "")]
     public void A_random_theft_is_counted_only_at_its_rate(string victim, string others)
     {
         var means = Run(victim, others, "shock: price-jump, market: eth, size: -1 %", paths: 1024);

@@ -1,6 +1,7 @@
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A rollup, its prover and the council that may change its contracts.</summary>
+/// <remarks>Bugs are off where designs are compared, because they add the same loss to each.</remarks>
 public class RollupScenarioTests
 {
     /// <summary>
@@ -57,14 +58,10 @@ public class RollupScenarioTests
         Assert.True(few("prover.provingCost") < many("prover.provingCost") / 2);
     }
 
-    /// <summary>
-    /// The attacker's potential gain includes the rollup's value, although the council has no slot that names the
-    /// rollup.
-    /// </summary>
     [Theory]
     [InlineData("0s")]
     [InlineData("1d")]
-    public void A_key_compromise_attack_values_the_rollups_that_trust_the_council(string at)
+    public void A_council_reports_the_loss_of_the_rollups_that_it_owns(string at)
     {
         var run = CampaignRun.Means($$"""
             version: 1
@@ -80,13 +77,12 @@ public class RollupScenarioTests
                 council: {kind: security-council, upgradeDelay: 0s}
                 rollup: {kind: optimistic-rollup, chain: ethereum, council: council, airgap: 3.5d}
               stress:
-                - {name: thieves, at: {{at}}, attack: bridge-key-compromise, target: council, for: 4d,
-                   addedBreachRate: 10000 /yr}
+                - {name: thieves, at: {{at}}, shock: key-compromise, target: council}
             objectives:
               robustness: minimise rollup.stolen.mean
               scalability: minimise rollup.withdrawalDelay.mean
             """);
-        Assert.Equal(1, run("thieves.attempted"));
+        Assert.Equal(1, run("council.stolen") / run("rollup.stolen"), 1e-3);
         Assert.True(run("rollup.stolen") > 1e8, $"{run("rollup.stolen")} stolen");
     }
 
@@ -106,9 +102,10 @@ public class RollupScenarioTests
             ethereum: {kind: proof-of-stake-chain}
             prover: {kind: prover-fleet, chain: ethereum, {{prover}}}
             council: {kind: security-council, upgradeDelay: {{upgradeDelay}}}
-            rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council,
+            rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, bugRate: 0 /yr,
                      executionDelay: {{executionDelay}}{{(rollup.Length > 0 ? ", " + rollup : "")}}}
-            both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, airgap: 3.5d}
+            both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, airgap: 3.5d,
+                   bugRate: 0 /yr}
         objectives:
           robustness: minimise rollup.expectedLoss.mean
           scalability: minimise rollup.withdrawalDelay.mean

@@ -41,7 +41,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
             nodes: {kind: shared-host}
             bridge: {kind: multisig-bridge, host: nodes, tvl: 200M USD, limit: token-bucket,
               bucketRate: 200 USD/s, bucketCapacity: 100M USD,
-                     inflow: 0 USD/s, outflow: 0 USD/s, launchRate: 1B /yr, detectionTime: 365d}
+                     inflow: 0 USD/s, outflow: 0 USD/s, immutable: true, detectionTime: 365d}
             wrapped: {kind: peg-market, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 100k token,
                       runSpeed: 0 /yr, pegReversion: 40k /yr}
             north-pool: {kind: constant-product-venue, chain: north, market: wrapped, liquidity: 300M USD}
@@ -58,8 +58,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
                     averagingPeriod: 10m}
           stress:
             - {name: forgery, at: 10m, shock: host-takeover, host: nodes}
-            - {name: keys, at: 10m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, for: 1h,
-               severity: 0}
+            - {name: keys, at: 10m, shock: key-compromise, target: bridge, severity: 0}
             - {name: thief, at: 0s, attack: stolen-funds-sale, target: bridge, market: wrapped, venue: router,
                lenders: [pair, multi], pace: 20k USD/s, laundering: 0}
             - {name: markdown, at: 1h, shock: exchange-rate-jump, oracle: rate, size: -50 %, severity: 0}

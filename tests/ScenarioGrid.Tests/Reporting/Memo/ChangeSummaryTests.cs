@@ -1,9 +1,9 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Positions;
-using ScenarioGrid.Engine.Reserves;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Drawing;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Reserves;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 

@@ -7,10 +7,9 @@ scenario:
   tick: 20m
   stressTick: 20m
   instances:
-    bridge: {kind: multisig-bridge, tvl: 300M USD, launchRate: 1M /yr, detectionTime: 16h, limit: token-bucket,
+    bridge: {kind: multisig-bridge, tvl: 300M USD, immutable: true, detectionTime: 16h, limit: token-bucket,
       bucketCapacity: 5M USD, bucketRate: 500 USD/s}
     fund: {kind: insurance-fund, covered: [bridge], capital: 15M USD, limit: 100M USD, loading: 30 %}
   stress:
-    - {name: keys, at: 20m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
-        for: 1h, fixed: all}
+    - {name: keys, at: 20m, shock: key-compromise, target: bridge}
 limits: [fund.paid.p75 < 20M USD, fund.unpaid.p75 < 150M USD]

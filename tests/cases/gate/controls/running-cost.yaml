@@ -7,9 +7,8 @@ scenario:
   horizon: 4h
   tick: 10m
   instances:
-    bridge: {kind: multisig-bridge, detectionTime: 2h, tvl: 300M USD, launchRate: 1M /yr, limit: token-bucket,
+    bridge: {kind: multisig-bridge, detectionTime: 2h, tvl: 300M USD, immutable: true, limit: token-bucket,
       bucketCapacity: 5M USD, bucketRate: 500 USD/s}
   stress:
-  - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 100k /yr, rational: false,
-    for: 1h, fixed: all}
+  - {name: keys, at: 1h, shock: key-compromise, target: bridge}
 limits: [bridge.stolen.p75 < 30M USD, bridge.keyCost.p75 < 2500 USD]

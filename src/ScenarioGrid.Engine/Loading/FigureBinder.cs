@@ -1,0 +1,130 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The binder of the exact figures that limits, objectives and sums name.</summary>
+/// <param name="system">The bound scenario.</param>
+/// <param name="problems">The collector of errors.</param>
+/// <param name="all">All measures. A figure is appended at its first use.</param>
+internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems, List<MeasureSpec> all)
+{
+    private const string MeanSuffix = ".mean";
+    private const int MaxListed = 30;
+
+    private readonly ExactAnalysis _asWritten = new(system.Instances);
+    private readonly List<(SpecScalar At, FigureTerm Term, string Remedy)> _firstUses = [];
+
+    /// <summary>Returns true if an instance has a figure of the same name and unit as another one.</summary>
+    public static bool HasFigure(InstanceSpec spec, ExactFigure figure) =>
+        new ExactAnalysis(spec).FindFigure(spec.Name, figure.Name)?.Unit.IsCompatibleWith(figure.Unit) == true;
+
+    /// <summary>Returns the names of an instance's figures.</summary>
+    public List<string> ListNames(InstanceSpec spec) => [.. _asWritten.GetFigures(spec.Name).Select(f => f.Name)];
+
+    /// <summary>Splits a text that refers to a figure, even with a wrong subject. Returns null for any other.</summary>
+    public FigureTerm? Match(string text)
+    {
+        for (var dot = text.IndexOf('.'); dot > 0; dot = text.IndexOf('.', dot + 1))
+        {
+            // Results list a figure as its mean, so that spelling is accepted too.
+            var rest = text[(dot + 1)..];
+            var name = rest.EndsWith(MeanSuffix, StringComparison.Ordinal) ? rest[..^MeanSuffix.Length] : rest;
+            if (SlotNames.Find(system.Instances, text[..dot]) is { } owner && IsFigure(owner, name))
+            {
+                return new FigureTerm(text[..dot], name);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the index of a figure among the measures, or null after reporting an error.</summary>
+    public int? Add(SpecScalar at, FigureTerm term)
+    {
+        if (all.FindIndex(measure => measure.Name == term.Name) is >= 0 and var known)
+        {
+            return known;
+        }
+
+        var owner = SlotNames.Find(system.Instances, term.Owner)!;
+        if (_asWritten.FindFigure(owner.Name, term.Figure) is not { } figure)
+        {
+            problems.Add(at, "UNKNOWN_MEASURE", DescribeUnknown(owner, term));
+            return null;
+        }
+
+        _firstUses.Add((at, term, figure.Remedy));
+        all.Add(new MeasureSpec(term.Name, system.Instances.ToList().IndexOf(owner), CreatePort(figure))
+        {
+            Figure = figure,
+            FigureTerms = [term],
+            Slot = term.Owner == owner.Name ? null : term.Owner,
+        });
+        return all.Count - 1;
+    }
+
+    /// <summary>Reports the figures that neither the current, the proposed nor the first configuration knows.</summary>
+    public void CheckValues(Campaign campaign)
+    {
+        if (_firstUses.Count == 0)
+        {
+            return;
+        }
+
+        var plan = new ScenarioPlan(campaign);
+        var cases = campaign.FirstCells.Append(0).Select(cell => new CaseFigures(plan, plan.Cells.Settings(cell)));
+        foreach (var (at, term, remedy) in _firstUses)
+        {
+            if (cases.All(figures => figures.IsValid && figures.GetValue(term) is null))
+            {
+                problems.Add(at, "NO_DATA", $"{term.Name} cannot be computed; {remedy}");
+            }
+        }
+    }
+
+    /// <summary>Returns the name of a figure without its subject.</summary>
+    private static string GetFamily(string name) => name.Split('.')[0];
+
+    private static PortInfo CreatePort(ExactFigure figure)
+    {
+        var property = typeof(MeasureSpec).GetProperty(nameof(MeasureSpec.Figure))!;
+        var port = new PortInfo(
+            figure.Name, [property], LaneKind.Output, figure.Unit, Rows: 1, IsList: false, Route: null, Fallback: null,
+            Aggregation.Final, double.NegativeInfinity, double.PositiveInfinity, BalanceAsset: null, InflowAsset: null,
+            OutflowAsset: null);
+        return port with { DisplayName = figure.Label };
+    }
+
+    /// <remarks>A family of figures may share its name with a simulated measure, as lending.borrowRate does.</remarks>
+    private bool IsFigure(InstanceSpec owner, string name)
+    {
+        var family = GetFamily(name);
+        if (owner.Kind.FindPort(family) is not { Aggregation: not Aggregation.None })
+        {
+            return ListNames(owner).Exists(known => GetFamily(known) == family);
+        }
+
+        var hasSubject = name != family && StatisticCatalog.Find(name[(family.Length + 1)..]) is null;
+        return hasSubject && ListNames(owner).Contains(name);
+    }
+
+    private string DescribeUnknown(InstanceSpec owner, FigureTerm term)
+    {
+        var similar = ListNames(owner).FindAll(name => GetFamily(name) == GetFamily(term.Figure));
+        bool PrecedesStatistic(string name) => term.Figure.StartsWith(name + ".", StringComparison.Ordinal)
+            && StatisticCatalog.Find(term.Figure[(name.Length + 1)..]) is not null;
+        if (similar.Find(PrecedesStatistic) is { } exact)
+        {
+            return $"{term.Owner}.{exact} is the same on every path; write it without a statistic";
+        }
+
+        var suggestion = Suggestion.Text(term.Figure, similar);
+        var hint = suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", similar.Take(MaxListed))})";
+        return $"{term.Owner} has no exact figure {Diagnostic.Quote(term.Figure)}{hint}";
+    }
+}

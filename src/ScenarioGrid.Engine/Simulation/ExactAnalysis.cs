@@ -1,0 +1,63 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The exact figures and attack routes of a system in one configuration. Nothing is simulated.</summary>
+public sealed class ExactAnalysis
+{
+    private readonly Dictionary<string, WiredInstance> _views;
+
+    /// <summary>Analyses instances at their own values. A slot that names any other instance counts as empty.</summary>
+    public ExactAnalysis(params IReadOnlyList<InstanceSpec> instances)
+    {
+        _views = WiredInstance.Connect(instances, InitialState.Start);
+        Instances = [.. instances.Select(instance => _views[instance.Name])];
+    }
+
+    /// <summary>Analyses a campaign with the values, slots and substitutes that some settings select.</summary>
+    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="settings">
+    /// The settings of a cell, which those of a stress case may follow. Without any, the scenario applies as written.
+    /// </param>
+    public ExactAnalysis(ScenarioPlan plan, double[] settings)
+        : this(Configure(plan, settings))
+    {
+    }
+
+    /// <summary>All instances, in the given order or in tick order.</summary>
+    public IReadOnlyList<IWiredInstance> Instances { get; }
+
+    /// <summary>Returns the figures of an instance, without computing them. Most kinds have none.</summary>
+    public IEnumerable<ExactFigure> GetFigures(string instance) =>
+        _views[instance] is { Kind.HasExactFigures: true } view
+            ? ((IExactFigures)view.Parameters).GetFigures(view)
+            : [];
+
+    /// <summary>Returns one figure of an instance, or null if it has none of that name.</summary>
+    public ExactFigure? FindFigure(string instance, string name) =>
+        GetFigures(instance).FirstOrDefault(figure => figure.Name == name);
+
+    /// <summary>Returns the routes against an instance. Most kinds have none.</summary>
+    public IReadOnlyList<AttackRoute> GetRoutes(string instance) =>
+        _views[instance] is { Kind.HasAttackRoutes: true } view
+            ? [.. ((IAttackRoutes)view.Parameters).GetRoutes(view)]
+            : [];
+
+    private static List<InstanceSpec> Configure(ScenarioPlan plan, double[] settings)
+    {
+        var instances = new List<InstanceSpec>();
+        var axes = plan.Axes.Take(settings.Length).SelectMany(axis => axis.Members).ToList();
+        foreach (var (index, spec) in plan.WiringVariants.ResolveSubstitutes(settings).Index())
+        {
+            var varied = axes.Where(axis => plan.FindParameter(axis, spec, settings) >= 0).Select(axis => axis.Field);
+            instances.Add(spec with
+            {
+                Values = plan.GetParameterValues(index, settings),
+                WrittenParameters = [.. spec.WrittenParameters.Union(varied)],
+            });
+        }
+
+        return instances;
+    }
+}

@@ -1,0 +1,58 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The state of a component before the first tick, without any campaign's seed, ticks or shocks.</summary>
+internal static class InitialState
+{
+    private const double TickSeconds = 12;
+    private const int TicksPerDay = 7200;
+
+    /// <summary>Starts a component on one vector of paths.</summary>
+    /// <param name="system">The instance to start, followed by all that it reaches through slots.</param>
+    /// <returns>The component, or null if the instances do not fit their slots or reject their inputs.</returns>
+    public static Component? Start(IReadOnlyList<InstanceSpec> system)
+    {
+        var plan = new ScenarioPlan(CreateCampaign(system), Vec.MaxWidth);
+        if (plan.WiringVariants.Declared.Errors.Count > 0)
+        {
+            return null;
+        }
+
+        var instances = ScenarioFactory.CreateInstances(plan);
+        try
+        {
+            ScenarioFactory.StartBlock(plan, settings: [], instances, blockIndex: 0, last: null);
+        }
+        catch (ScenarioFaultException)
+        {
+            return null;
+        }
+
+        return instances.First(instance => instance.Name == system[0].Name).Component;
+    }
+
+    private static Campaign CreateCampaign(IReadOnlyList<InstanceSpec> system)
+    {
+        var scheduled = system.Select(spec => spec with { Time = spec.Kind.IsAttack ? new StressTime(At: 0) : null });
+        var ordered = scheduled.OrderBy(spec => spec.Kind.Stage).ThenBy(spec => spec.Name, StringComparer.Ordinal);
+        return new Campaign
+        {
+            Name = system[0].Name,
+            Catalog = new ComponentCatalog(),
+            Seed = 0,
+            Paths = Vec.MaxWidth,
+            Grid = TimeGrid.Uniform(TickSeconds, TicksPerDay),
+            Instances = [.. ordered],
+            Shocks = [],
+            Sweep = Sweep.None,
+            Objectives = [],
+            Limits = [],
+            Measures = [],
+            Statistics = [],
+            Text = "",
+        };
+    }
+}

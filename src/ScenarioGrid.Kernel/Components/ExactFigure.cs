@@ -1,0 +1,58 @@
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>A measure that follows from a configuration, and is therefore the same on every path.</summary>
+/// <param name="Name">The name in campaign files. A subject may follow a dot, as in "openCredit.WETH".</param>
+/// <param name="Label">The name for readers, in lower case.</param>
+/// <param name="Unit">The unit.</param>
+/// <param name="Definition">The definition for readers, including what the figure leaves out.</param>
+/// <param name="Compute">
+/// Returns the value in base units. It is null if an input is unknown, and infinite if nothing bounds it.
+/// </param>
+public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, string Definition, Func<double?> Compute)
+{
+    /// <summary>The name of the figure of <see cref="ForAnnualLoss"/>.</summary>
+    public const string AnnualLoss = "annualLoss";
+
+    /// <summary>The name of the figure of <see cref="ForQuorumLoss"/>.</summary>
+    public const string QuorumLoss = "quorumLoss";
+
+    /// <summary>The advice that ends the error message if a campaign uses the figure while it is unknown.</summary>
+    public string Remedy { get; init; } = "state the inputs that it needs";
+
+    /// <summary>Creates the sum of rate times amount over some routes.</summary>
+    /// <remarks>
+    /// It leaves out economic routes that have no rate. It is unknown if any other route lacks its rate or its amount,
+    /// or if no route remains.
+    /// </remarks>
+    public static ExactFigure ForAnnualLoss(Func<IEnumerable<AttackRoute>> getRoutes)
+    {
+        const string Definition = "The sum of annual rate times amount over the attack routes, at the initial value. "
+            + "It ignores guards, the scenario's attacks and shocks, and routes that have a price instead of a rate.";
+        return new ExactFigure(AnnualLoss, "annual loss", Usd.Info, Definition, () => SumAnnualLosses(getRoutes()))
+        {
+            Remedy = "'scenariogrid exposure' shows the route that lacks a rate or an amount; limit a simulated loss "
+                + "instead",
+        };
+    }
+
+    /// <summary>Creates the amount that a lost quorum takes.</summary>
+    /// <param name="compute">Returns the amount in USD, or null if the instance has no quorum.</param>
+    public static ExactFigure ForQuorumLoss(Func<double?> compute)
+    {
+        const string Definition = "The amount that a lost quorum takes in three mean detection times plus the "
+            + "response time. It ignores guards.";
+        return new ExactFigure(QuorumLoss, "loss after a lost quorum", Usd.Info, Definition, compute)
+        {
+            Remedy = "name the holders of the upgrade keys in 'council'",
+        };
+    }
+
+    private static double? SumAnnualLosses(IEnumerable<AttackRoute> routes)
+    {
+        var counted = routes.Where(route => route is not { IsEconomic: true, AnnualRate: null }).ToList();
+        var isKnown = counted.Count > 0 && counted.TrueForAll(route => route.AnnualLoss is not null);
+        return isKnown ? counted.Sum(route => route.AnnualLoss) : null;
+    }
+}

@@ -1,0 +1,49 @@
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Kernel.Reserves;
+
+/// <summary>The exact figures of a lender's full book.</summary>
+public static class LenderFigures
+{
+    /// <summary>Returns each <see cref="ReserveFigure"/> of each asset, and the debt liquidatable at once.</summary>
+    /// <param name="stated">The book as its files state it, or null if the borrowers are synthetic.</param>
+    /// <param name="getConfigured">Returns the book under the terms of the configuration.</param>
+    public static IEnumerable<ExactFigure> List(PositionBook? stated, Func<PositionBook?> getConfigured)
+    {
+        if (stated is null)
+        {
+            yield break;
+        }
+
+        var configured = new Lazy<PositionBook?>(getConfigured);
+        foreach (var figure in ReserveFigure.All)
+        {
+            foreach (var asset in stated.Assets)
+            {
+                yield return Create(figure, asset, configured);
+            }
+        }
+
+        yield return new ExactFigure(
+            "liquidatableAtOnce", "debt liquidatable at once", Usd.Info,
+            "The debt that is liquidatable under the configuration's terms, but not under those of the files.",
+            () => configured.Value is { } book ? ForcedLiquidations.Compute(stated.Unmerge(), book).Debt : null);
+    }
+
+    private static ExactFigure Create(ReserveFigure figure, BookAsset asset, Lazy<PositionBook?> configured)
+    {
+        double? Compute()
+        {
+            var reserves = configured.Value is { } book ? BookReserves.Get(book) : null;
+            return reserves is null ? null : figure.Compute(reserves, reserves[asset.Name]);
+        }
+
+        var label = $"{figure.Label} ({asset.Name})";
+        return new ExactFigure($"{figure.Name}.{asset.Name}", label, figure.GetUnit(asset), figure.Definition, Compute)
+        {
+            Remedy = "add the totals, caps, rates or depth that it needs to the file of assets",
+        };
+    }
+}

@@ -1,0 +1,114 @@
+using ScenarioGrid.Models.Attacks;
+
+namespace ScenarioGrid.Models.Oracles;
+
+/// <summary>
+/// The attack routes through an oracle that averages a venue's price, priced by <see cref="TwapManipulation"/>.
+/// </summary>
+/// <remarks>
+/// There is a route for each staged attack, and for each other lender or exchange that the attack can exploit. One
+/// more route, with an unknown amount, stands for all remaining readers.
+/// </remarks>
+internal static class ManipulationRoutes
+{
+    private const string Name = "false price";
+    private const string TargetSlot = "target";
+    private const string LenderSlot = "lending";
+    private const string Defaults = "Priced with the defaults of twap-manipulation.";
+
+    private static readonly string[] VictimSlots = [LenderSlot, "perpetuals"];
+
+    /// <summary>Returns the routes through an oracle.</summary>
+    public static IEnumerable<AttackRoute> List(IWiredInstance self)
+    {
+        var staged = EconomicRoutes.FindStaged<TwapManipulation>(self, TargetSlot).ToList();
+        var routes = staged.ConvertAll(attack => Describe($"{Name} by {attack.Name}", ManipulationQuote.Find(attack)));
+        List<string> otherReaders = [];
+        var readers = EconomicRoutes.FindReaders(self)
+            .Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage != Stage.Defence);
+        foreach (var reader in readers.Where(reader => !staged.Exists(attack => Exploits(attack, reader))))
+        {
+            if (QuoteAgainst(self, reader) is { } quote)
+            {
+                routes.Add(Describe($"{Name} at {reader.Name}", quote).WithNote(Defaults));
+            }
+            else
+            {
+                otherReaders.Add(reader.Name);
+            }
+        }
+
+        if (otherReaders.Count > 0 || routes.Count == 0)
+        {
+            var route = Describe(Name, ManipulationQuote.Find(CreateAttack(self)));
+            var reason = otherReaders.Count > 0
+                ? $"The loss through {string.Join(", ", otherReaders)} is not estimated."
+                : "No protocol in this configuration reads the oracle.";
+            routes.Add(route.WithNote(reason));
+        }
+
+        return routes;
+    }
+
+    /// <summary>Returns true if an attack covers a reader. Only a raised price allows a loan that is too large.
+    /// </summary>
+    private static bool Exploits(IWiredInstance attack, IWiredInstance reader)
+    {
+        var isUpward = attack.Parameters is TwapManipulation.Parameters { TargetMultiple.Value: > 1 };
+        return VictimSlots.Any(slot => EconomicRoutes.Names(attack, slot, reader) && (isUpward || slot != LenderSlot));
+    }
+
+    /// <summary>Returns the best push against a reader, or null if it fits no slot of the attack.</summary>
+    private static ManipulationQuote? QuoteAgainst(IWiredInstance self, IWiredInstance reader)
+    {
+        // A lender with several assets has this slot only for the asset that attackers pledge.
+        if (!EconomicRoutes.Names(reader, "oracle", self))
+        {
+            return null;
+        }
+
+        var quotes = VictimSlots.Select(slot => ManipulationQuote.Find(CreateAttack(self, (slot, reader))));
+        return quotes.FirstOrDefault(quote => quote is not null);
+    }
+
+    private static IWiredInstance CreateAttack(IWiredInstance self, params (string, IWiredInstance)[] victims)
+    {
+        var chains = self.GetTargets(WellKnownNames.Slots.Chain).Select(chain => (WellKnownNames.Slots.Chain, chain));
+        var kind = EconomicRoutes.GetKind<TwapManipulation>();
+        return self.CreateHypothetical(kind, [(TargetSlot, self), .. chains, .. victims]);
+    }
+
+    private static AttackRoute Describe(string name, ManipulationQuote? quote)
+    {
+        var route = EconomicRoutes.CreateUnpriced(name, "a moved price at the oracle's venue", takes: null);
+        if (quote is null)
+        {
+            return route.WithNote("The cost of moving this venue is not modelled.");
+        }
+
+        if (!quote.IsReachable)
+        {
+            return route.WithNote("The oracle does not reach the attack's targetMultiple within its holdTime.");
+        }
+
+        var hold = EconomicRoutes.FormatDuration(quote.HoldSeconds) + (quote.NeedsProposals ? " of own blocks" : "");
+        route = route with
+        {
+            Needs = FormattableString.Invariant($"{quote.Multiple:0.###} times the price after {hold}"),
+            Takes = quote.Gain > 0 ? quote.Gain : null,
+            Capital = quote.Capital,
+            Cost = quote.Cost,
+        };
+        if (quote.Gain > quote.Cost)
+        {
+            route = route.WithNote("This is one round. Smaller or repeated rounds can pay with less capital.");
+        }
+
+        if (quote.IsExtrapolated)
+        {
+            route = route.WithNote("The venue's depth is extrapolated for so large a move, so the figures are rough.");
+        }
+
+        return quote.IsRateLimited ? route.WithNote("A longer hold can move the oracle further.") : route;
+    }
+}

@@ -1,0 +1,8 @@
+namespace ScenarioGrid.Models.Parts.Custody;
+
+/// <summary>The parameters of a kind that can own contracts.</summary>
+internal interface IUpgradeAuthority
+{
+    /// <summary>Returns the route of a hostile upgrade by an instance of the kind.</summary>
+    AttackRoute GetUpgradeRoute(IWiredInstance self, double? takes, double rate);
+}

@@ -1,0 +1,52 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The table of the exact figures that instances of any kind declare.</summary>
+internal static class FiguresBlock
+{
+    /// <summary>The rows of one instance beyond which unchanged figures are left out.</summary>
+    private const int MaxRowsPerInstance = 12;
+
+    /// <summary>Creates the block, with one column per configuration and the definitions as notes.</summary>
+    public static MemoBlock Create(IReadOnlyList<(string Role, ConfigurationExposure Exposure)> configurations)
+    {
+        var values = configurations.Select(item => item.Exposure.Figures.ToDictionary(f => f.Measure)).ToList();
+        var all = values.SelectMany(byName => byName.Values).DistinctBy(figure => figure.Measure).ToList();
+        if (all.Count == 0)
+        {
+            return MemoBlock.Empty;
+        }
+
+        bool IsChanged(FigureValue figure) =>
+            values.Exists(byName => byName.GetValueOrDefault(figure.Measure)?.Value != figure.Value);
+        IEnumerable<FigureValue> Shorten(IEnumerable<FigureValue> figures) => figures
+            .OrderByDescending(figure => (IsChanged(figure), figure.Value is > 0 and < double.PositiveInfinity))
+            .Where((figure, row) => row < MaxRowsPerInstance || IsChanged(figure));
+
+        var shown = all.GroupBy(figure => figure.Instance).SelectMany(Shorten).ToList();
+        var table = new TableBuilder<FigureValue>(shown);
+        table.AddText("Exact figure", figure => $"{figure.Instance}: {figure.Figure.Label}");
+        foreach (var (configuration, byName) in configurations.Zip(values))
+        {
+            table.AddFigures(configuration.Role, figure => Format(byName.GetValueOrDefault(figure.Measure)));
+        }
+
+        table.AddText("Name in limits", figure => figure.Measure, isOptional: true);
+        var notes = shown.Select(Define).Distinct().ToList();
+        if (all.Count - shown.Count is > 0 and var hidden)
+        {
+            notes.Add(new MemoNote("Not shown", $"The JSON output has {Prose.Count(hidden, "more figure")}."));
+        }
+
+        return new MemoBlock("instance-figures", "Figures without simulation", table.Build(), notes);
+    }
+
+    private static string Format(FigureValue? figure) =>
+        figure is null ? "" : Figures.FormatIfKnown(figure.Value, figure.Figure.Unit);
+
+    /// <summary>Defines a figure by its name without the subject, so that all subjects share one note.</summary>
+    private static MemoNote Define(FigureValue value) =>
+        new("Definition", $"({value.Figure.Name.Split('.')[0]}) {value.Figure.Definition}");
+}

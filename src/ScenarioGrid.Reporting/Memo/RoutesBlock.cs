@@ -1,0 +1,98 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The table of attack routes in the memo, the command exposure and the views of a registered bridge.
+/// </summary>
+public static class RoutesBlock
+{
+    private const string Scope = "Amounts ignore guards. Annual losses leave out routes without a rate, "
+        + "whose risk is unknown, not zero.";
+
+    /// <summary>Creates the block of a single instance.</summary>
+    public static MemoBlock Create(string instance, IEnumerable<AttackRoute> routes)
+    {
+        var exposure = new ConfigurationExposure([.. routes.Select(route => new InstanceRoute(instance, route))], []);
+        return Create([("Current", exposure)]);
+    }
+
+    /// <summary>Creates the block, with the largest amounts first. Its first note applies to all routes.</summary>
+    /// <param name="configurations">The configurations to compare, each with a role such as "Current".</param>
+    internal static MemoBlock Create(IReadOnlyList<(string Role, ConfigurationExposure Exposure)> configurations)
+    {
+        var routes = configurations.Select(item => item.Exposure.Routes.ToDictionary(GetName, r => r.Route)).ToList();
+        var names = routes.SelectMany(byName => byName.Keys).Distinct();
+        var rows = names.Select(name => new Row(name, routes.ConvertAll(byName => byName.GetValueOrDefault(name))))
+            .OrderByDescending(row => row.Rank).ToList();
+        if (rows.Count == 0)
+        {
+            return MemoBlock.Empty;
+        }
+
+        string[] roles = [.. configurations.Select(item => item.Role.ToLowerInvariant())];
+        var needsHeading = roles.Length > 1 ? $"Needs ({string.Join(" → ", roles)})" : "Needs";
+        var table = new TableBuilder<Row>(rows);
+        table.AddText("Attack route", row => row.Name);
+        table.AddText(needsHeading, row => row.Show(FormatNeeds));
+        table.AddFigures("Takes", row => row.Show(route => Figures.FormatIfKnown(route.Takes, Usd.Info)));
+        table.AddText("Annual rate (range)", row => row.Show(FormatRate));
+        MemoNote[] notes = [new MemoNote("Routes", Scope), .. CreateNotes(rows, roles)];
+        return new MemoBlock("routes", "Attack routes", table.Build(), notes);
+    }
+
+    private static string GetName(InstanceRoute item) => $"{item.Instance}: {item.Route.Name}";
+
+    private static string FormatNeeds(AttackRoute route)
+    {
+        static string Format(string label, double? amount) =>
+            amount is null ? "" : $"{label} {Figures.FormatIfKnown(amount, Usd.Info)}";
+        var unpriced = route is { IsEconomic: true, Capital: null, Cost: null } ? "cost unknown" : "";
+        string[] parts = [route.Needs, Format("capital", route.Capital), Format("cost", route.Cost), unpriced];
+        return string.Join("; ", parts.Where(part => part.Length > 0));
+    }
+
+    private static string FormatRate(AttackRoute route)
+    {
+        static string Format(double? rate) => Figures.FormatIfKnown(rate, Fraction.Info);
+        return route.RateRange is var (low, high) && low < high
+            ? $"{Format(route.AnnualRate)} ({Figures.Join(Format(low), "to", Format(high))})"
+            : Format(route.AnnualRate);
+    }
+
+    /// <summary>Returns each caveat once, with the routes and configurations to which it applies.</summary>
+    private static IEnumerable<MemoNote> CreateNotes(List<Row> rows, string[] roles)
+    {
+        var caveats = new List<(string Text, string Subject)>();
+        foreach (var row in rows)
+        {
+            foreach (var (route, role) in row.Routes.Zip(roles))
+            {
+                if (route?.Note is { } text)
+                {
+                    var isShared = row.Routes.All(other => other?.Note == text);
+                    caveats.Add((text, isShared ? row.Name : $"{row.Name}, {role}"));
+                }
+            }
+        }
+
+        var groups = caveats.Distinct().GroupBy(caveat => caveat.Text, caveat => caveat.Subject);
+        return groups.Select(group => new MemoNote("Note", $"({string.Join("; ", group)}) {group.Key}"));
+    }
+
+    /// <summary>One route in each configuration. It is null in a configuration that does not have it.</summary>
+    private sealed record Row(string Name, IReadOnlyList<AttackRoute?> Routes)
+    {
+        /// <summary>The amount and then the rate. An unknown amount can be the largest.</summary>
+        public (double Takes, double? Rate) Rank =>
+            Routes.OfType<AttackRoute>().Max(route => (route.Takes ?? double.PositiveInfinity, route.AnnualRate));
+
+        public string Show(Func<AttackRoute, string> format)
+        {
+            var texts = Routes.Select(route => route is null ? "no route" : format(route));
+            return string.Join(" → ", texts.Distinct());
+        }
+    }
+}

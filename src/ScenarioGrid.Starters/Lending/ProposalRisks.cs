@@ -1,0 +1,134 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Starters.Lending;
+
+/// <summary>The prices and the loans that a scenario needs in order to test a proposal. Assets are indices.</summary>
+internal sealed class ProposalRisks
+{
+    private readonly BookComparison _proposal;
+    private readonly PositionBook _book;
+
+    public ProposalRisks(BookComparison proposal)
+    {
+        _proposal = proposal;
+        _book = proposal.Proposed.Book;
+        var loosened = proposal.Changes.Where(Loosens).ToList();
+        Collaterals = [.. proposal.Changes.SelectMany(FindCollaterals).Distinct()];
+        Debts = [.. proposal.Changes.SelectMany(FindDebts).Distinct()];
+        LoosenedCollaterals = [.. loosened.SelectMany(FindCollaterals).Distinct()];
+
+        // A debt cap is filled by itself.
+        var unpledged = loosened.Where(change => change.Setting.Term != BookTerm.DebtCap).SelectMany(FindCollaterals)
+            .Where(asset => !BacksDebt(asset)).Select(asset => GetCap(BookTerm.SupplyCap, asset));
+        var unborrowed = loosened.SelectMany(FindDebts).Where(asset => proposal.Proposed.All[asset].ListedDebt == 0)
+            .Select(asset => GetCap(BookTerm.BorrowCap, asset));
+        UnusedCaps = [.. unpledged.Union(unborrowed)];
+    }
+
+    /// <summary>The assets that must fall, because the terms of loans against them change.</summary>
+    public IReadOnlyList<int> Collaterals { get; }
+
+    /// <summary>Those of <see cref="Collaterals"/> whose risk can increase.</summary>
+    public IReadOnlyList<int> LoosenedCollaterals { get; }
+
+    /// <summary>The assets that must rise, because the terms of loans in them change.</summary>
+    public IReadOnlyList<int> Debts { get; }
+
+    /// <summary>The caps that new accounts must fill, because no account uses the terms that are loosened.</summary>
+    public IReadOnlyList<BookSetting> UnusedCaps { get; }
+
+    /// <summary>The assets that accounts hold today or after the caps are filled.</summary>
+    public IEnumerable<int> HeldAssets
+    {
+        get
+        {
+            var held = _proposal.Current.All.Where(reserve => reserve.ListedSupply + reserve.ListedDebt > 0);
+            var caps = _proposal.Changes.Select(change => change.Setting).Where(setting => setting.IsCap);
+            return held.Select(reserve => reserve.Index).Union(caps.Concat(UnusedCaps).SelectMany(GetAssets));
+        }
+    }
+
+    /// <summary>True if some accounts get a higher liquidation threshold.</summary>
+    public bool RaisesThreshold => ThresholdChanges.Any(Loosens);
+
+    /// <summary>True if some accounts get a lower liquidation threshold.</summary>
+    public bool CutsThreshold => !ThresholdChanges.All(Loosens);
+
+    /// <summary>The changes that give some accounts another liquidation threshold.</summary>
+    public IEnumerable<BookChange> ThresholdChanges =>
+        _proposal.Changes.Where(change => change.Setting.Term is BookTerm.LiquidationThreshold or BookTerm.Collateral);
+
+    /// <summary>Returns today's book, in which each loosened collateral has a price and a venue of its own.</summary>
+    /// <remarks>Otherwise it could not lose its peg, and would be sold with the liquidity of another token.</remarks>
+    public PositionBook SeparateCollaterals()
+    {
+        var book = _proposal.Current.Book;
+        var followers = HeldAssets.ToLookup(asset => book.Assets[asset].Factor);
+        bool SharesPrice(BookAsset asset) => asset.Factor == BookAsset.DollarFactor
+            || (followers[asset.Factor].Count() > 1 && !IsTokenOfFactor(asset));
+        BookAsset Separate(BookAsset asset, int index) =>
+            LoosenedCollaterals.Contains(index) && SharesPrice(asset) ? asset with { Factor = asset.Name } : asset;
+        return book with { Assets = [.. book.Assets.Select(Separate)] };
+    }
+
+    /// <summary>Returns the reason why a simulation would not contain the loans that the proposal allows, or null.
+    /// </summary>
+    public string? FindObstacle()
+    {
+        if (_proposal.Changes.FirstOrDefault(change => change.Proposed is Quantity.None) is { Setting: var removed })
+        {
+            return $"without a {removed.TermName}, {removed.Asset ?? removed.Mode} has no size to simulate; give the "
+                + "largest amount that you expect as its cap";
+        }
+
+        bool IsUnbounded(BookSetting cap) =>
+            cap.GetValue(_book) is Quantity.None && _proposal.Proposed[cap.Asset!].Asset.SupplyCap is null;
+        return UnusedCaps.FirstOrDefault(IsUnbounded) is { } open
+            ? $"no loan uses these terms of {open.Asset} yet, and no cap limits new ones; give it a {open.TermName}"
+            : null;
+    }
+
+    private static bool IsTokenOfFactor(BookAsset asset) =>
+        new[] { asset.Factor, "W" + asset.Factor }.Contains(asset.Name, StringComparer.OrdinalIgnoreCase);
+
+    private static bool Loosens(BookChange change) => change.Setting.Term switch
+    {
+        BookTerm.Frozen => change.Proposed < change.Current,
+
+        // A lower bonus deters liquidators, and a higher one uses up the collateral sooner.
+        BookTerm.LiquidationBonus => true,
+        _ => change.Proposed > change.Current,
+    };
+
+    private BookSetting GetCap(BookTerm term, int asset) => new(term, _book.Assets[asset].Name);
+
+    private bool BacksDebt(int asset) =>
+        Pledge.Find(_proposal.Current.Book, asset).Any(pledge => pledge.DebtBacked > 0);
+
+    private IReadOnlyList<int> GetAssets(BookSetting setting) => setting.Asset is { } name
+        ? [_book.IndexOfAsset(name)]
+        : _book.Modes.First(mode => mode.Name == setting.Mode).Collateral;
+
+    private IEnumerable<int> FindCollaterals(BookChange change)
+    {
+        var assets = change.Setting switch
+        {
+            { Term: BookTerm.Borrowable, Mode: not null } setting => GetAssets(setting with { Asset = null }),
+            { IsRate: true } or { Term: BookTerm.ReserveFactor or BookTerm.BorrowCap or BookTerm.Borrowable } => [],
+            var setting => GetAssets(setting),
+        };
+        var used = assets.Where(BacksDebt).ToList();
+        return used.Count > 0 ? used : assets.Where(asset => _proposal.Proposed.GetOpenModes(asset).Any());
+    }
+
+    private IEnumerable<int> FindDebts(BookChange change) => change.Setting.Term switch
+    {
+        BookTerm.BorrowCap or BookTerm.Borrowable or BookTerm.Frozen =>
+            GetAssets(change.Setting).Where(a => _proposal.Current.IsLent(a) || _proposal.Proposed.IsLent(a)),
+        BookTerm.SupplyCap => GetAssets(change.Setting).Where(_proposal.Current.IsDebtBoundBySupplyCap),
+        _ => [],
+    };
+}

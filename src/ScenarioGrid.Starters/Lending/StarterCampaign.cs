@@ -1,0 +1,526 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Starters.StarterYaml;
+
+namespace ScenarioGrid.Starters.Lending;
+
+/// <summary>Writes a first campaign for a lender's book, with a market, an oracle and a venue for each price factor.
+/// </summary>
+/// <remarks>The text marks every value that the files do not determine as assumed.</remarks>
+public sealed class StarterCampaign
+{
+    /// <summary>The severity of the price move in the stress cases of a proposal (assumed).</summary>
+    private const double StressSeverity = 1.2;
+
+    /// <summary>The tail loss that one point of loan-to-value is worth, as a share of the debt (assumed).</summary>
+    private const double LtvWorthShare = 0.0003;
+
+    /// <summary>The share of seized collateral that Compound v2 keeps (protocolSeizeShareMantissa).</summary>
+    private const double CompoundSeizeShare = 0.028;
+
+    /// <summary>The deepest plausible discount of a pegged token whose oracle ignores it, in percent (assumed).
+    /// </summary>
+    internal const int FailedPegDiscount = 30;
+
+    /// <summary>The fall of a long-tail token against which a proposal lends more, in percent (assumed).</summary>
+    private const int LongTailCrash = 50;
+
+    internal const string UncertaintiesHeading =
+        "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too";
+
+    private readonly StarterQuestion _question;
+    private readonly PositionBook _book;
+    private readonly BookExposure _exposure;
+    private readonly StarterFactor[] _factors;
+    private readonly StarterFiles _files;
+    private readonly ProposalSettings? _proposal;
+
+    private StarterCampaign(
+        PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files, StarterQuestion question)
+    {
+        _question = question;
+        _book = book;
+        _exposure = exposure;
+        _factors = factors;
+        _files = files;
+        if (question.Proposal is { } proposal)
+        {
+            var parameters = IsMaker ? ProposalSettings.MakerParameters : [];
+            _proposal = new ProposalSettings(proposal, "lending", parameters) { HasCollateralFactors = IsCompoundV2 };
+        }
+    }
+
+    private bool IsMaker => _question.Protocol == LendingProtocol.Maker;
+
+    private bool IsCompoundV2 =>
+        _question.Protocol == LendingProtocol.Compound && _exposure.Assets.Count(total => total.Borrowed > 0) != 1;
+
+    /// <summary>Returns the text of the campaign, or null after reporting an error.</summary>
+    /// <param name="book">The book, with one row per account.</param>
+    /// <param name="files">The names of the input files, relative to the campaign.</param>
+    /// <param name="marketsPath">The path from which to read the file of markets, or null if there is none.</param>
+    /// <param name="problems">The collector of errors.</param>
+    /// <param name="question">The protocol and the change to assess, if they are known.</param>
+    /// <exception cref="IOException">The file of markets cannot be read.</exception>
+    public static string? Create(
+        PositionBook book, StarterFiles files, string? marketsPath, DiagnosticBag problems,
+        StarterQuestion? question = null)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        ArgumentNullException.ThrowIfNull(problems);
+        question ??= new StarterQuestion();
+        var exposure = new BookExposure(book);
+        var priced = question.FindPricedAssets(book).ToDictionary(asset => asset.Name);
+        var totals = exposure.Assets.Where(total => priced.ContainsKey(total.Asset.Name))
+            .Select(total => total with { Asset = priced[total.Asset.Name] }).ToList();
+        var ratePriced = question.Oracles.Where(oracle => oracle.Value.Type == OracleType.ExchangeRate);
+        var pegs = PegEvidence.Assess(book, totals, [.. ratePriced.Select(oracle => oracle.Key)]);
+        var markets = marketsPath is null ? [] : ReadMarkets(marketsPath, files.Markets!, problems);
+        var factors = StarterFactor.Find(book, totals, pegs, markets, problems);
+        if (factors.Length == 0)
+        {
+            problems.Add(files.Assets, 1, 1, "NO_EFFECT", "every asset that an account holds follows USD, so no price "
+                + "can move; in the column 'follows', give a factor of its own to each asset that may lose its peg");
+        }
+
+        if (question.Protocol == LendingProtocol.Maker && factors.Length > 1)
+        {
+            problems.Add(files.Assets, 1, 1, "RANGE", $"the book has {factors.Length} price factors, but a vault type "
+                + "of Maker has one collateral; export one vault type at a time");
+        }
+
+        foreach (var message in factors.Select(factor => CheckOracle(factor, question)).OfType<string>())
+        {
+            problems.Add(files.Assets, 1, 1, "RANGE", message);
+        }
+
+        book = book with { Assets = [.. book.Assets.Select(asset => priced.GetValueOrDefault(asset.Name, asset))] };
+        var starter = new StarterCampaign(book, exposure, factors, files, question);
+        if (starter.FindObstacle() is { } obstacle)
+        {
+            problems.Add(files.Assets, 1, 1, "NO_EFFECT", obstacle);
+        }
+
+        return problems.HasErrors ? null : starter.Format();
+    }
+
+    /// <summary>Returns the reason why the chosen oracle does not fit a factor, or null.</summary>
+    internal static string? CheckOracle(StarterFactor factor, StarterQuestion question) =>
+        question.Oracles.GetValueOrDefault(factor.Name) switch
+        {
+            { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
+                $"an exchange rate needs an underlying asset, but neither its name nor a mode ties {factor.Name} to "
+                + "the dollar or another factor; rename it in 'follows', or choose another --oracle",
+            { Type: OracleType.Floor } oracle when oracle.MinPrice > factor.Price =>
+                $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower it in --oracle",
+            _ => null,
+        };
+
+    internal static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
+    {
+        using var stream = File.OpenRead(path);
+        var bytes = new byte[SpecText.MaxBytes + 1];
+        var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        var root = SpecReader.Read(name, bytes.AsSpan(0, length), problems);
+        if (GetChild(GetChild(root, "scenario"), "instances") is SpecMap { Entries.Count: > 0 } instances)
+        {
+            return instances.Entries;
+        }
+
+        if (root is not null)
+        {
+            problems.Add(root, "MISSING_KEY", "the file has no scenario.instances; write it with 'calibrate --out'");
+        }
+
+        return [];
+    }
+
+    private static SpecNode? GetChild(SpecNode? node, string key) =>
+        node is SpecMap map && map.TryGet(key, out var child) ? child : null;
+
+    private static string FormatMap(IEnumerable<KeyValuePair<string, string>> pairs) =>
+        FlowMap(pairs.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"));
+
+    /// <summary>Returns the reason why the proposal cannot be simulated under the protocol's rules, or null.</summary>
+    private string? FindObstacle()
+    {
+        var addsDebt = _proposal?.Risks.UnusedCaps.Any(cap => cap.Term == BookTerm.BorrowCap) == true;
+        string? Check(BookChange change) => (_question.Protocol, change.Setting.Term) switch
+        {
+            (LendingProtocol.Compound, _) when addsDebt && !IsCompoundV2 =>
+                "a market of Compound v3 lends one asset; assess loans in another as a market of their own",
+            (LendingProtocol.Morpho, BookTerm.LiquidationBonus) =>
+                "in Morpho Blue, the bonus follows from the threshold; change that instead",
+            (LendingProtocol.Morpho or LendingProtocol.Compound, BookTerm.ProtocolFee) when !IsCompoundV2 =>
+                "Morpho Blue and Compound v3 have no protocolFee; remove this change",
+            _ => null,
+        };
+        return _question.Proposal?.Changes.Select(Check).OfType<string>().FirstOrDefault() ?? _proposal?.FindObstacle();
+    }
+
+    /// <summary>Returns the factors of some assets, as far as their prices move.</summary>
+    private List<StarterFactor> GetFactors(IEnumerable<int>? assets) =>
+        [.. _factors.IntersectBy((assets ?? []).Select(asset => _book.Assets[asset].Factor), factor => factor.Name)];
+
+    private string FormatFactor(StarterFactor factor) =>
+        new FactorInstances(factor, _question, _files.Imported).Format();
+
+    private static string FormatStress(StarterShock shock) =>
+        $"{shock.Format()}\n{StarterShock.FormatFlight(shock.Factor.Prefix, $"{shock.Factor.Prefix}-venue")}";
+
+    /// <summary>Returns the alternatives to the scenario's shocks.</summary>
+    /// <remarks>
+    /// A proposal must pass the opposite moves too. They are listed as separate cases, because a rally among the
+    /// levels of an uncertainty could replace the crash in the combined case.
+    /// </remarks>
+    private string[] FormatAlternatives(StarterShock[] shocks)
+    {
+        var falling = GetFactors(_proposal?.Risks.Collaterals);
+        var rising = GetFactors(_proposal?.Risks.Debts);
+        if (falling.Count + rising.Count == 0 && _proposal?.Risks.Debts.Count > 0)
+        {
+            // The risk of a dollar loan is that of its collateral.
+            falling.AddRange(shocks.Where(shock => shock.Size < 0).Take(1).Select(shock => shock.Factor));
+        }
+
+        // A collateral must fall and a debt must rise, however little debt that puts at risk today.
+        var changed = falling.Union(rising).ToList();
+        bool MovesAsset(StarterShock shock) => changed.Exists(shock.Moves);
+        var opposite = shocks.Where(s => s.IsOppositeHarmful || (s.Size > 0 ? falling : rising).Exists(s.Moves))
+            .ToList();
+        var hasRally = changed.Count > 0 && opposite.Exists(shock => shock.IsCrash);
+        var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
+        var reversed = Array.FindAll(shocks, s => s.CanHarmDrawnInReverse(_book, _factors, _exposure.DefaultLimit));
+        var draws = FormatDraws(shocks, reversed);
+        var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
+        var labels = FormatLabels([.. varied.Union(reversed).Union(cancelled)]);
+        if (changed.Count == 0)
+        {
+            return [UncertaintiesHeading, "  cases:", .. draws, .. FormatAssumptions(shocks, opposite), .. labels];
+        }
+
+        static string GetDepth(StarterFactor factor) => $"{factor.Prefix}-venue.depthScale";
+        string FormatCase(StarterShock shock)
+        {
+            var depths = changed.Where(shock.Moves).Select(factor => $", {GetDepth(factor)}: 0.5");
+            var move = MovesAsset(shock)
+                ? $"{shock.Name}.size: {Intensify(shock.OppositeSize)} %{string.Concat(depths)}"
+                : $"{shock.Name}.size: {shock.OppositeSize} %";
+            return $"    - {{{move}{FormatUnmoved(shocks, shock)}}}";
+        }
+
+        return
+        [
+            UncertaintiesHeading,
+            .. changed.Select(factor => $"  {GetDepth(factor)}: [0.5]"),
+            .. shocks.Where(MovesAsset)
+                .Select(shock => FormattableString.Invariant($"  {shock.Name}.severity: [{StressSeverity}]")),
+            "  cases:", .. opposite.Select(FormatCase), .. draws, .. FormatAssumptions(shocks.Except(varied), []),
+            .. labels,
+        ];
+    }
+
+    /// <summary>Returns the settings that cancel other crashes during a rally, because markets are correlated.
+    /// </summary>
+    private static string FormatUnmoved(StarterShock[] shocks, StarterShock reversed)
+    {
+        var unmoved = shocks.Where(other => other != reversed && reversed.IsCrash && other.IsCrash);
+        return string.Concat(unmoved.Select(other => $", {other.Name}.size: 0 %"));
+    }
+
+    private static string[] FormatDraws(StarterShock[] shocks, StarterShock[] reversed)
+    {
+        static string FormatDraw(string moves) =>
+            $"    - {{{moves}lending.largestBorrowerDraw: 100 %, judgedBy: median}}";
+
+        // The move comes first, because a headline shows only the start of a long label.
+        var moves = reversed.Select(s => $"{s.Name}.size: {s.OppositeSize} %{FormatUnmoved(shocks, s)}, ");
+        return
+        [
+            "    # The largest borrowers of each price factor draw to the maximum LTV, within caps and cash.",
+            .. moves.Append("").Select(FormatDraw),
+        ];
+    }
+
+    /// <summary>Returns the other plausible sizes of shocks.</summary>
+    /// <remarks>An oracle that ignores a discount triggers no liquidation, so nothing limits the loss.</remarks>
+    private string[] FormatAssumptions(IEnumerable<StarterShock> shocks, List<StarterShock> opposite)
+    {
+        var lines = new List<string>();
+        foreach (var shock in shocks)
+        {
+            List<int> sizes = opposite.Contains(shock) ? [shock.OppositeSize] : [];
+            var oracle = _question.Oracles.GetValueOrDefault(shock.Factor.Name);
+            if (shock.Factor.IsPegged && oracle.Type != OracleType.Market)
+            {
+                sizes.Add(-FailedPegDiscount);
+            }
+
+            if (sizes.Count > 0)
+            {
+                lines.Add($"  {shock.Name}.size: [{string.Join(", ", sizes.Select(size => $"{size} %"))}]");
+            }
+        }
+
+        return FormatSection("assumptions:  # other plausible moves", lines);
+    }
+
+    private string[] FormatLabels(List<StarterShock> varied)
+    {
+        var lines = varied.ConvertAll(shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}");
+        lines.AddRange(_proposal?.Labels.Select(label => $"  {label}") ?? []);
+        return ["labels:", .. lines, "  lending.largestBorrowerDraw: Largest borrower's credit drawn"];
+    }
+
+    /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
+    private static string Intensify(int percent) =>
+        (100 * (Math.Pow(1 + percent / 100.0, StressSeverity) - 1)).ToString("G2", CultureInfo.InvariantCulture);
+
+    private static string[] FormatSection(string heading, List<string> lines) =>
+        lines.Count > 0 ? [heading, .. lines] : [];
+
+    private StarterShock ChooseShock(StarterFactor factor)
+    {
+        var shock = StarterShock.Choose(_book, factor, _factors);
+        var isExposed = shock.IsCrash && GetFactors(_proposal?.Risks.LoosenedCollaterals).Contains(factor);
+        return isExposed && new FactorInstances(factor, _question, _files.Imported).IsLongTail
+            ? shock with { Size = -LongTailCrash }
+            : shock;
+    }
+
+    private string Format()
+    {
+        var shocks = Array.ConvertAll(_factors, ChooseShock);
+        var attacks = StarterAttack.Find(_book, _factors, _question);
+        string[] lines =
+        [
+            FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
+            .. FormatCorrelations(_factors), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
+            .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(), "",
+        ];
+        return string.Join('\n', lines).ReplaceLineEndings("\n");
+    }
+
+    private string FormatHeader()
+    {
+        var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
+        var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
+        var question = _proposal is not null
+            ? "The current and the proposed terms are tested against a day of large price moves."
+            : "Does the lender get through large price moves, and would a lower liquidation threshold help?";
+        return $$"""
+            # yaml-language-server: $schema=./scenariogrid.schema.json
+            # Replace every value that is marked ASSUMED. The depth of the venues usually matters most. To use quotes,
+            # replace depthAt2Percent by, for example, depth: {file: quotes.csv, sell: WETH, buy: USDC}.
+            version: 1
+            campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
+            draft: true  # Delete this line when the values are your own.
+            # Reports quote the description as it is. Update it if you change the book or the question.
+            description: {{Quote($"{question} Borrowers are assumed not to defend their positions.")}}
+            {{include}}seed: 1
+            paths: 384
+            scenario:
+              horizon: 24h
+              tick: 6m
+              instances:
+            {{FormatChain()}}
+            """;
+    }
+
+    /// <summary>Returns a chain whose gas is paid in ETH, with a market for ETH if the book has none.</summary>
+    private string FormatChain()
+    {
+        var ether = _factors.Where(factor => factor.Prefix.EndsWith("eth", StringComparison.Ordinal))
+            .Where(factor => FactorNames.IsMajor(factor.Name) || factor.Price >= FactorNames.MinMajorPrice)
+            .MinBy(factor => factor.Prefix.Length);
+        var market = ether is null ? "gas-token" : Quote(ether.Market);
+        var chain = $"    chain: {{kind: proof-of-stake-chain, market: {market}}}  # ASSUMED";
+        return ether is null ? $"    gas-token: {{kind: gbm-market, spot: 3000 USD}}  # ASSUMED\n{chain}" : chain;
+    }
+
+    private string FormatLender(StarterAttack[] attacks)
+    {
+        var kind = _files.Imported is { } imported
+            ? $"# Its rules and its book are in {imported.File}."
+            : FormatRules();
+        var oracles = IsMaker ? $"oracle: {_factors[0].Prefix}-feed" : $"oracles: {FormatSlots("feed")}";
+        var routers = IsMaker ? $"router: {_factors[0].Prefix}-venue" : $"routers: {FormatSlots("venue")}";
+        var lender = $"""
+
+                lending:
+                  {kind}
+                  chain: chain
+                  {oracles}
+                  {routers}  # where liquidators sell the collateral
+                  policy: passive  # ASSUMED: borrowers do not defend their positions
+            """;
+        if (_proposal is { Risks.RaisesThreshold: true })
+        {
+            lender += "\n      borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.";
+        }
+
+        var caps = _proposal?.OtherFilledCaps.ToLookup(cap => cap.Asset!, cap => $"fill{cap.Term}: true");
+        if (caps is { Count: > 0 })
+        {
+            var assets = FlowMap(caps.Select(switches => $"{Quote(switches.Key)}: {FlowMap(switches)}"));
+            lender += $"\n      assets: {assets}  # No loan uses the changed terms yet, so new ones are added.";
+        }
+
+        if (attacks.Length > 0 && !IsMaker)
+        {
+            lender += $"\n      attackAsset: {Quote(attacks[0].Asset.Name)}";
+        }
+
+        return _files.Imported is not null ? lender : $"""
+            {lender}
+                  positions:
+                    file: {Quote(_files.Positions)}
+                    assets: {Quote(_files.Assets)}
+            """;
+    }
+
+    private string FormatRules()
+    {
+        const string Pooled = "kind: cdp-lending\n      rules: ";
+        return _question.Protocol switch
+        {
+            LendingProtocol.AaveV3 => Pooled + "aave-3.6  # ASSUMED: older deployments follow aave-3.0",
+            LendingProtocol.Morpho => Pooled + "morpho-blue",
+            LendingProtocol.Maker => "kind: maker-lending",
+            LendingProtocol.Compound when !IsCompoundV2 =>
+                "kind: compound-lending  # ASSUMED to be Compound v3, because the accounts owe a single asset",
+            LendingProtocol.Compound => $"{Pooled}compound-v2\n      {FormatCompoundFee()}",
+            _ => "kind: cdp-lending  # ASSUMED to follow Aave 3.6; set 'rules' for another protocol or version",
+        };
+    }
+
+    /// <summary>Returns the protocol's share of the bonus, which is the same for all assets in Compound v2.</summary>
+    private string FormatCompoundFee()
+    {
+        if (_book.Assets.Any(asset => asset.ProtocolFee is not null))
+        {
+            return "# The protocol's share of the bonus is in the file of assets.";
+        }
+
+        var bonus = _book.Assets.Max(asset => asset.Bonus);
+        var share = Math.Round(Math.Min(1, CompoundSeizeShare * (1 + bonus) / bonus), 4);
+        return $"protocolFee: {Percent(share)}  # ASSUMED: every market keeps 2.8 % of the seized collateral";
+    }
+
+    private string FormatSlots(string suffix) =>
+        FormatMap(_factors.Select(factor => KeyValuePair.Create(factor.Name, $"{factor.Prefix}-{suffix}")));
+
+    private IEnumerable<string> FormatOptions()
+    {
+        var options = _files.Options;
+        var ignored = string.Join(", ", options.IgnoreColumns.Select(Quote));
+        string?[] lines =
+        [
+            options.Columns.Count > 0 ? $"columns: {FormatMap(options.Columns)}" : null,
+            options.AssetColumns.Count > 0 ? $"assetColumns: {FormatMap(options.AssetColumns)}" : null,
+            options.IgnoreColumns.Count > 0 ? $"ignoreColumns: [{ignored}]" : null,
+            options.Units == AmountUnits.Base ? "units: base" : null,
+            options.Units == AmountUnits.Tokens ? "units: tokens" : null,
+            options.AcceptUnderwater ? "acceptUnderwater: true" : null,
+        ];
+        var modes = options.ModesName is { } name && _files.Imported is null ? $"modes: {Quote(name)}" : null;
+        return lines.Prepend(modes).OfType<string>().Select(line => $"        {line}");
+    }
+
+    internal static string[] FormatCorrelations(StarterFactor[] factors)
+    {
+        var free = Array.FindAll(factors, factor => !factor.IsPegged);
+        var pairs =
+            from first in free.Index()
+            from second in free.Skip(first.Index + 1)
+            where first.Item.FittedMarket is null || second.FittedMarket is null
+            select $"    - {{between: [{Quote(first.Item.Market)}, {Quote(second.Market)}], correlation: 0.7}}";
+        string[] lines = ["  correlations:  # ASSUMED", .. pairs];
+        return lines.Length > 1 ? lines : [];
+    }
+
+    /// <summary>Returns the liquidation ratio, which Maker uses in place of a threshold.</summary>
+    private static string Ratio(double threshold) => (1 / threshold).ToString("G8", CultureInfo.InvariantCulture);
+
+    private static string FormatProposal(ProposalSettings proposal)
+    {
+        var sweep = proposal.Sweep.Select(caps => $"sweep:  # Larger caps show where the limit breaks.\n  {caps}\n");
+        return $"current: {FlowMap(proposal.Current)}\npresets:\n  proposal: {FlowMap(proposal.Proposed)}\n"
+            + string.Concat(sweep);
+    }
+
+    /// <summary>Returns limits on open credit as comments. There is no default, because sound assets have much too.
+    /// </summary>
+    private IEnumerable<string> FormatOpenCreditLimits() => (_proposal?.Risks.LoosenedCollaterals ?? [])
+        .Select(asset => $"\n  # - lending.openCredit.{_book.Assets[asset].Name} < 50M USD"
+            + "  # what stolen or unbacked tokens may borrow");
+
+    /// <summary>Returns a limit on the cost of a threshold cut to borrowers, which bad debt does not show.</summary>
+    private string FormatLiquidationLimit() => _proposal is { Risks.CutsThreshold: true }
+        ? $"\n  - lending.liquidatableAtOnce < {Dollars(0.01 * _exposure.Debt)}  # ASSUMED: 1 % of the debt"
+        : "";
+
+    private string FormatCuts()
+    {
+        var collateral = _factors.SelectMany(factor => factor.Assets).Where(total => total.Asset.Threshold > 0.05)
+            .Where(total => total.Supplied > 0).MaxBy(total => total.Supplied);
+        if (IsMaker && collateral?.Asset.Threshold is { } now)
+        {
+            return $$"""
+                sweep:
+                  lending.liquidationRatio: [{{Ratio(now)}}, {{Ratio(now / 1.05)}}, {{Ratio(now / 1.1)}}]
+                current: {lending.liquidationRatio: {{Ratio(now)}}}
+
+                """;
+        }
+
+        var cut = collateral is null ? null : Quote($"lending.assets.{collateral.Asset.Name}.thresholdCut");
+        return cut is null ? "" : $$"""
+            sweep:  # percentage points off the threshold of the largest volatile collateral
+              {{cut}}: [0 %, 2 %, 5 %]
+            current: {{{cut}}: 0 %}
+            change:
+              {{cut}}: {step: 3 points}  # ASSUMED: the largest cut in one proposal
+
+            """;
+    }
+
+    /// <summary>Returns the limit on bad debt. With a deficit it is exact, as rounding could use up the margin.
+    /// </summary>
+    private string FormatLossLimit()
+    {
+        const string Comment = "  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral";
+        return _files.Imported is { RealisedBadDebt: > 0 and var deficit }
+            ? $"{ExactDollars(Math.Ceiling(deficit + _exposure.DefaultLimit))}{Comment}\n"
+                + $"  # The limit also allows for the present deficits of {Dollars(deficit)}."
+            : Dollars(_exposure.DefaultLimit) + Comment;
+    }
+
+    private string FormatQuestion()
+    {
+        var sweep = _proposal is null ? FormatCuts() : FormatProposal(_proposal);
+        var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
+        var borrowerCosts = _question.Proposal is null
+            ? "disruption: minimise lending.liquidatableAtStart.mean"
+            : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";
+        var changesLtv = _question.Proposal?.Changes.Any(change =>
+            change is { Setting.Term: BookTerm.Ltv or BookTerm.LiquidationThreshold, Current: > 0, Proposed: > 0 });
+        var ltv = changesLtv == false ? "" : $"""
+
+              ltv:
+                maximise: lending.capitalEfficiency.mean
+                worth: {worth} per point  # ASSUMED: 0.03 % of the debt
+            """;
+        return $"""
+            {sweep}objectives:
+              loss: minimise lending.badDebt.es99{ltv}
+              {borrowerCosts}
+            limits:
+              - lending.badDebt.p99 < {FormatLossLimit()}
+            """ + FormatLiquidationLimit() + string.Concat(FormatOpenCreditLimits());
+    }
+}

@@ -1,0 +1,17 @@
+namespace ScenarioGrid.Starters.Lending;
+
+/// <summary>The depth that the user gives for a price factor of a <see cref="StarterCampaign"/>.</summary>
+public sealed record StarterDepth
+{
+    /// <summary>The depth at 2 % in dollars. It applies if there is no <see cref="File"/>.</summary>
+    public double At2Percent { get; init; }
+
+    /// <summary>The file of quotes, or null.</summary>
+    public string? File { get; init; }
+
+    /// <summary>True if the file lacks the proceeds of its quotes, so that the book's price must value them.</summary>
+    public bool NeedsPrice { get; init; }
+
+    /// <summary>The tokens that select the rows of the file, or null for all rows.</summary>
+    public (string Sell, string Buy)? Pair { get; init; }
+}

@@ -1,0 +1,122 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Starters.Lending;
+
+/// <summary>A price factor of a <see cref="StarterCampaign"/>.</summary>
+/// <param name="Name">The name in the column <c>follows</c>.</param>
+/// <param name="Assets">The assets that follow it and that an account holds or will hold, largest first.</param>
+internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> Assets)
+{
+    /// <summary>The name of its market in the file of markets, or null if the market is assumed.</summary>
+    public string? FittedMarket { get; private init; }
+
+    /// <summary>The keys that its market has in the file of markets.</summary>
+    public IReadOnlyList<string> FittedKeys { get; private init; } = [];
+
+    /// <summary>The factor of its assets in their file. It differs for an asset that is priced separately.</summary>
+    public string? FileFactor { get; private init; }
+
+    /// <summary>The peg that the book suggests, with the reason.</summary>
+    public FactorPeg Peg { get; private init; } = new(null, "");
+
+    /// <summary>The factor to which it is pegged, or null.</summary>
+    public StarterFactor? PegTarget { get; private init; }
+
+    /// <summary>The factor whose market its own market follows, or null. A fitted market follows no other.</summary>
+    public StarterFactor? Underlying => FittedMarket is null ? PegTarget : null;
+
+    /// <summary>Whether the book suggests a peg to another factor or to the dollar.</summary>
+    public bool HasKnownPeg => Peg.Target is not null;
+
+    /// <summary>Whether the campaign models that peg with a <c>peg-market</c>.</summary>
+    public bool IsPegged => FittedMarket is null && HasKnownPeg;
+
+    /// <summary>The price of its largest asset in dollars.</summary>
+    public double Price => Assets[0].Asset.Price;
+
+    /// <summary>The name with which the names of its instances begin. It starts with a letter.</summary>
+    public string Prefix => (char.IsAsciiLetter(Name[0]) ? "" : "token-")
+        + string.Concat(Name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
+
+    /// <summary>The name of its market.</summary>
+    public string Market => FittedMarket ?? (IsPrefixTaken ? $"{Prefix}-market" : Prefix);
+
+    private bool IsPrefixTaken { get; init; }
+
+    /// <summary>Returns the factors of a book, largest first.</summary>
+    /// <param name="book">The book as its files state it.</param>
+    /// <param name="assets">The totals of the assets that need a market.</param>
+    /// <param name="pegs">The peg of each factor.</param>
+    /// <param name="markets">The instances of the file of markets. Each must have the name of a factor or an asset.
+    /// </param>
+    /// <param name="problems">Receives an error for each market that cannot be assigned to a factor.</param>
+    public static StarterFactor[] Find(
+        PositionBook book, IEnumerable<AssetExposure> assets, IReadOnlyDictionary<string, FactorPeg> pegs,
+        IEnumerable<SpecEntry> markets, DiagnosticBag problems)
+    {
+        string GetFileFactor(BookAsset asset) => book.Assets[book.IndexOfAsset(asset.Name)].Factor;
+        var factors = assets.OrderByDescending(total => total.Supplied + total.Borrowed)
+            .GroupBy(total => total.Asset.Factor, (name, totals) => new StarterFactor(name, [.. totals]))
+            .ToArray();
+        factors = Array.ConvertAll(factors,
+            factor => factor with { FileFactor = GetFileFactor(factor.Assets[0].Asset), Peg = pegs[factor.Name] });
+        foreach (var market in markets)
+        {
+            Assign(factors, market, problems);
+        }
+
+        return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
+    }
+
+    /// <summary>Returns the factor with a market that has none of some names, as a lender may have that of a token.
+    /// </summary>
+    public StarterFactor Avoid(IReadOnlyCollection<string> names) =>
+        this with { IsPrefixTaken = names.Contains(Prefix), PegTarget = PegTarget?.Avoid(names) };
+
+    /// <summary>Returns the factor of a bridged token, after one for the locked asset if it has no other peg.</summary>
+    public StarterFactor[] AsBridged()
+    {
+        var locked = this with { Name = $"{Name}-LOCKED" };
+        var peg = new FactorPeg(locked.Name, "a bridge backs it");
+        return HasKnownPeg ? [this] : [locked, this with { Peg = peg, PegTarget = locked }];
+    }
+
+    private static void Assign(StarterFactor[] factors, SpecEntry market, DiagnosticBag problems)
+    {
+        bool Matches(string name) => name.Equals(market.Key, StringComparison.OrdinalIgnoreCase);
+        var index = Array.FindIndex(factors, factor => Matches(factor.Name) || Matches(factor.Prefix));
+        if (index < 0)
+        {
+            index = Array.FindIndex(factors, factor => factor.Assets.Any(total => Matches(total.Asset.Name)));
+        }
+
+        if (index < 0)
+        {
+            index = Array.FindIndex(factors, factor => AssetSymbols.IsSameOrWrapped(factor.Name, market.Key));
+        }
+
+        if (index < 0)
+        {
+            var names = string.Join(", ", factors.Select(factor => factor.Prefix));
+            problems.Add(market.Value, "UNKNOWN_REF", $"the market {Diagnostic.Quote(market.Key)} is not named after a "
+                + $"price factor of the book ({names}); remove it, or rename it with 'calibrate --name'");
+        }
+        else if (factors[index].FittedMarket is { } other)
+        {
+            problems.Add(market.Value, "DUPLICATE", $"the markets {other} and {market.Key} both describe the price "
+                + $"factor {factors[index].Name}; remove one, or give their assets separate factors in 'follows'");
+        }
+        else
+        {
+            string[] keys = market.Value is SpecMap map ? [.. map.Entries.Select(entry => entry.Key)] : [];
+            factors[index] = factors[index] with { FittedMarket = market.Key, FittedKeys = keys };
+        }
+    }
+
+    private StarterFactor? FindUnderlying(StarterFactor[] factors) =>
+        Array.Find(factors, other => other.Name == Peg.Underlying);
+}

@@ -1,0 +1,100 @@
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Starters.Lending;
+
+/// <summary>The price shock of one factor in a <see cref="StarterCampaign"/>, in the direction that harms the book.
+/// </summary>
+/// <remarks>A fall of a borrowed asset makes accounts safer, so a campaign with only falls could pass falsely.
+/// </remarks>
+/// <param name="Factor">The factor.</param>
+/// <param name="Size">The move in percent.</param>
+/// <param name="OppositeSize">The move in the other direction, in percent.</param>
+/// <param name="IsOppositeHarmful">True if that move also puts debt at risk.</param>
+internal sealed record StarterShock(StarterFactor Factor, int Size, int OppositeSize, bool IsOppositeHarmful)
+{
+    /// <summary>The size of a fall or a rise, in percent (assumed).</summary>
+    private const int Move = 30;
+
+    /// <summary>The discount and the premium of a pegged token, in percent (assumed).</summary>
+    private const int Discount = 7;
+
+    private const int Premium = 2;
+
+    /// <summary>The share of all debt that the opposite move must make liquidatable in order to be tried.</summary>
+    private const double MinShareAtRisk = 0.01;
+
+    /// <summary>True for a fall of a price that is not pegged.</summary>
+    public bool IsCrash => !Factor.IsPegged && Size < 0;
+
+    public string Name => Factor.Prefix + (Factor.IsPegged, Size < 0) switch
+    {
+        (false, true) => "-crash",
+        (false, false) => "-rally",
+        (true, true) => "-depeg",
+        (true, false) => "-premium",
+    };
+
+    /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
+    public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;
+
+    /// <summary>Returns true if the opposite move would cost a fully drawn account more than a limit.</summary>
+    public bool CanHarmDrawnInReverse(PositionBook book, IEnumerable<StarterFactor> factors, double limit)
+    {
+        // Factors that are pegged to this one move with it, so a loop between them is not exposed.
+        var debts = factors.Where(Moves).Select(factor => book.GetExposedDebts(factor.Name)).ToList();
+        return Enumerable.Range(0, book.Accounts.Count).Any(row =>
+            -debts.Sum(exposed => exposed[row].Potential) * OppositeSize / 100 > limit);
+    }
+
+    /// <summary>Returns the entry of the price move under <c>stress</c>.</summary>
+    public string Format()
+    {
+        var jump = $"name: {Name}, shock: price-jump, market: {StarterYaml.Quote(Factor.Market)}, size: {Size} %";
+        return Factor.IsPegged
+            ? $"    - {{at: 12h, {jump}, fall: 2h, recovery: 0s}}"
+            : $"    - {{at: 6h, {jump}, fall: 12h, recovery: 0s}}";
+    }
+
+    /// <summary>Returns the entry of the flight of liquidity that accompanies a price move.</summary>
+    public static string FormatFlight(string prefix, string venue) =>
+        $"    - {{at: 6h, name: {prefix}-flight, shock: liquidity-flight, venue: {venue}, halfLife: 2h}}"
+        + "  # half of the depth leaves";
+
+    /// <summary>Chooses the direction that makes more debt liquidatable, or else the one that lowers equity.</summary>
+    /// <param name="book">The book.</param>
+    /// <param name="factor">The factor.</param>
+    /// <param name="factors">All factors. Those that are pegged to this one move with it.</param>
+    public static StarterShock Choose(PositionBook book, StarterFactor factor, IEnumerable<StarterFactor> factors)
+    {
+        var moving = factors.Where(other => other == factor || other.Underlying?.Name == factor.Name).ToList();
+        var names = moving.Select(other => other.Name).ToHashSet();
+        var fall = factor.IsPegged ? -Discount : -Move;
+        var rise = factor.IsPegged ? Premium : Move;
+        var afterFall = GetShareAtRisk(book, names, fall);
+        var afterRise = GetShareAtRisk(book, names, rise);
+        var isRiseWorse = Math.Max(afterFall, afterRise) >= MinShareAtRisk
+            ? afterRise > afterFall
+            : moving.SelectMany(other => other.Assets).Sum(total => total.Supplied - total.Borrowed) < 0;
+        var isOppositeHarmful = Math.Min(afterFall, afterRise) >= MinShareAtRisk;
+        var opposite = isRiseWorse ? fall : rise;
+        return new StarterShock(factor, isRiseWorse ? rise : fall, opposite, isOppositeHarmful);
+    }
+
+    /// <summary>Returns the share of today's debt that a move makes newly liquidatable.</summary>
+    private static double GetShareAtRisk(PositionBook book, HashSet<string> factors, int percent)
+    {
+        var before = book.GetPrices();
+        var after = book.Assets
+            .Select(asset => asset.Price * (factors.Contains(asset.Factor) ? 1 + percent / 100.0 : 1)).ToArray();
+        var total = 0.0;
+        var atRisk = 0.0;
+        foreach (var account in book.Accounts)
+        {
+            var value = book.Evaluate(account, before);
+            total += value.Debt;
+            atRisk += !value.IsLiquidatable && book.Evaluate(account, after).IsLiquidatable ? value.Debt : 0;
+        }
+
+        return atRisk / total;
+    }
+}

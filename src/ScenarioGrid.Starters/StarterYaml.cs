@@ -1,0 +1,28 @@
+using System.Globalization;
+using System.Text.Json;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Starters;
+
+/// <summary>The formats of names and amounts in a generated campaign.</summary>
+internal static class StarterYaml
+{
+    /// <summary>Returns a text as a YAML scalar, in quotes if necessary.</summary>
+    public static string Quote(string text) =>
+        SafeName.IsValid(text) && char.IsAsciiLetter(text[0]) ? text : JsonSerializer.Serialize(text);
+
+    /// <summary>Formats an estimated amount with two significant digits.</summary>
+    public static string Dollars(double value) =>
+        $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
+
+    /// <summary>Formats a known share.</summary>
+    public static string Percent(double share) => (100 * share).ToString("G12", CultureInfo.InvariantCulture) + " %";
+
+    /// <summary>Formats entries of the form "key: value" as a map on one line.</summary>
+    public static string FlowMap(IEnumerable<string> entries) => $"{{{string.Join(", ", entries)}}}";
+
+    /// <summary>Formats a known amount.</summary>
+    public static string ExactDollars(double value) => value.ToString("G12", CultureInfo.InvariantCulture) + " USD";
+}

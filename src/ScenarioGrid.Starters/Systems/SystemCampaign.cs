@@ -1,0 +1,290 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Starters.Lending;
+using static ScenarioGrid.Starters.StarterYaml;
+
+namespace ScenarioGrid.Starters.Systems;
+
+/// <summary>The writer of a first campaign for a <see cref="CoupledSystem"/>.</summary>
+/// <remarks>Each asset has one market. On each chain it has one oracle and one router, which all lenders share.
+/// </remarks>
+public sealed class SystemCampaign
+{
+    /// <summary>The included file that defines the members which are not registered.</summary>
+    public const string InstancesFile = "system.yaml";
+
+    /// <summary>The share of a loss limit that further claims on a stolen token may add to it (assumed).</summary>
+    private const double UnsimulatedShare = 0.1;
+
+    private readonly CoupledSystem _system;
+    private readonly StarterFactor[] _factors;
+    private readonly StarterQuestion _question;
+    private readonly SystemTheft[] _thefts;
+    private readonly string[] _chains;
+
+    private SystemCampaign(CoupledSystem system, StarterFactor[] factors, StarterQuestion question)
+    {
+        _system = system;
+        _factors = factors;
+        _chains = [.. system.Members.Select(member => member.Chain).Distinct().Order(StringComparer.Ordinal)];
+        _thefts = [.. system.Bridges.Select(CreateTheft)];
+
+        // An oracle that ignores the market lets stolen tokens borrow most.
+        var oracles = question.Oracles.ToDictionary();
+        Array.ForEach(_thefts, theft => oracles.TryAdd(theft.Token.Name, new StarterOracle(OracleType.ExchangeRate)));
+        _question = question with { Oracles = oracles };
+    }
+
+    /// <summary>Returns the text of the campaign, or null after adding a sentence for each error.</summary>
+    /// <param name="system">The instances.</param>
+    /// <param name="question">The depths and the oracles that the user gives.</param>
+    /// <param name="markets">The path of a file of markets and its name in the campaign, or null.</param>
+    /// <param name="errors">The collector of errors.</param>
+    /// <exception cref="IOException">The file of markets cannot be read.</exception>
+    public static string? Create(
+        CoupledSystem system, StarterQuestion question, (string Path, string Name)? markets, List<string> errors)
+    {
+        var problems = new DiagnosticBag();
+        var fitted = markets is { } file ? StarterCampaign.ReadMarkets(file.Path, file.Name, problems) : [];
+        var factors = system.Assets.FindFactors(system.Lenders, fitted, problems);
+        var campaign = new SystemCampaign(system, factors, question);
+        errors.AddRange(problems.Sorted().Select(problem => problem.Message));
+        errors.AddRange(factors.Select(factor => StarterCampaign.CheckOracle(factor, question)).OfType<string>());
+        errors.AddRange([.. system.CheckDepths(question.Depths), .. campaign.FindObstacles()]);
+        return errors.Count == 0 ? campaign.Format(markets?.Name) : null;
+    }
+
+    private static string FormatLimit(SystemLender lender)
+    {
+        var limit = lender.LossLimit;
+        var realised = lender.Member.GetValue("initialBadDebt");
+        var text = realised > 0 ? ExactDollars(Math.Ceiling(realised + limit)) : Dollars(limit);
+        return $"  - {lender.Member.Name}.badDebt.p99 < {text}";
+    }
+
+    private static string FormatCreditLimit(SystemLender lender, BookAsset asset, double limit) =>
+        $"  - {Quote($"{lender.Member.Name}.openCredit.{asset.Name} < {Dollars(limit)}").Replace(@"\u003C", "<")}"
+        + "  # what an attacker may borrow in addition";
+
+    /// <summary>Returns a limit for each further asset that attackers could use, as they pledge only one.</summary>
+    private IEnumerable<string> FormatCreditLimits(SystemLender lender)
+    {
+        var stale = FindAttacks(lender).Select(attack => attack.Asset).Where(a => a != FindPledged(lender));
+        var perClaim = UnsimulatedShare * lender.LossLimit / Math.Max(lender.Bridged.Length - 1, 1);
+        return lender.Bridged.Skip(1).Select(asset => FormatCreditLimit(lender, asset, perClaim))
+            .Concat(stale.Except(lender.Bridged).Select(asset => FormatCreditLimit(lender, asset, lender.LossLimit)));
+    }
+
+    private StarterAttack[] FindAttacks(SystemLender lender) =>
+        StarterAttack.Find(lender.Book, lender.Restrict(_factors).Where(f => f.Assets.Count > 0), _question);
+
+    private BookAsset? FindPledged(SystemLender lender) =>
+        lender.Bridged.FirstOrDefault() ?? FindAttacks(lender).FirstOrDefault()?.Asset;
+
+    /// <summary>Returns the attack on an oracle that can stay above the market, if a lender has one.</summary>
+    private IEnumerable<string> FormatAttack(SystemLender lender) =>
+        from attack in FindAttacks(lender)
+        where attack.Asset.Factor == FindPledged(lender)!.Factor
+        let name = lender.Member.Name
+        let router = FactorInstances.GetName("router", attack.Factor, lender.Member.Chain)
+        select $"    - {{at: 6h, name: {name}-stale, attack: stale-price-borrow, lending: {name}, venue: {router}}}";
+
+    private IEnumerable<string> FindObstacles()
+    {
+        foreach (var theft in _thefts.Where(theft => theft.Token.FittedMarket is not null))
+        {
+            yield return $"the price of {theft.Token.Name} must follow its backing by {theft.Bridge.Name}; remove it "
+                + "from the file of markets";
+        }
+
+        foreach (var lender in _system.Lenders.Where(lender => lender.Slots.Length > 1).Select(l => l.Member)
+            .Where(lender => !lender.HasFactors))
+        {
+            yield return $"{lender.Name} can have one moving price, but its assets need several; leave it out";
+        }
+
+        var taken = _factors.Select(factor => factor.Market).Concat(_chains);
+        foreach (var name in _system.Members.Select(member => member.Name).Intersect(taken))
+        {
+            yield return $"{name} is also the name of a market or a chain; give the instance another name";
+        }
+    }
+
+    private StarterFactor GetFactor(string market) => _factors.First(factor => factor.Name == market);
+
+    private SystemTheft CreateTheft(SystemMember bridge)
+    {
+        var market = _system.GetMarket(bridge);
+        return new SystemTheft(bridge, GetFactor(market), [.. _system.Lenders.Where(lender => lender.Uses(market))]);
+    }
+
+    private IEnumerable<SystemLender> GetLenders(string chain) => _system.Lenders.Where(l => l.Member.Chain == chain);
+
+    private bool IsSold(StarterFactor factor, string chain) => GetLenders(chain).Any(l => l.Uses(factor.Name));
+
+    private bool NeedsFeed(StarterFactor factor, string chain)
+    {
+        var ratePriced = _factors.Where(other => other.PegTarget?.Name == factor.Name)
+            .Where(other => _question.Oracles.GetValueOrDefault(other.Name).Type == OracleType.ExchangeRate);
+        return GetLenders(chain).Any(lender => lender.Uses(factor.Name) && !lender.Member.IsMaker)
+            || ratePriced.Any(other => IsSold(other, chain) || NeedsFeed(other, chain));
+    }
+
+    /// <summary>Returns the names of a factor's venues on a chain. One is assumed if lenders have none.</summary>
+    private List<string> GetVenues(StarterFactor factor, string chain)
+    {
+        var venues = _system.FindVenues(factor.Name, chain).ConvertAll(venue => venue.Name);
+        return venues.Count == 0 && IsSold(factor, chain) ? [FactorInstances.GetName("venue", factor, chain)] : venues;
+    }
+
+    private IEnumerable<string> GetVenues(StarterFactor factor) => _chains.SelectMany(c => GetVenues(factor, c));
+
+    private string Format(string? markets)
+    {
+        var cases = new SystemCases(_system.Lenders, _factors, _thefts, _question);
+        var bridges = _thefts.SelectMany(theft => theft.FormatInstances(GetVenues(theft.Token)));
+        var instances = FormatMarkets().Concat(_chains.SelectMany(FormatChain)).Concat(bridges);
+
+        List<string> lines = [FormatHeader(markets), .. instances.Select(line => $"    {line}".TrimEnd())];
+        lines.AddRange([.. StarterCampaign.FormatCorrelations(_factors), "  stress:  # ASSUMED"]);
+        lines.AddRange(_thefts.SelectMany(theft => theft.FormatStress()));
+        lines.AddRange(cases.Shocks.Select(shock => shock.Format()));
+        lines.AddRange(_factors.SelectMany(f => GetVenues(f)).Select(v => StarterShock.FormatFlight(v, v)));
+        lines.AddRange([.. _system.Lenders.SelectMany(FormatAttack), .. cases.Format(), .. FormatQuestion(), ""]);
+        return string.Join('\n', lines).ReplaceLineEndings("\n");
+    }
+
+    private string FormatHeader(string? markets)
+    {
+        var own = _system.Members.Any(member => member.RegisteredName is null) ? InstancesFile : null;
+        var files = string.Join(", ", new[] { own, markets }.OfType<string>().Select(Quote));
+        var theft = string.Concat(_thefts.Select(theft => $"a theft from {theft.Bridge.Name} and "));
+        var description = $"Do the lenders get through {theft}large price moves while they share their venues? "
+            + "Borrowers are assumed not to defend their positions, unless a snapshot sets their policy.";
+        return $"""
+            # yaml-language-server: $schema=./scenariogrid.schema.json
+            # Replace every value that is marked ASSUMED.
+            version: 1
+            campaign: my-system
+            draft: true  # Delete this line when the values are your own.
+            description: {Quote(description)}
+            {(files.Length > 0 ? $"include: [{files}]\n" : "")}seed: 1
+            paths: 384
+            scenario:
+              horizon: 24h
+              tick: 6m
+              instances:
+            """;
+    }
+
+    private IEnumerable<string> FormatMarkets()
+    {
+        var markets = _factors.SelectMany(factor => new FactorInstances(factor, _question, imported: null)
+            .FormatMarket(Array.Find(_thefts, theft => theft.Token == factor)?.FormatBacking() ?? []));
+        return _system.Markets.Contains("ETH")
+            ? markets
+            : markets.Append("gas-token: {kind: gbm-market, spot: 3000 USD}  # ASSUMED");
+    }
+
+    private IEnumerable<string> FormatChain(string chain)
+    {
+        var gas = _system.Markets.Contains("ETH") ? Quote(GetFactor("ETH").Market) : "gas-token";
+        return
+        [
+            "", $"{chain}: {{kind: proof-of-stake-chain, market: {gas}}}  # ASSUMED: Ethereum's blocks and gas prices",
+            .. _factors.SelectMany(factor => FormatFactor(factor, chain)), .. GetLenders(chain).Select(FormatLender),
+        ];
+    }
+
+    private IEnumerable<string> FormatFactor(StarterFactor factor, string chain)
+    {
+        // A guessed depth depends on the holdings on this chain alone.
+        var held = GetLenders(chain).SelectMany(lender => lender.Priced).Where(t => t.Asset.Factor == factor.Name);
+        var local = factor with { Assets = [.. held.OrderByDescending(total => total.Supplied + total.Borrowed)] };
+        var instances = new FactorInstances(local, _question, imported: null) { Chain = chain };
+        if (NeedsFeed(factor, chain))
+        {
+            yield return $"{FactorInstances.GetName("feed", factor, chain)}: {instances.FormatOracle()}";
+        }
+
+        if (GetLenders(chain).Any(lender => lender.Uses(factor.Name) && lender.Member.IsMaker))
+        {
+            var question = _question with { Protocol = LendingProtocol.Maker };
+            var delayed = new FactorInstances(local, question, imported: null) { Chain = chain };
+            yield return $"{FactorInstances.GetName("osm", factor, chain)}: {delayed.FormatOracle()}";
+        }
+
+        var venues = _system.FindVenues(factor.Name, chain);
+        foreach (var venue in venues)
+        {
+            yield return FormatVenue(venue, factor);
+        }
+
+        if (IsSold(factor, chain))
+        {
+            var names = string.Join(", ", GetVenues(factor, chain));
+            if (venues.Count == 0)
+            {
+                yield return $"{names}: {instances.FormatVenue()}";
+            }
+
+            yield return $"{FactorInstances.GetName("router", factor, chain)}: "
+                + $"{{kind: optimal-router, chain: {chain}, venues: [{names}]}}";
+        }
+    }
+
+    private string FormatVenue(SystemMember venue, StarterFactor factor)
+    {
+        List<string> settings = [$"market: {Quote(factor.Market)}"];
+        List<string> assumed = [];
+        if (venue.Addresses.Count > 0 && venue.LeavesUnset("refillTime"))
+        {
+            settings.Add(FactorInstances.PoolRefill);
+            assumed.Add("the refill");
+        }
+
+        var quote = venue.QuoteAsset is { } symbol ? _system.Assets.GetMarket(symbol) : null;
+        var paid = Array.Find(_factors, other => other.Name == quote);
+        if (paid is not null && venue.HasSlot("quoteMarket"))
+        {
+            settings.Add($"quoteMarket: {Quote(paid.Market)}");
+        }
+        else if (paid is not null)
+        {
+            assumed.Add($"that its {venue.QuoteAsset} keeps its dollar value");
+        }
+
+        return venue.Format(settings) + (assumed.Count > 0 ? $"  # ASSUMED: {string.Join(", and ", assumed)}" : "");
+    }
+
+    private string FormatLender(SystemLender lender)
+    {
+        const string Break = "\n      ";
+        var member = lender.Member;
+        var hasFactors = member.HasFactors;
+        string Name(string role, string market) => FactorInstances.GetName(role, GetFactor(market), member.Chain);
+        string Connect(string key, string role) => hasFactors
+            ? $"{key}s: {FlowMap(lender.Slots.Select(slot => $"{Quote(slot.Key)}: {Name(role, slot.Market)}"))}"
+            : $"{key}: {Name(role, lender.Slots[0].Market)}";
+
+        var pledged = hasFactors && FindPledged(lender) is { } asset ? $"attackAsset: {Quote(asset.Name)}" : null;
+        var policy = member.LeavesUnset("policy") ? "policy: passive" : null;
+        var oracles = Break + Connect("oracle", member.IsMaker ? "osm" : "feed");
+        return member.Format(policy, pledged, oracles, Break + Connect("router", "router"))
+            .Replace(" " + Break, Break, StringComparison.Ordinal);
+    }
+
+    private IEnumerable<string> FormatQuestion()
+    {
+        var losses = string.Join(" + ", _system.Lenders.Select(lender => $"{lender.Member.Name}.badDebt"));
+        var others = _thefts.Select(theft => theft.Sale).Select(sale =>
+            $"  {sale}-venues: {{report: {sale}.liquidityLoss.mean}}\n"
+            + $"  {sale}-holders: {{report: {sale}.holderLoss.mean}}");
+        return
+        [
+            "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es99", .. others,
+            "limits:  # ASSUMED: 1 % of each lender's debt, plus its present losses",
+            .. _system.Lenders.Select(FormatLimit), .. _system.Lenders.SelectMany(FormatCreditLimits),
+        ];
+    }
+}

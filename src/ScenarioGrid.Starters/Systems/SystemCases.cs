@@ -1,0 +1,141 @@
+using ScenarioGrid.Starters.Lending;
+using Moves = System.Collections.Generic.Dictionary<string, int>;
+
+namespace ScenarioGrid.Starters.Systems;
+
+/// <summary>The price shocks and the stress cases of a <see cref="SystemCampaign"/>.</summary>
+/// <remarks>
+/// The cases include the moves of each lender's own <see cref="StarterCampaign"/>. Those have no theft, because a theft
+/// shrinks debt in the stolen token. Moves are in percent, by factor.
+/// </remarks>
+internal sealed class SystemCases
+{
+    private readonly Dictionary<SystemLender, StarterShock[]> _own;
+    private readonly IReadOnlyList<SystemLender> _lenders;
+    private readonly StarterFactor[] _factors;
+    private readonly SystemTheft[] _thefts;
+    private readonly ILookup<bool, StarterShock> _stalePegsByTheft;
+
+    public SystemCases(
+        IReadOnlyList<SystemLender> lenders, StarterFactor[] factors, SystemTheft[] thefts, StarterQuestion question)
+    {
+        _lenders = lenders;
+        _factors = factors;
+        _thefts = thefts;
+        _own = lenders.ToDictionary(lender => lender, ChooseOwnShocks);
+        Shocks = Array.ConvertAll(factors, ChooseShock);
+        _stalePegsByTheft = Shocks.Where(shock => shock.Factor.IsPegged)
+            .Where(shock => question.Oracles.GetValueOrDefault(shock.Factor.Name).Type != OracleType.Market)
+            .ToLookup(shock => thefts.Any(theft => theft.Token == shock.Factor));
+    }
+
+    /// <summary>The shocks of the base case.</summary>
+    public StarterShock[] Shocks { get; }
+
+    /// <summary>Returns the sections of the uncertainties and the assumptions.</summary>
+    public IEnumerable<string> Format()
+    {
+        var cases = ListCases().Select(settings => StarterYaml.FlowMap(settings)).Except(["{}"]);
+
+        // As a required case, a failed peg would hide whether the bridge contains the theft.
+        var pegs = _stalePegsByTheft[true].Select(s => $"  {s.Name}.size: [-{StarterCampaign.FailedPegDiscount} %]");
+        return
+        [
+            StarterCampaign.UncertaintiesHeading, "  cases:", .. cases.Select(settings => $"    - {settings}"),
+            .. pegs.Any() ? pegs.Prepend("assumptions:  # other plausible moves") : [],
+        ];
+    }
+
+    private static Moves GetMoves(StarterShock[] shocks) => shocks.ToDictionary(s => s.Factor.Name, s => s.Size);
+
+    /// <summary>Returns the moves and their reversals. A rally cancels other crashes, as markets are correlated.
+    /// </summary>
+    private static IEnumerable<Moves> Vary(StarterShock[] shocks, Func<StarterShock, bool> isReversed)
+    {
+        yield return GetMoves(shocks);
+        foreach (var reversed in shocks.Where(isReversed))
+        {
+            var moves = shocks.ToDictionary(s => s.Factor.Name, s => reversed.IsCrash && s.IsCrash ? 0 : s.Size);
+            moves[reversed.Factor.Name] = reversed.OppositeSize;
+            yield return moves;
+        }
+    }
+
+    /// <summary>Combines moves that agree on their common factors, because each case simulates every lender.</summary>
+    private static List<Moves> Merge(IEnumerable<Moves> wanted)
+    {
+        var cases = new List<Moves>();
+        foreach (var moves in wanted)
+        {
+            var index = cases.FindIndex(other => moves.All(m => other.GetValueOrDefault(m.Key, m.Value) == m.Value));
+            if (index < 0)
+            {
+                cases.Add(moves);
+            }
+            else
+            {
+                cases[index] = cases[index].Union(moves).ToDictionary();
+            }
+        }
+
+        return cases;
+    }
+
+    private StarterShock[] ChooseOwnShocks(SystemLender lender)
+    {
+        var factors = lender.Restrict(_factors);
+        return Array.ConvertAll(factors, factor => StarterShock.Choose(lender.Book, factor, factors));
+    }
+
+    /// <summary>Returns the move that harms the largest holder. The opposite move may harm another lender.</summary>
+    private StarterShock ChooseShock(StarterFactor factor)
+    {
+        var moving = Array.FindAll(_factors, other => other == factor || other.Underlying?.Name == factor.Name);
+        var shocks = _lenders.OrderByDescending(lender => moving.Sum(other => lender.GetValue(other.Name)))
+            .SelectMany(lender => _own[lender]).Where(shock => shock.Factor.Name == factor.Name).ToList();
+        var isOppositeHarmful = shocks.Exists(shock => shock.IsOppositeHarmful || shock.Size != shocks[0].Size);
+        return shocks[0] with { Factor = factor, IsOppositeHarmful = isOppositeHarmful };
+    }
+
+    private IEnumerable<Moves> ListMoves(StarterShock[] shocks)
+    {
+        var failed = _stalePegsByTheft[false].Select(shock => shock.Factor.Name).Where(GetMoves(shocks).ContainsKey)
+            .Select(factor => new Moves(GetMoves(shocks)) { [factor] = -StarterCampaign.FailedPegDiscount });
+        return Vary(shocks, shock => shock.IsOppositeHarmful).Concat(failed);
+    }
+
+    private IEnumerable<Moves> ListDrawnMoves(SystemLender lender) =>
+        Vary(_own[lender], shock => shock.CanHarmDrawnInReverse(lender.Book, _factors, lender.LossLimit));
+
+    private IEnumerable<string> FormatChanges(Moves moves) =>
+        from shock in Shocks
+        let size = moves.GetValueOrDefault(shock.Factor.Name, shock.Size)
+        where size != shock.Size
+        orderby size == 0
+        select $"{shock.Name}.size: {size} %";
+
+    private List<IEnumerable<string>> ListCases()
+    {
+        var cases = new List<IEnumerable<string>>();
+        if (_thefts.Length > 0)
+        {
+            // A crash shrinks the attacker's debt. Without the sale, the theft removes locked assets, which leaves
+            // less backing than the same value of unbacked tokens does.
+            var calm = Shocks.Select(shock => $"{shock.Name}.size: 0 %");
+            var withdrawal = _thefts.Select(theft => $"{theft.Sale}.severity: 0");
+            cases.AddRange([calm, withdrawal, withdrawal.Concat(calm)]);
+        }
+
+        var noTheft = _thefts.Select(theft => $"{theft.Breach}.severity: 0");
+        IEnumerable<IEnumerable<string>> Combine(IEnumerable<Moves> shared, IEnumerable<Moves> own)
+        {
+            var alone = Merge((_thefts.Length > 0 ? shared.Take(1) : shared).Concat(own));
+            return shared.Select(FormatChanges).Concat(alone.Select(moves => FormatChanges(moves).Concat(noTheft)));
+        }
+
+        cases.AddRange(Combine(ListMoves(Shocks), _lenders.SelectMany(lender => ListMoves(_own[lender]))));
+        var draws = _lenders.Select(l => $"{l.Member.Name}.largestBorrowerDraw: 100 %").Append("judgedBy: median");
+        cases.AddRange(Combine([GetMoves(Shocks)], _lenders.SelectMany(ListDrawnMoves)).Select(c => c.Concat(draws)));
+        return cases;
+    }
+}

@@ -1,0 +1,67 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Starters.Systems;
+
+/// <summary>A lender, a venue or a bridge of a <see cref="CoupledSystem"/>.</summary>
+/// <param name="Name">Its name in the campaign.</param>
+/// <param name="Chain">The name of its chain.</param>
+/// <param name="Instance">Its kind, parameters and data.</param>
+public sealed record SystemMember(string Name, string Chain, InstanceSpec Instance)
+{
+    /// <summary>The key of a pool's own contract in <see cref="Addresses"/>. No imported symbol has a dot.</summary>
+    public const string PoolKey = "pool.address";
+
+    /// <summary>Its name in the registry, or null if <see cref="SystemCampaign.InstancesFile"/> defines it.</summary>
+    public string? RegisteredName { get; init; }
+
+    /// <summary>The symbol that a venue trades or a bridge backs, or null.</summary>
+    public string? Asset { get; init; }
+
+    /// <summary>The symbol that sellers receive at a venue, or null for dollars.</summary>
+    public string? QuoteAsset { get; init; }
+
+    /// <summary>The known addresses of its tokens, by symbol.</summary>
+    public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>();
+
+    internal PositionBook? Book { get; } = FindBook(Instance);
+
+    /// <summary>True for a lender that can have an oracle and a router for each price factor.</summary>
+    internal bool HasFactors => Instance.Kind.AcceptsFactorPricing || Book?.Pricing is not null;
+
+    /// <summary>True for Maker, which reads its prices with a delay.</summary>
+    internal bool IsMaker => Instance.Kind.Name == "maker-lending";
+
+    internal bool IsVenue => Instance.Kind.Family == Family.Venues;
+
+    /// <summary>True for a bridge that locks an asset and mints claims on it.</summary>
+    internal bool IsBridge => Instance.Kind.Family == Family.Bridges && Instance.Kind.IndexOf("tvl") >= 0;
+
+    /// <summary>Returns the full book of a lender under the terms that it sets, or null if it has none.</summary>
+    public static PositionBook? FindBook(InstanceSpec instance) =>
+        instance.Kind.GetBook(instance.Values) ?? instance.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Unmerge();
+
+    /// <summary>Returns true if both members sell the same token in the same imported pool.</summary>
+    public bool IsSamePool(SystemMember other) => Chain == other.Chain && Asset == other.Asset
+        && Addresses.TryGetValue(PoolKey, out var pool) && pool == other.Addresses.GetValueOrDefault(PoolKey);
+
+    internal bool HasSlot(string name) => Instance.Kind.Slots.Any(slot => slot.Name == name);
+
+    /// <summary>Returns true if its kind has a parameter that its snapshot does not set.</summary>
+    internal bool LeavesUnset(string name) =>
+        Instance.Kind.IndexOf(name) >= 0 && !Instance.WrittenParameters.Contains(name);
+
+    /// <summary>Returns the value of a parameter, or 0 if the kind has none of that name.</summary>
+    internal double GetValue(string name) =>
+        Instance.Kind.IndexOf(name) is >= 0 and var index ? Instance.Values[index] : 0;
+
+    /// <summary>Returns its line in a campaign, with entries of the form "key: value". Null entries are left out.
+    /// </summary>
+    internal string Format(params IEnumerable<string?> entries)
+    {
+        var source = RegisteredName is null ? null : $"from: {StarterYaml.Quote(RegisteredName)}";
+        string?[] all = [source, $"chain: {Chain}", .. entries];
+        return $"{Name}: {StarterYaml.FlowMap(all.OfType<string>())}";
+    }
+}

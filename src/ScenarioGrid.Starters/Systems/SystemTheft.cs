@@ -1,0 +1,71 @@
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Starters.Lending;
+using static ScenarioGrid.Starters.StarterYaml;
+
+namespace ScenarioGrid.Starters.Systems;
+
+/// <summary>The theft of a bridge's token in a <see cref="SystemCampaign"/>.</summary>
+/// <remarks>The theft is assumed to happen, so the campaign tests its consequences and not its probability.</remarks>
+/// <param name="Bridge">The bridge.</param>
+/// <param name="Token">The factor of its token.</param>
+/// <param name="Lenders">The lenders that list the token.</param>
+internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, SystemLender[] Lenders)
+{
+    /// <summary>The name of the stress entry that gives the attacker control.</summary>
+    public string Breach => $"{Bridge.Name}-breach";
+
+    /// <summary>The name of the stress entry that sells and pledges the tokens.</summary>
+    public string Sale => $"{Bridge.Name}-theft";
+
+    private string Router => $"router-{Token.Prefix}";
+
+    private string LenderNames => string.Join(", ", Lenders.Select(lender => lender.Member.Name));
+
+    private string Owner => $"{Bridge.Name}-owner";
+
+    /// <summary>The route of a lost quorum, which takes at least as much as a bug. It is null without keys.</summary>
+    private AttackRoute? LostQuorum { get; } =
+        new ExactAnalysis(Bridge.Instance).GetRoutes(Bridge.Instance.Name).FirstOrDefault(route => route.IsLostQuorum);
+
+    /// <summary>Returns the settings that tie the token's market to the bridge.</summary>
+    /// <remarks>The supply is left out, because the dilution follows from the value that the bridge locks.</remarks>
+    public string[] FormatBacking() => [$"bridge: {Bridge.Name}", "bridgedShare: 100 %", "pegReversion: 20k /yr"];
+
+    public IEnumerable<string> FormatInstances(IEnumerable<string> venues)
+    {
+        var market = Token.PegTarget is { } locked ? $"market: {Quote(locked.Market)}" : null;
+        yield return "";
+        yield return $"# ASSUMED: all {Token.Name} is a claim on this bridge, and soon trades at its known backing.";
+        yield return "# An outflow limit does not bind the owner of the contracts.";
+        if (LostQuorum is { Trigger: null })
+        {
+            yield return $"{Owner}: {{kind: security-council, upgradeDelay: 0s}}  # ASSUMED";
+            yield return Bridge.Format(market, $"council: {Owner}");
+        }
+        else
+        {
+            yield return Bridge.Format(market);
+        }
+
+        yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the attacker";
+        yield return "# To add a guardian who freezes the token at the lenders, uncomment this and set the reaction.";
+        yield return $"# {Bridge.Name}-guard: {{kind: outflow-guard, watched: {Bridge.Name}, reaction: 1h, hold: 1d, "
+            + $"sampleInterval: 6m, averagingPeriod: 8h, threshold: 50, freezes: [{LenderNames}]}}";
+    }
+
+    public IEnumerable<string> FormatStress()
+    {
+        var cause = LostQuorum switch
+        {
+            null => $"shock: bug-exploit, target: {Bridge.Name}",
+            { Trigger: null } => $"shock: key-compromise, target: {Owner}",
+            _ => $"shock: key-compromise, target: {Bridge.Name}",
+        };
+        yield return "    # The breach is certain, so the limits test its consequences.";
+        yield return $"    - {{at: 1h, name: {Breach}, {cause}}}";
+        yield return $"    - {{at: 1h, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
+            + $"market: {Token.Market},";
+        yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
+    }
+}

@@ -1,0 +1,19 @@
+# The yearly proofs of an unrelated custodian are not awaited.
+version: 1
+campaign: lenders
+paths: 32
+scenario:
+  horizon: 2h
+  tick: 1m
+  stressTick: 1m
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 5 %/yr, assetClass: major}
+    feed: {kind: push-feed, market: eth}
+    pool: {kind: constant-product-venue, market: eth, liquidity: 20M USD, refillTime: 1m}
+    exit: {kind: optimal-router, market: eth, venues: [pool]}
+    lending: {kind: cdp-lending, oracle: feed, router: exit, debt: 60M USD, borrowCap: 62M USD, keeperCapital: 50M USD,
+      liquidationThreshold: 80 %, policy: passive, cohorts: 8, initialInsuranceFund: 0 USD}
+    idle: {kind: custodian, market: eth, misappropriatedShare: 0 %, proofInterval: 365d}
+  stress:
+    - {name: crash, at: 4m, shock: price-jump, market: eth, size: -1 %, fall: 1h, recovery: 0s}
+limits: [lending.liquidated.p50 < 1M USD]

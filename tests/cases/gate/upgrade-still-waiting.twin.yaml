@@ -1,0 +1,16 @@
+# Must not pass, like upgrade-still-waiting.yaml. The horizon includes the upgrade.
+version: 1
+campaign: upgrade-still-waiting
+seed: 1
+paths: 64
+scenario:
+  horizon: 1d
+  tick: 10m
+  instances:
+    owner: {kind: security-council, signers: 7, threshold: 4, upgradeDelay: 12h, reactionTime: 3d}
+    bridge: {kind: multisig-bridge, council: owner, tvl: 300M USD, limit: token-bucket, bucketCapacity: 20M USD,
+      bucketRate: 500 USD/s, detectionTime: 30m, launchRate: 1M /yr}
+  stressTick: 10m
+  stress:
+  - {name: keys, at: 1h, shock: key-compromise, target: owner}
+limits: [bridge.stolen.p75 < 60M USD]
