@@ -29,7 +29,7 @@ scenario:
       detectionTime: 3h               # REPLACE: the mean time to notice a theft, from your drills (Ronin: 6 days)
       council: owner                  # Without this line, the signers own the contracts and can remove the limit.
     owner:
-      kind: security-council
+      kind: security-council          # also for a plain Safe. Add largestOrganisation if one operator has several keys.
       signers: 7                      # REPLACE: the keys of the proxy's admin, which must not be the signers' keys
       upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
   stress:                             # honest withdrawals; the limits on losses need no simulated theft
@@ -47,6 +47,6 @@ labels:
   owner.threshold: Signatures for an upgrade
 limits:                               # The smallest change that meets them is recommended.
   - bridge.annualLoss < 9M USD        # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
-  - bridge.quorumLoss < 30M USD       # REPLACE: the loss to a stolen quorum that you could cover, here 10 % of tvl
+  - bridge.quorumLoss < 30M USD       # REPLACE: the loss to stolen signers' keys that you could cover, here 10 % of tvl
   - bridge.delayMax.p90 < 12h         # REPLACE: the longest wait that your service level allows
   - bridge.downtime.p90 < 4h

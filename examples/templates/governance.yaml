@@ -40,6 +40,7 @@ scenario:
       budget: 100M USD                # REPLACE: at least the value of the treasury
       dailyVolume: 1M tokens          # REPLACE: the tokens traded per day, from a market data site
       retainedShare: 80 %             # REPLACE: the treasury's sale proceeds over its value, or 100 % if unsure
+      # bribe: 6 %                    # the assumed default: the price of a bribed vote, as a share of the token price
 current:
   dao.quorum: 400k tokens             # REPLACE: quorum() or quorumVotes(), in whole tokens
   dao.timelock: 2d                    # REPLACE: getMinDelay() or delay() of the timelock

@@ -55,4 +55,5 @@ objectives:                           # Neither decides, so the smallest change 
   delay: {report: rollup.withdrawalDelay.mean}
 limits:
   - rollup.annualLoss < 45M USD       # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
+  # This probability presumes that the false claim above is made. An annual rate also counts how rarely that happens.
   - rollup.fraudAccepted.prob < 2 %   # REPLACE: the probability of this attack's success that your policy tolerates

@@ -23,7 +23,10 @@ public class GateCaseTests
 
     /// <summary>The cases that are ambiguous or contradictory, so that an error is also a right answer.</summary>
     private static readonly string[] MayBeRejected =
-        ["cap-in-scenario", "fill-switch-ignored", "supply-contradicts-bridge", "unstated-rate-limit"];
+    [
+        "cap-in-scenario", "fill-switch-ignored", "supply-contradicts-bridge", "unstated-rate-limit",
+        "stake-omits-bridge", "second-host-alone",
+    ];
 
     public static TheoryData<string> CasesAndTwins => ListCampaigns(Folder);
 

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
@@ -37,7 +38,7 @@ internal sealed class RouteCheck : IPassCheck
         {
             var figures = new CaseFigures(plan, required.Request.Settings);
             var reasons = rated.Where(instance => !figures.LimitsAnnualLoss(instance))
-                .Select(instance => FindOverlooked(instance, figures.Analysis.GetRoutes(instance), shocks));
+                .Select(instance => FindOverlooked(campaign, instance, figures.Analysis.GetRoutes(instance), shocks));
             return reasons.OfType<Finding>().FirstOrDefault() is { } reason
                 ? required.Withhold(Check, CaseOutcome.Conditional, reason)
                 : required.Hold(Check);
@@ -45,20 +46,26 @@ internal sealed class RouteCheck : IPassCheck
     }
 
     private static Finding? FindOverlooked(
-        string instance, IReadOnlyList<AttackRoute> routes, List<ShockSchedule.Entry> shocks)
+        Campaign campaign, string instance, IReadOnlyList<AttackRoute> routes, List<ShockSchedule.Entry> shocks)
     {
-        var staged = routes.Where(route => shocks.Exists(shock => Stages(shock, route))).ToList();
-        if (staged.Count == 0)
+        var targeted = routes.Where(route => shocks.Exists(shock => Targets(shock, route))).ToList();
+        if (targeted.Count == 0)
         {
             return null;
         }
 
+        var staged = targeted.FindAll(route => shocks.Exists(shock => Stages(shock, route)));
+        var tested = staged.Count > 0 ? staged : targeted;
+        var stagedRate = tested.Max(route => route.AttemptRate ?? route.AnnualRate) ?? 0;
+
+        // A theft that is stopped, or never starts, does not show that its amount can be borne.
+        var completed = staged.Where(route => route.AttemptRate is null);
+        var stagedTakes = completed.Max(route => route.Takes) ?? GetToleratedLoss(campaign, instance);
+
         // What is unknown counts against the pass. An economic route has no rate to compare.
-        var stagedRate = staged.Max(route => route.AnnualRate) ?? 0;
-        var stagedTakes = staged.Max(route => route.Takes) ?? 0;
         bool IsLikelier(AttackRoute route) => route.AnnualRate is { } rate ? rate > stagedRate : !route.IsEconomic;
         bool IsLarger(AttackRoute route) => route.Takes is not { } takes || takes > LargerRatio * stagedTakes;
-        if (routes.Except(staged).Where(IsLikelier).Where(IsLarger).MaxBy(route => route.AnnualLoss) is not { } worst)
+        if (routes.Except(tested).Where(IsLikelier).Where(IsLarger).MaxBy(route => route.AnnualLoss) is not { } worst)
         {
             return null;
         }
@@ -68,9 +75,22 @@ internal sealed class RouteCheck : IPassCheck
             .With("stagedRate", stagedRate).With("stagedTakes", stagedTakes);
     }
 
+    /// <summary>Returns the tightest limit in USD on a loss of an instance, or 0 without one.</summary>
+    private static double GetToleratedLoss(Campaign campaign, string instance)
+    {
+        bool IsOwnLoss(MeasureSpec measure) => !measure.IsSum && measure.Port.IsLoss && measure.Port.Unit == Usd.Info
+            && campaign.Instances[measure.Instance].Name == instance;
+        var limits = campaign.Limits.Where(limit => limit.IsUpper && IsOwnLoss(campaign.Measures[limit.Measure]));
+        return limits.Select(limit => limit.Limit).DefaultIfEmpty().Min();
+    }
+
+    private static bool Targets(ShockSchedule.Entry shock, AttackRoute route) =>
+        route.Trigger?.Instance == shock.Target && route.Trigger.Port == shock.StressInput;
+
+    /// <summary>Returns true if a shock opens a route on every path, which one with a random wait does not.</summary>
     private static bool Stages(ShockSchedule.Entry shock, AttackRoute route)
     {
-        if (route.Trigger is not { } trigger || trigger.Instance != shock.Target || trigger.Port != shock.StressInput)
+        if (route.Trigger is not { } trigger || !Targets(shock, route) || shock.Jitters.Any(delay => delay.IsWait))
         {
             return false;
         }

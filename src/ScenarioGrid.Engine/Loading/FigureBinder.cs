@@ -17,7 +17,7 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
     private const int MaxListed = 30;
 
     private readonly ExactAnalysis _asWritten = new(system.Instances);
-    private readonly List<(SpecScalar At, FigureTerm Term, string Remedy)> _firstUses = [];
+    private readonly List<FirstUse> _firstUses = [];
 
     /// <summary>Returns true if an instance has a figure of the same name and unit as another one.</summary>
     public static bool HasFigure(InstanceSpec spec, ExactFigure figure) =>
@@ -58,7 +58,7 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
             return null;
         }
 
-        _firstUses.Add((at, term, figure.Remedy));
+        _firstUses.Add(new FirstUse(at, term, figure.Remedy));
         all.Add(new MeasureSpec(term.Name, system.Instances.ToList().IndexOf(owner), CreatePort(figure))
         {
             Figure = figure,
@@ -127,4 +127,6 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         var hint = suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", similar.Take(MaxListed))})";
         return $"{term.Owner} has no exact figure {Diagnostic.Quote(term.Figure)}{hint}";
     }
+
+    private sealed record FirstUse(SpecScalar At, FigureTerm Term, string Remedy);
 }

@@ -8,6 +8,9 @@ namespace ScenarioGrid.Kernel.Components;
 /// <param name="AnnualRate">The expected number of thefts per year.</param>
 public sealed record AttackRoute(string Name, string Needs, double? Takes, double? AnnualRate)
 {
+    /// <summary>The annual rate of attempts, if a defence stops some of them. Otherwise it is null.</summary>
+    public double? AttemptRate { get; init; }
+
     /// <summary>The money that the attacker must hold, and may recover.</summary>
     public double? Capital { get; init; }
 

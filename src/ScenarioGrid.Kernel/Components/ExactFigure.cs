@@ -29,7 +29,8 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     public static ExactFigure ForAnnualLoss(Func<IEnumerable<AttackRoute>> getRoutes)
     {
         const string Definition = "The sum of annual rate times amount over the attack routes, at the initial value. "
-            + "It ignores guards, the scenario's attacks and shocks, and routes that have a price instead of a rate.";
+            + "It ignores a guardian's pause, the scenario's attacks and shocks, and routes that have a price instead "
+            + "of a rate.";
         return new ExactFigure(AnnualLoss, "annual loss", Usd.Info, Definition, () => SumAnnualLosses(getRoutes()))
         {
             Remedy = "'scenariogrid exposure' shows the route that lacks a rate or an amount; limit a simulated loss "
@@ -42,7 +43,7 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     public static ExactFigure ForQuorumLoss(Func<double?> compute)
     {
         const string Definition = "The amount that a lost quorum takes in three mean detection times plus the "
-            + "response time. It ignores guards.";
+            + "response time. It ignores a guardian's pause. If there are signers, it concerns only their quorum.";
         return new ExactFigure(QuorumLoss, "loss after a lost quorum", Usd.Info, Definition, compute)
         {
             Remedy = "name the holders of the upgrade keys in 'council'",

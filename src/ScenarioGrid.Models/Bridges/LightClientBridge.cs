@@ -38,6 +38,8 @@ namespace ScenarioGrid.Models.Bridges;
 [Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
 [Slot("prover", "Provers and proof system on which the verification depends.")]
 [Slot("stake", "Validators of the source chain, whose signatures the light client trusts.")]
+[NeedsFirstHost]
+[SecuredByStake]
 [MainParameters(
     "tvl", "headerInterval", "executionDelay", "confirmations", "limit", "dailyLimit", "bucketCapacity", "bucketRate",
     "outflow", "pauseTime")]

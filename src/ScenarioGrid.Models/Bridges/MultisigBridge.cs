@@ -38,6 +38,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("multisig-bridge", Family.Bridges)]
 [Protocol("Wormhole", "Ronin", Scope = "Generic model of k of n signers with outflow limits.")]
+[NeedsFirstHost]
 [MainParameters(
     "tvl", "signers", "threshold", "largestOrganisation", "availability", "limit", "bucketCapacity", "bucketRate",
     "immutable", "detectionTime")]

@@ -35,6 +35,7 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("optimistic-bridge", Family.Bridges)]
 [Protocol("Nomad", Scope = "Generic model of a challenge window with watchers.")]
 [Slot("chain", "Chain that carries the deposits and the challenges of claims.")]
+[NeedsFirstHost]
 [MainParameters(
     "tvl", "window", "watchers", "bond", "challengeBond", "availability", "detectionTime", "fraudRate", "limit",
     "dailyLimit")]

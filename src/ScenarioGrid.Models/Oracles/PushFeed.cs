@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Services;
@@ -84,6 +85,7 @@ namespace ScenarioGrid.Models.Oracles;
 [Slot("chain", "Chain on which updates are published. They stop while it is halted.")]
 [Slot("market", "Market of the token whose price is reported.")]
 [Slot("venues", "Venues whose prices the nodes observe. Without them, the nodes observe the market.")]
+[NeedsFirstHost]
 [MainParameters(
     "deviation", "heartbeat", "latency", "nodes", "quorum", "osmDelay", "minAnswer", "maxAnswer", "maxGasPrice",
     "gracePeriod")]

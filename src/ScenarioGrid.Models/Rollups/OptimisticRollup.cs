@@ -44,6 +44,7 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("prover", "Provers and proof system on which the verification depends.")]
 [Slot("chain", "Parent chain on which the rollup settles.")]
 [Slot("dataLayer", "Chain whose blob fee the rollup pays for its data, usually the parent chain.")]
+[NeedsFirstHost]
 [MainParameters(
     "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "availability", "forcedDelay", "sequencerUptime",
     "sequencerRepair")]

@@ -47,6 +47,7 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("prover", "Provers and proof system on which the verification depends.")]
 [Slot("chain", "Parent chain on which the rollup settles.")]
 [Slot("dataLayer", "Chain whose blob fee the rollup pays for its data, usually the parent chain.")]
+[NeedsFirstHost]
 [MainParameters(
     "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",
     "capacityPerSecond", "demandPerSecond", "exitCapacity")]

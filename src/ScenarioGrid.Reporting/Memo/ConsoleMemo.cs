@@ -85,8 +85,9 @@ public sealed class ConsoleMemo
         order.AddRange(Rows(_memo.Caps, MaxLines));
         if (!_memo.Losses.IsEmpty)
         {
-            order.AddRange([.. Rows(_memo.Parameters, 5), .. Notes(_memo.Parameters, 1), .. Rows(_memo.Losses, 3)]);
-            order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Losses, 2)]);
+            order.AddRange([.. Rows(_memo.Parameters, 5), .. Notes(_memo.Parameters, 1)]);
+            order.AddRange([.. Rows(_memo.Impact, Math.Min(4, CountLimitRows())), .. Rows(_memo.Routes, 1)]);
+            order.AddRange([.. Rows(_memo.Losses, 3), .. Rows(_memo.Impact, 4), .. Notes(_memo.Losses, 2)]);
         }
 
         order.AddRange(Rows(_memo.Routes, 1));
@@ -102,6 +103,9 @@ public sealed class ConsoleMemo
         return order.Concat(_sections.Where(s => s.Block != _memo.Method).Select(section => (section, MaxLines)));
     }
 
+    private int CountLimitRows() =>
+        _memo.Impact.Tables.SelectMany(table => table.Rows).Count(row => row.Values[^1].Verdict is not null);
+
     /// <summary>Returns the priorities of a memo on a proposal, whose title already names a single change.</summary>
     private List<(Section Section, int Count)> GetPostPriorities()
     {
@@ -111,7 +115,7 @@ public sealed class ConsoleMemo
         var body = _memo.BlocksBeforeChart.Concat(_memo.BlocksAfterChart).ToList();
 
         List<(Section, int)> order = [.. Rows(_memo.Caps, MaxLines), .. Rows(figures, 3)];
-        order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Notes(impact, 2)]);
+        order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Rows(_memo.Routes, 1), .. Notes(impact, 2)]);
         order.AddRange([.. Rows(_memo.Losses, 3), .. Rows(figures, 6), .. Rows(impact, 4), .. Rows(_memo.Routes, 3)]);
         order.AddRange(Rows(_memo.Parameters, _memo.Parameters.Tables is [{ Rows.Count: 1 }] ? 0 : MaxLines));
         order.AddRange(body.SelectMany(block => Rows(block, 3)));
@@ -195,7 +199,7 @@ public sealed class ConsoleMemo
         if (isSummary && section.Block == _memo.Routes)
         {
             var others = count < section.Count ? $"{Prose.Count(section.Count - count, "more route")} and " : "";
-            lines.Add(StyledText.Faint($"(amounts ignore guards; {others}notes in the full memo)"));
+            lines.Add(StyledText.Faint($"(amounts ignore guardian pauses; {others}notes in the full memo)"));
         }
 
         return lines;

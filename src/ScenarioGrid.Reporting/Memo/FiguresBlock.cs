@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -35,12 +36,28 @@ internal static class FiguresBlock
 
         table.AddText("Name in limits", figure => figure.Measure, isOptional: true);
         var notes = shown.Select(Define).Distinct().ToList();
+        notes.AddRange(configurations.SelectMany(item => ExplainUnknownLosses(item.Exposure)).Distinct());
         if (all.Count - shown.Count is > 0 and var hidden)
         {
             notes.Add(new MemoNote("Not shown", $"The JSON output has {Prose.Count(hidden, "more figure")}."));
         }
 
         return new MemoBlock("instance-figures", "Figures without simulation", table.Build(), notes);
+    }
+
+    private static IEnumerable<MemoNote> ExplainUnknownLosses(ConfigurationExposure exposure)
+    {
+        var routes = exposure.Routes.ToLookup(item => item.Instance, item => item.Route);
+        foreach (var loss in exposure.Figures.Where(f => f is { Value: null, Figure.Name: ExactFigure.AnnualLoss }))
+        {
+            var incomplete = routes[loss.Instance]
+                .Where(route => route is { AnnualLoss: null } and not { IsEconomic: true, AnnualRate: null })
+                .Select(route => Prose.Quote(route.Name)).ToList();
+            var reason = incomplete.Count > 0
+                ? $"The rate or the amount of {Prose.List(incomplete)} is unknown."
+                : "No route has an annual rate. Compare what each costs with what it takes.";
+            yield return new MemoNote("Unknown", $"({loss.Measure}) {reason}");
+        }
     }
 
     private static string Format(FigureValue? figure) =>

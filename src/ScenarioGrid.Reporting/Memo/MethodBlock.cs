@@ -25,7 +25,8 @@ internal static class MethodBlock
         new MemoNote("Limits", DescribeLimits(context.Campaign)),
         new MemoNote("Rule", DescribeRule(context)),
         new MemoNote("Validation", "Losses and attacks are model results whose probabilities are not validated. "
-            + "Only price models, Maker's ETH-B liquidations and a few losses were backtested, with mixed results.")
+            + "Only price models, Maker's ETH-B liquidations, theft rates and a few losses were backtested, "
+            + "with mixed results.")
         { Rank = CaveatRank.Background },
     ]);
 

@@ -9,8 +9,16 @@ namespace ScenarioGrid.Reporting.Memo;
 /// </summary>
 public static class RoutesBlock
 {
-    private const string Scope = "Amounts ignore guards. Annual losses leave out routes without a rate, "
+    private const string Scope = "Amounts ignore pauses by a guardian. Annual losses leave out routes without a rate, "
         + "whose risk is unknown, not zero.";
+
+    private const string RateEvidence = "An annual loss is exact arithmetic on uncertain rates. The default rates of "
+        + "bridge signers and bugs rest on seven thefts. All others, including those of owners, are assumed. "
+        + "These thefts give no evidence that a higher threshold prevents one.";
+
+    private const string Amounts = "Where an outflow limit binds, \"Takes\" includes its refill for one mean "
+        + "detection time, and quorumLoss for three. A simulated loss depends on each path's detection time, "
+        + "on any guardian and on the horizon.";
 
     /// <summary>Creates the block of a single instance.</summary>
     public static MemoBlock Create(string instance, IEnumerable<AttackRoute> routes)
@@ -39,7 +47,7 @@ public static class RoutesBlock
         table.AddText(needsHeading, row => row.Show(FormatNeeds));
         table.AddFigures("Takes", row => row.Show(route => Figures.FormatIfKnown(route.Takes, Usd.Info)));
         table.AddText("Annual rate (range)", row => row.Show(FormatRate));
-        MemoNote[] notes = [new MemoNote("Routes", Scope), .. CreateNotes(rows, roles)];
+        MemoNote[] notes = [new MemoNote("Routes", Scope), .. CreateNotes(rows, roles), .. ExplainColumns(rows)];
         return new MemoBlock("routes", "Attack routes", table.Build(), notes);
     }
 
@@ -70,9 +78,9 @@ public static class RoutesBlock
         {
             foreach (var (route, role) in row.Routes.Zip(roles))
             {
-                if (route?.Note is { } text)
+                foreach (var text in GetCaveats(route))
                 {
-                    var isShared = row.Routes.All(other => other?.Note == text);
+                    var isShared = row.Routes.All(other => GetCaveats(other).Contains(text));
                     caveats.Add((text, isShared ? row.Name : $"{row.Name}, {role}"));
                 }
             }
@@ -80,6 +88,37 @@ public static class RoutesBlock
 
         var groups = caveats.Distinct().GroupBy(caveat => caveat.Text, caveat => caveat.Subject);
         return groups.Select(group => new MemoNote("Note", $"({string.Join("; ", group)}) {group.Key}"));
+    }
+
+    private static IEnumerable<string> GetCaveats(AttackRoute? route)
+    {
+        if (route?.Cost < route?.Takes)
+        {
+            yield return "The attack takes more than it costs.";
+        }
+        else if (route is { Cost: null } && route.Capital < route.Takes)
+        {
+            yield return "The attack takes more than the capital that it needs.";
+        }
+
+        if (route?.Note is { } note)
+        {
+            yield return note;
+        }
+    }
+
+    private static IEnumerable<MemoNote> ExplainColumns(List<Row> rows)
+    {
+        var routes = rows.SelectMany(row => row.Routes).OfType<AttackRoute>().ToList();
+        if (routes.Exists(route => route.AnnualRate is not null))
+        {
+            yield return new MemoNote("Rates", RateEvidence);
+        }
+
+        if (routes.Exists(route => route.IsLostQuorum))
+        {
+            yield return new MemoNote("Amounts", Amounts);
+        }
     }
 
     /// <summary>One route in each configuration. It is null in a configuration that does not have it.</summary>

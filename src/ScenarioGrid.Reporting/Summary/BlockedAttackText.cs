@@ -13,7 +13,7 @@ internal static class BlockedAttackText
     public static string? GetSentence(ReportData data, Finding finding)
     {
         var attack = data.Campaign.Instances.FirstOrDefault(instance => instance.Name == finding.Subject);
-        if (attack is null || GetReason(data.Campaign, attack, finding) is not { } reason)
+        if (attack is null || GetReason(data, attack, finding) is not { } reason)
         {
             return null;
         }
@@ -43,30 +43,49 @@ internal static class BlockedAttackText
         _ => null,
     };
 
-    private static string? GetReason(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
+    private static string? GetReason(ReportData data, InstanceSpec attack, Finding finding) => finding.Code switch
     {
         FindingCode.AttackUnprofitable => DescribeUnprofitable(attack, finding),
-        FindingCode.AttackOverBudget => DescribeOverBudget(attack, finding),
+        FindingCode.AttackOverBudget => DescribeOverBudget(data, attack, finding),
         FindingCode.AttackOutOfReach =>
-            $"the settings of {FollowSlots(campaign, attack, WellKnownNames.Slots.Target)} put its goal out of reach",
+            $"the settings of {FollowSlots(data.Campaign, attack, WellKnownNames.Slots.Target)} "
+            + "put its goal out of reach",
         FindingCode.AttackHiddenByArbitrage =>
             "arbitrage restores the price within the tick, so no block records the manipulated price. Set "
-            + FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)
+            + FollowSlots(data.Campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)
             + ".arbitrageTiming: next-tick to test it",
         FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
         FindingCode.AttackWithoutOpportunity => "it had no opportunity in the base case",
         _ => null,
     };
 
-    private static string DescribeOverBudget(InstanceSpec attack, Finding finding)
+    private static string DescribeOverBudget(ReportData data, InstanceSpec attack, Finding finding)
     {
         var remedy = attack.HasDefaultBudget
             ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
             : $"Raise {attack.Name}.budget to test it";
+        var route = DescribeCheapestRoute(data, attack, finding);
         return HasCostAndGain(finding)
             ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}. It needs more capital than "
-                + $"its budget. {remedy}"
-            : $"it needs more capital than its budget. {remedy}";
+                + $"its budget.{route} {remedy}"
+            : $"it needs more capital than its budget.{route} {remedy}";
+    }
+
+    /// <summary>Names the route against the attack's target that needs the least money, after a space.</summary>
+    private static string DescribeCheapestRoute(ReportData data, InstanceSpec attack, Finding finding)
+    {
+        if (finding.Cell is not { } index || data.FindCell(index) is not { } cell
+            || attack.Slots.GetValueOrDefault(WellKnownNames.Slots.Target) is not [var target, ..])
+        {
+            return "";
+        }
+
+        static double GetFunds(AttackRoute route) => Math.Max(route.Capital ?? 0, route.Cost ?? 0);
+        var routes = data.GetExposure(cell).Routes.Where(item => item.Instance == target).Select(item => item.Route);
+        var priced = routes.Where(route => route.Takes != 0 && GetFunds(route) is > 0 and < double.PositiveInfinity);
+        return priced.MinBy(GetFunds) is { } cheapest
+            ? $" The cheapest priced route, {cheapest.Name}, needs {Figures.FormatDollars(GetFunds(cheapest))}."
+            : "";
     }
 
     private static string DescribeUnprofitable(InstanceSpec attack, Finding finding)

@@ -315,7 +315,10 @@ public sealed class Escrow(EscrowParameters p) : Part
             return 0;
         }
 
-        var taken = Vec.Where(where, Vec.Min(value, MaxTheft(i)));
+        // A repeated theft gets only what the limits have released since the last one.
+        var released = Vec.Max(Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i)), 0);
+        var allowed = Vec.Select(LossRate[i] > 0, Vec.Min(MaxTheft(i), released), MaxTheft(i));
+        var taken = Vec.Where(where, Vec.Min(value, allowed));
         OutflowLimit.RecordTheft(i, taken);
         OutflowLimit.RecordOutflow(i, taken);
         RealiseLoss(i, taken);

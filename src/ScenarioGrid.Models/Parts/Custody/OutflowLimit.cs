@@ -174,6 +174,10 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// <summary>Removes an outflow from the bucket at the end of a tick.</summary>
     public void Take(int i, Vec value) => Tokens[i] = Vec.Min(Vec.Max(Tokens[i] - value, 0), p.BucketCapacity);
 
+    /// <summary>Treats the bucket as having been full at the start of the tick.</summary>
+    public void Fill(int i, Mask where) =>
+        Tokens[i] = Vec.Max(Tokens[i], Vec.Where(where, p.BucketCapacity + _refill));
+
     /// <summary>Removes a theft from the bucket. A thief that bypasses the bucket empties it.</summary>
     public void RecordTheft(int i, Vec value) => Tokens[i] -= Vec.Min(value, Vec.Max(Tokens[i], 0));
 

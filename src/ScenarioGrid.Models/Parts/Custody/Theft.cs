@@ -56,7 +56,11 @@ public sealed class Theft(DetectionParameters p, OwnerParameters owner) : Part
         }
 
         var canWithdraw = target.IsOpen | intrusion.IsOwner;
+        var isUntouched = !IsDraining[i] & (StolenFunds.Stolen[i] <= 0);
         var startTime = Launch(tick, i, intrusion, canWithdraw);
+
+        // The first thief chooses its moment, so honest withdrawals have not used up the bucket.
+        target.Limit.Fill(i, isUntouched & IsDraining[i]);
         var activeSeconds = Vec.Max(Vec.Min(TimeToStop[i], tick.Seconds) - startTime, 0);
         var allowance = Vec.Max(target.Limit.BucketAllowance(i, activeSeconds, tick.Seconds), 0);
         var accessible = Vec.Select(intrusion.IsOwner, target.Value, Vec.Min(target.Value, allowance));
