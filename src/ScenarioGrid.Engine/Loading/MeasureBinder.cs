@@ -192,7 +192,7 @@ internal sealed class MeasureBinder
         }
 
         // A name without a statistic is either a misspelt figure or a measure that needs one.
-        if (text.Split('.') is [var owner, _]
+        if (text.Split('.') is [var owner, var last] && StatisticCatalog.Find(last) is null
             && SlotNames.Find(_system.Instances, owner) is { Kind.HasExactFigures: true }
             && FindMeasure(at, text, text) is null)
         {

@@ -27,6 +27,8 @@ internal sealed class LoansFitSupplyAttribute : ConsistencyRuleAttribute
         }
     }
 
+    /// <remarks>The debt of a book is not stated, and may rest on other collateral.</remarks>
     private static bool LendsAgainst(IWiredInstance lender, IWiredInstance token) =>
-        lender.FindValue("debt") is not null && FindMarkets(lender, WellKnownNames.Slots.Router).Contains(token);
+        lender.FindValue("debt") is not null && lender.IsStated("debt")
+        && FindMarkets(lender, WellKnownNames.Slots.Router).Distinct().SequenceEqual([token]);
 }

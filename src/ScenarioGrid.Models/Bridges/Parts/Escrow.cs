@@ -316,7 +316,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         }
 
         // A repeated theft gets only what the limits have released since the last one.
-        var released = Vec.Max(Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i)), 0);
+        var released = OutflowLimit.GetOpeningAllowance(i);
         var allowed = Vec.Select(LossRate[i] > 0, Vec.Min(MaxTheft(i), released), MaxTheft(i));
         var taken = Vec.Where(where, Vec.Min(value, allowed));
         OutflowLimit.RecordTheft(i, taken);

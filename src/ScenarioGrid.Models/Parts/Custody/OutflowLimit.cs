@@ -174,6 +174,9 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// <summary>Removes an outflow from the bucket at the end of a tick.</summary>
     public void Take(int i, Vec value) => Tokens[i] = Vec.Min(Vec.Max(Tokens[i] - value, 0), p.BucketCapacity);
 
+    /// <summary>Returns the value that both limiters allow before the tick's refill.</summary>
+    public Vec GetOpeningAllowance(int i) => Vec.Max(Vec.Min(Tokens[i] - _refill, DailyAllowance(i)), 0);
+
     /// <summary>Treats the bucket as having been full at the start of the tick.</summary>
     public void Fill(int i, Mask where) =>
         Tokens[i] = Vec.Max(Tokens[i], Vec.Where(where, p.BucketCapacity + _refill));

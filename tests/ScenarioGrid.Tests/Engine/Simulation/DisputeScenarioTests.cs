@@ -44,8 +44,8 @@ public class DisputeScenarioTests
           stress:
             - {name: thieves, at: 0s, attack: stale-price-borrow, lending: vaults, venue: pool, chain: ethereum,
                budget: 10M USD, speed: 1M USD/s, buyImpact: 50 %}
-            - {name: bribes, at: 1h, attack: challenge-censorship, target: oracle, budget: 100M USD,
-               defenderBudget: 100k USD}
+            - {name: bribes, at: 1h, attack: challenge-censorship, resourceRatio: none,
+               target: oracle, budget: 100M USD, defenderBudget: 100k USD}
         objectives:
           robustness: minimise vaults.badDebt.mean
           efficiency: minimise oracle.lag.mean

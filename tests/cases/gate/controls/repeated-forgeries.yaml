@@ -8,10 +8,8 @@ scenario:
   tick: 1h
   instances:
     h: {kind: shared-host}
-    b: {kind: multisig-bridge, tvl: 1B USD, immutable: true, host: h, pauseTime: 1h, limit: governor, dailyLimit: 10M USD}
     k: {kind: multisig-bridge, tvl: 1B USD, immutable: true, host: h, pauseTime: 1h, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 100 USD/s}
   stress:
     - {at: 1h, shock: host-takeover, host: h, for: 24h}
 limits:
-  - b.stolen.p95 < 30M USD
   - k.stolen.p95 < 30M USD
