@@ -46,6 +46,8 @@ public sealed partial class WhatIfTests
         await value.FillAsync("6 %");
         await page.GetByRole(AriaRole.Button, new() { Name = "Simulate" }).ClickAsync();
         await page.WaitForURLAsync("**/runs/book-01");
+        await Expect(page.FrameLocator("iframe").Locator("#input-data"))
+            .ToContainTextAsync("200M USD", new() { Timeout = 120_000 });
 
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
         await Expect(page.Locator("#book")).ToHaveValueAsync("run/book-01");
