@@ -33,6 +33,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     private static readonly FileColumn RateSlopeHigh = new("rateSlopeHigh", "slope2") { IsOptional = true };
     private static readonly FileColumn ReserveFactor = new("reserveFactor") { IsOptional = true };
     private static readonly FileColumn Depth = new("depthAt2Percent") { IsOptional = true };
+    private static readonly FileColumn Oracle = new("oracle") { IsOptional = true };
     private static readonly FileColumn Decimals = new("decimals") { IsOptional = true };
 
     private readonly AssetList _assets = new(file.Name);
@@ -42,7 +43,8 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     public static IReadOnlyList<FileColumn> Columns { get; } =
     [
         Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Cash, ProtocolFee, Supplied,
-        Borrowed, Frozen, Borrowable, RateBase, RateKink, RateSlope, RateSlopeHigh, ReserveFactor, Depth, Decimals,
+        Borrowed, Frozen, Borrowable, RateBase, RateKink, RateSlope, RateSlopeHigh, ReserveFactor, Depth, Oracle,
+        Decimals,
     ];
 
     /// <summary>Reads the assets. Returns null if the list of their names is incomplete.</summary>
@@ -106,6 +108,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
             Rates = ReadRates(),
             ReserveFactor = file.ReadOptionalFraction(ReserveFactor),
             DepthAt2Percent = ReadTokens(Depth, price: 1),
+            Oracle = ReadOracle(),
         };
         if (asset.Cash is null && asset.Supplied - asset.Borrowed is { } unlent)
         {
@@ -158,6 +161,22 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
         }
 
         return factor;
+    }
+
+    private AssetOracle? ReadOracle()
+    {
+        if (file.IsEmpty(Oracle))
+        {
+            return null;
+        }
+
+        var oracle = OracleText.Parse(file.Text(Oracle).ToString());
+        if (oracle is null)
+        {
+            file.Invalid(Oracle, "OUT_OF_RANGE", $"write {OracleText.Choices}");
+        }
+
+        return oracle;
     }
 
     private double? ReadTokens(FileColumn column, double price)

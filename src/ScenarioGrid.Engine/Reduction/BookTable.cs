@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Reduction;
 /// <summary>The encoding of a <see cref="ReducedBook"/> as a <see cref="Table"/>. Numbers are stored exactly.</summary>
 /// <remarks>
 /// <code>
-/// table    = "SGB3", largest share, top ten share, two errors, assets, modes, rows, row limit, unmerged accounts
+/// table    = "SGB4", largest share, top ten share, two errors, assets, modes, rows, row limit, unmerged accounts
 /// asset    = name, factor, price, threshold, bonus, and the optional numbers of WriteAsset
 /// mode     = name, collateral, borrowable, ltv, threshold, bonus, debt?, debt cap?
 /// account  = id, number of merged accounts, their effective number, mode index or -1, holdings
@@ -20,7 +20,7 @@ namespace ScenarioGrid.Engine.Reduction;
 /// </remarks>
 public static class BookTable
 {
-    private const int Signature = 0x33424753;
+    private const int Signature = 0x34424753;
 
     private const int MaxAssets = 1000;
     private const int MaxModes = 500;
@@ -99,6 +99,12 @@ public static class BookTable
         WriteOptional(writer, asset.IsBorrowable is { } isBorrowable ? Convert.ToDouble(isBorrowable) : null);
         WriteOptional(writer, asset.ReserveFactor);
         WriteOptional(writer, asset.DepthAt2Percent);
+        WriteOptional(writer, (int?)asset.Oracle?.Type);
+        if (asset.Oracle is { } oracle)
+        {
+            writer.Write(oracle.MinPrice);
+        }
+
         WriteOptional(writer, asset.Rates?.Kink);
         if (asset.Rates is { } rates)
         {
@@ -218,6 +224,17 @@ public static class BookTable
         return new RateCurve(ReadNumber(reader), kink, ReadNumber(reader), ReadNumber(reader));
     }
 
+    private static AssetOracle? ReadOracle(BinaryReader reader)
+    {
+        if (ReadOptional(reader, max: (int)OracleType.Floor) is not { } type)
+        {
+            return null;
+        }
+
+        Require(double.IsInteger(type));
+        return new AssetOracle((OracleType)type, ReadNumber(reader));
+    }
+
     private static BookAsset ReadAsset(BinaryReader reader)
     {
         var name = ReadText(reader);
@@ -237,6 +254,7 @@ public static class BookTable
             IsBorrowable = ReadOptional(reader, max: 1) is { } isBorrowable ? isBorrowable > 0 : null,
             ReserveFactor = ReadOptional(reader, max: 1),
             DepthAt2Percent = ReadOptional(reader, MaxAmount),
+            Oracle = ReadOracle(reader),
             Rates = ReadRates(reader),
         };
     }

@@ -49,6 +49,9 @@ public sealed record BookAsset(string Name, double Price, double Threshold, doub
     /// <summary>The sale in dollars that lowers the marginal price by 2 %, or null if it is not known.</summary>
     public double? DepthAt2Percent { get; init; }
 
+    /// <summary>The oracle by which the lender prices the asset, or null if it is not known.</summary>
+    public AssetOracle? Oracle { get; init; }
+
     /// <summary>Returns true if liquidators can seize a position in the asset.</summary>
     /// <remarks>
     /// Aave cannot seize a deposit that is not collateral. Compound v2 can, which its file of assets shows by a bonus

@@ -57,6 +57,12 @@ public sealed record ReserveFigure(
         "The amount that can be borrowed now against new deposits of the asset.",
         (book, reserve) => OpenLoan.Find(book, reserve).Sum(loan => loan.Value));
 
+    /// <summary>The most that the terms allow to be owed against the asset, all of which is lost if it fails.</summary>
+    public static ReserveFigure FailureLoss { get; } = new(
+        "failureLoss", "loss if the collateral fails", Usd.Info,
+        "The most that the terms allow to be owed against the asset, all of which is lost if it fails.",
+        GetFailureLoss);
+
     /// <summary>The sum of each account's debt times the asset's share of its collateral.</summary>
     public static ReserveFigure DebtBacked { get; } = new(
         "debtBacked", "debt backed", Usd.Info,
@@ -120,7 +126,7 @@ public sealed record ReserveFigure(
     /// <summary>All figures, in reading order.</summary>
     public static IReadOnlyList<ReserveFigure> All { get; } =
     [
-        SupplyCapUsage, SupplyRoom, BorrowCapUsage, BorrowRoom, Lendable, MaxLtv, OpenCredit, DebtBacked,
+        SupplyCapUsage, SupplyRoom, BorrowCapUsage, BorrowRoom, Lendable, MaxLtv, OpenCredit, FailureLoss, DebtBacked,
         DebtBackedShare, LargestPosition, SaleWithinBonus, Utilisation, BorrowRate, SupplyRate, MaxBorrowRate, Revenue,
         CashAtKink,
     ];
@@ -158,6 +164,9 @@ public sealed record ReserveFigure(
         var isKnown = modes.Count > 0 && modes.TrueForAll(mode => mode is { Collateral.Count: 1, Debt: not null });
         return isKnown ? modes.Sum(mode => mode.Debt) : null;
     }
+
+    private static double? GetFailureLoss(BookReserves book, Reserve reserve) =>
+        GetDebtBacked(book, reserve) is { } backed ? FailureExposure.Compute(book, reserve, backed) : null;
 
     private static double? GetLentDeposits(BookReserves book)
     {

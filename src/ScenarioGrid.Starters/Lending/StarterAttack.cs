@@ -49,7 +49,7 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
     private string Venue => $"{Factor.Prefix}-venue";
 
     private static IEnumerable<StarterAttack> Find(
-        StarterFactor factor, StarterOracle oracle, Func<BookAsset, double> getLtv)
+        StarterFactor factor, AssetOracle oracle, Func<BookAsset, double> getLtv)
     {
         var lowestShare = oracle.Type switch
         {

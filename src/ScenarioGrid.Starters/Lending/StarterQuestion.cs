@@ -25,7 +25,7 @@ public sealed record StarterQuestion(LendingProtocol Protocol = default, BookCom
     public IReadOnlyDictionary<string, StarterDepth> Depths { get; init; } = new Dictionary<string, StarterDepth>();
 
     /// <summary>The known oracles, by price factor. All others follow the market.</summary>
-    public IReadOnlyDictionary<string, StarterOracle> Oracles { get; init; } = new Dictionary<string, StarterOracle>();
+    public IReadOnlyDictionary<string, AssetOracle> Oracles { get; init; } = new Dictionary<string, AssetOracle>();
 
     /// <summary>Returns the names of the price factors that move in the campaign for a book.</summary>
     public IReadOnlyList<string> FindFactors(PositionBook book) =>

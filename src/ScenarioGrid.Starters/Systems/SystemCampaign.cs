@@ -31,7 +31,7 @@ public sealed class SystemCampaign
 
         // An oracle that ignores the market lets stolen tokens borrow most.
         var oracles = question.Oracles.ToDictionary();
-        Array.ForEach(_thefts, theft => oracles.TryAdd(theft.Token.Name, new StarterOracle(OracleType.ExchangeRate)));
+        Array.ForEach(_thefts, theft => oracles.TryAdd(theft.Token.Name, new AssetOracle(OracleType.ExchangeRate)));
         _question = question with { Oracles = oracles };
     }
 

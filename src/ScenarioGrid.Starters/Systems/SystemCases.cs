@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;
 using Moves = System.Collections.Generic.Dictionary<string, int>;
 

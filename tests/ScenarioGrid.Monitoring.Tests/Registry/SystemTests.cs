@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Monitoring.Monitors;
 using ScenarioGrid.Monitoring.Snapshots;
 using ScenarioGrid.Starters.Lending;
@@ -241,7 +242,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await _system.AddLenderAsync("aave", "ethereum", second: "cbETH");
         await _system.AddLenderAsync("odd", "ethereum", "cbETH");
         await _system.AddPoolAsync("other", "ethereum", "cbETH");
-        _system.Oracles["CBETH"] = new StarterOracle(OracleType.ExchangeRate);
+        _system.Oracles["CBETH"] = new AssetOracle(OracleType.ExchangeRate);
         var text = await _system.WriteAsync();
 
         Assert.Contains("{cbeth-depeg.size: -30 %, kelp-breach.severity: 0}", text);
@@ -260,7 +261,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await _system.AddBookAsync("odd", "ethereum", assets, Header + "a,rsETH,1000,0\na,DAI,0,900000", kind);
 
         var campaign = await BindBaseAsync((await _system.WriteAsync())?.Replace("# kelp-guard", "kelp-guard"));
-        _system.Oracles["RSETH"] = new StarterOracle(OracleType.Market);
+        _system.Oracles["RSETH"] = new AssetOracle(OracleType.Market);
         var feeds = (await BindBaseAsync(await _system.WriteAsync())).Instances.Where(i => i.Kind.Name == "push-feed");
 
         Assert.True(GetMean(campaign, "odd.badDebt") > 5e5);
@@ -412,7 +413,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await _system.AddAllAsync();
 
         // With an oracle that ignores the market, a failed peg would make the pass conditional.
-        _system.Oracles["RSETH"] = new StarterOracle(OracleType.Market);
+        _system.Oracles["RSETH"] = new AssetOracle(OracleType.Market);
 
         // A lower quantile needs fewer paths.
         var text = (await _system.WriteAsync())!.Replace(".p99", ".p50").Replace("paths: 384", "paths: 16");

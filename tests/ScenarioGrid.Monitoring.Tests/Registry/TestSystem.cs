@@ -4,6 +4,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Monitoring.Snapshots;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Systems;
@@ -20,7 +21,7 @@ internal sealed class TestSystem(MonitoringCluster cluster)
 
     public Dictionary<string, string> Follows { get; } = [];
 
-    public Dictionary<string, StarterOracle> Oracles { get; } = [];
+    public Dictionary<string, AssetOracle> Oracles { get; } = [];
 
     private IRegistryService Registry => cluster.Registry;
 

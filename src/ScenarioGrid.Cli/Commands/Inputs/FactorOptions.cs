@@ -4,6 +4,8 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -30,7 +32,7 @@ internal sealed partial class FactorOptions
         Read(parsed, Depth, factors, ParseDepth);
 
     /// <summary>Returns the oracles by factor.</summary>
-    public Dictionary<string, StarterOracle> ReadOracles(ParseResult parsed, IReadOnlyList<string> factors) =>
+    public Dictionary<string, AssetOracle> ReadOracles(ParseResult parsed, IReadOnlyList<string> factors) =>
         Read(parsed, Oracle, factors, ParseOracle);
 
     private static Dictionary<string, T> Read<T>(
@@ -81,15 +83,8 @@ internal sealed partial class FactorOptions
         return depth with { NeedsPrice = file is not null && file.Has(sold) && !file.Has(bought) };
     }
 
-    private static StarterOracle ParseOracle(string text) => text.Split(':') switch
-    {
-        ["market"] => new(OracleType.Market),
-        ["fixed"] => new(OracleType.Fixed),
-        ["exchange-rate"] => new(OracleType.ExchangeRate),
-        ["floor", var price] when ParseDollars(price) is > 0 and { } floor => new(OracleType.Floor, floor),
-        _ => throw new CommandException(ExitCode.Usage, $"--oracle: {Diagnostic.Quote(text)} must be market, fixed, "
-            + "exchange-rate, or a floor with its price in dollars, such as floor:0.1"),
-    };
+    private static AssetOracle ParseOracle(string text) => OracleText.Parse(text)
+        ?? throw new CommandException(ExitCode.Usage, $"--oracle: {Diagnostic.Quote(text)} must be {OracleText.Choices}");
 
     [GeneratedRegex(@"^(?<file>.{2,}):(?<sell>[^:/\\]+)/(?<buy>[^:/\\]+)$")]
     private static partial Regex FileWithPair();

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Starters.Lending;
+namespace ScenarioGrid.Kernel.Positions;
 
 /// <summary>The way in which a lender prices a token.</summary>
 public enum OracleType
@@ -15,8 +15,3 @@ public enum OracleType
     /// <summary>A feed that follows the market down to a minimum price.</summary>
     Floor,
 }
-
-/// <summary>The oracle of a price factor in a <see cref="StarterCampaign"/>.</summary>
-/// <param name="Type">The type of the oracle.</param>
-/// <param name="MinPrice">The minimum price in dollars, for <see cref="OracleType.Floor"/>.</param>
-public readonly record struct StarterOracle(OracleType Type, double MinPrice = 0);
