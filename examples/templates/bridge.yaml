@@ -32,6 +32,7 @@ scenario:
       kind: security-council          # also for a plain Safe. Add largestOrganisation if one operator has several keys.
       signers: 7                      # REPLACE: the keys of the proxy's admin, which must not be the signers' keys
       upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
+      missProbability: 100 %          # REPLACE, if there is a delay: the chance that nobody stops a hostile upgrade
   stress:                             # honest withdrawals; the limits on losses need no simulated theft
     - {name: rush, at: 10d, shock: bridge-run, bridge: bridge, multiple: 6, for: 1d}
 current:
@@ -41,7 +42,7 @@ sweep:                                # REPLACE: the alternatives to compare
   bridge.bucketCapacity: [5M USD, 20M USD, 300M USD]
   owner.threshold: [2, 4]
 uncertainties:                        # stress cases, in which the limits must hold too
-  bridge.keyCompromise: [0.2 /yr]
+  owner.keyCompromise: [0.2 /yr]
 labels:
   bridge.bucketCapacity: Outflow limit
   owner.threshold: Signatures for an upgrade

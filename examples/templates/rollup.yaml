@@ -38,7 +38,7 @@ scenario:
       attack: challenge-censorship
       target: rollup
       claim: 1500M USD                # REPLACE: the same value as tvl
-      budget: 500M USD
+      budget: 500M USD                # REPLACE: the most that you assume an attacker would spend
       defenderBudget: 100M USD        # REPLACE: the funds that your watchers have for bonds and priority fees
 current:
   rollup.window: 7d                   # REPLACE: the challenge period, under "State validation"

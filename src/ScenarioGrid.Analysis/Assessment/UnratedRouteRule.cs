@@ -5,7 +5,6 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The rule that names the routes which a limited annual loss leaves out, because they have no rate.</summary>
-/// <remarks>It is only background if the scenario has an attack on the instance.</remarks>
 internal sealed class UnratedRouteRule : IFindingRule
 {
     /// <inheritdoc/>
@@ -19,12 +18,9 @@ internal sealed class UnratedRouteRule : IFindingRule
 
         var figures = new CaseFigures(new ScenarioPlan(campaign), cell.Settings);
         var system = figures.Analysis.Instances;
-        var attacked = system.Where(instance => instance.Kind.IsAttack)
-            .SelectMany(attack => attack.GetTargets(WellKnownNames.Slots.Target)).ToList();
         foreach (var instance in system.Where(instance => figures.LimitsAnnualLoss(instance.Name)))
         {
-            var severity = attacked.Contains(instance) ? FindingSeverity.Info : FindingSeverity.Warning;
-            var finding = new Finding(FindingCode.RouteNotRated, severity) { Parent = instance.Name };
+            var finding = new Finding(FindingCode.RouteNotRated, FindingSeverity.Warning) { Parent = instance.Name };
             var routes = figures.Analysis.GetRoutes(instance.Name);
             foreach (var route in routes.Where(route => route is { IsEconomic: true, AnnualRate: null, Takes: not 0 }))
             {

@@ -1,12 +1,15 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Tactics;
+using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The check that no limit holds only because the scenario ends before its losses.</summary>
 /// <remarks>
 /// Some paths of every case are simulated with and without a continuation. If the later losses use a
-/// noticeable share of a limit's headroom, all paths of the case decide whether the limit still holds.
+/// noticeable share of a limit's headroom, all paths of the case decide whether the limit still holds. The same
+/// applies to the tactics that no search tries because they outlast the horizon.
 /// </remarks>
 internal sealed class HorizonCheck : IPassCheck
 {
@@ -109,6 +112,20 @@ internal sealed class HorizonCheck : IPassCheck
         }
     }
 
+    /// <summary>Returns a trial for each tactic that an attack could use in a stated case, given more time.</summary>
+    private static IEnumerable<HorizonTrial> CreateSlowTrials(CellInspector inspector, RequiredCase required)
+    {
+        var campaign = inspector.Campaign;
+        var attacks = campaign.Instances.Index().Where(pair => pair.Item.Kind.IsAttack && required.Tactic is null);
+        var spaces = attacks.Select(attack => new TacticSpace(campaign, required.Request.Settings, attack.Index));
+        foreach (var tactic in spaces.SelectMany(space => space.SlowTactics))
+        {
+            var slow = required with { Request = required.Request with { Overrides = tactic } };
+            var continuation = Continuation.Create(campaign, slow.Request);
+            yield return new HorizonTrial(inspector, slow, continuation, CellInspector.ScreeningPaths);
+        }
+    }
+
     private CaseCheck Examine(HorizonTrial trial, double neededHorizon)
     {
         trial = WaitForBacklog(trial);
@@ -118,8 +135,9 @@ internal sealed class HorizonCheck : IPassCheck
             return atEnd;
         }
 
-        var earlier = FindUnmaskedWaits(trial).Select(shorter => Judge(shorter, neededHorizon));
-        return earlier.FirstOrDefault(result => result.Outcome != CaseOutcome.Holds) ?? atEnd;
+        var others = FindUnmaskedWaits(trial).Concat(CreateSlowTrials(trial.Inspector, trial.Case));
+        var results = others.Select(other => Judge(other, neededHorizon));
+        return results.FirstOrDefault(result => result.Outcome != CaseOutcome.Holds) ?? atEnd;
     }
 
     private CaseCheck Judge(HorizonTrial trial, double neededHorizon)

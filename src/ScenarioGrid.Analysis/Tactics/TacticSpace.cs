@@ -79,6 +79,9 @@ internal sealed class TacticSpace
     /// <summary>The tactic in the campaign file.</summary>
     public Tactic Written => new(new double?[_dimensions.Count], IsGated: true);
 
+    /// <summary>The inputs of each tactic that outlasts the horizon, and is therefore outside the dimensions.</summary>
+    public List<InputOverride[]> SlowTactics { get; } = [];
+
     private InstanceSpec Attack => _campaign.Instances[_attack];
 
     /// <summary>Returns the inputs that make the attack use a tactic, or null if its rules forbid them.</summary>
@@ -137,6 +140,16 @@ internal sealed class TacticSpace
             var permitted = ranges.Select(range => Restrict(range, parameter));
             var isChoice = parameter.Unit is null;
             _dimensions.Add(new TacticDimension(permitted, _values[index], isChoice, parameter.IsInteger));
+        }
+
+        foreach (var tactic in attack.GetSlowTactics())
+        {
+            var free = tactic.Where(setting => !Attack.PinnedTactics.Contains(setting.Key));
+            var changed = free.Where(setting => setting.Value != _values[Attack.Kind.IndexOf(setting.Key)]).ToList();
+            if (changed.Count > 0)
+            {
+                SlowTactics.Add([.. changed.Select(item => new InputOverride(Attack.Name, item.Key, item.Value))]);
+            }
         }
     }
 

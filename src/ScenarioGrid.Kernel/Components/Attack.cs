@@ -47,4 +47,14 @@ public abstract class Attack : Component
     /// inputs. The onset is always a tactic and needs no range.
     /// </remarks>
     public virtual IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) => [];
+
+    /// <summary>
+    /// Returns the tactics that the ranges omit only because they outlast the horizon. Each maps the names of
+    /// parameters to values in base units.
+    /// </summary>
+    /// <remarks>
+    /// A pass requires that the limits also hold when the scenario is continued until each of these tactics has ended.
+    /// The engine calls this method after <see cref="Component.Start(in Tick)"/>.
+    /// </remarks>
+    public virtual IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics() => [];
 }

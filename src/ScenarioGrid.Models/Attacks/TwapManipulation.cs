@@ -131,6 +131,12 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>The venue of a TWAP oracle, or the first venue of a feed.</summary>
     private const string VenueRoute = "target/venue|venues";
 
+    /// <summary>Upper bound of holdTime, in seconds.</summary>
+    private const double MaxHold = 604_800;
+
+    /// <summary>Multiples for which a hold waits out a rate limit, whatever the horizon (assumed).</summary>
+    private static readonly double[] SlowMultiples = [1.5, 3, 10];
+
     private double _horizon;
     private bool? _isSizeFixed;
 
@@ -374,6 +380,18 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <inheritdoc/>
+    public override IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics()
+    {
+        double[] rateLimits = [OracleRateLimit[0][0], LenderRateLimit[0][0]];
+        var hourlyLogLimit = rateLimits.Where(limit => limit > 0).DefaultIfEmpty(double.PositiveInfinity).Min();
+        double GetHold(double multiple) =>
+            Math.Min(OracleMemory(0)[0] + LaneMath.Log(multiple) / hourlyLogLimit * SecondsPerHour, MaxHold);
+
+        var holds = SlowMultiples.Select(GetHold).Where(hold => hold > GetLongestUsefulHold()).Distinct();
+        return holds.Select(hold => new Dictionary<string, double> { ["holdTime"] = hold });
+    }
+
+    /// <inheritdoc/>
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
     {
         // Against a lender alone, a smaller push leaves the loan below the value of its collateral.
@@ -542,7 +560,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var memory = OracleMemory(0)[0] * (OracleMoveLimit[0][0] > 0 ? 2 : 1);
         var isRateLimited = OracleRateLimit[0][0] > 0 || LenderRateLimit[0][0] > 0;
-        return Math.Min(isRateLimited ? Math.Max(memory, 0.5 * _horizon) : memory, 604_800);
+        return Math.Min(isRateLimited ? Math.Max(memory, 0.5 * _horizon) : memory, MaxHold);
     }
 
     /// <summary>Returns the number of steps that cover a time, at least 1.</summary>

@@ -164,6 +164,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) =>
         [new("source", (int)StakeSource.Bribed, (int)StakeSource.Bought), .. TokenPurchase.GetTacticRanges(_horizon)];
 
+    /// <inheritdoc/>
+    public override IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics() =>
+        TokenPurchase.GetSlowTactics(TokensToBuy(0)[0], _horizon, (int)StakeSource.Bought);
+
     /// <summary>Estimates the attack before the first tick, for an attacker without stake of its own.</summary>
     internal AcquisitionEstimate EstimateAtStart()
     {

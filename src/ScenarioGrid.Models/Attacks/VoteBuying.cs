@@ -191,6 +191,10 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         .. TokenPurchase.GetTacticRanges(_horizon),
     ];
 
+    /// <inheritdoc/>
+    public override IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics() =>
+        TokenPurchase.GetSlowTactics(VotesNeeded[0][0] * (1 + p.Margin), _horizon, (int)VoteSource.Bought);
+
     /// <summary>Estimates the smallest attack, which has no margin, before the first tick.</summary>
     internal AcquisitionEstimate EstimateAtStart()
     {

@@ -87,15 +87,11 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             const string DelayNote = "The rate leaves out upgrades that are stopped during the delay. That benefit "
                 + "rests on the assumed missProbability, and is not validated.";
 
-            // Like any assumed default, commonCause varies between half and twice its value.
-            var hasDefaultRate = Keys.CommonCause.Value == new KeyParameters().CommonCause.Value;
-            var commonRate = Keys.CommonCause * SuccessProbability;
             var isDelayed = UpgradeDelay > 0;
             var delay = isDelayed ? FormattableString.Invariant($"{UpgradeDelay / 3600:0.###} h") : "no";
             return new AttackRoute(UpgradeOwner.RouteName, $"{Keys.DescribeQuorum()}, {delay} delay", takes, rate)
             {
                 IsLostQuorum = true,
-                RateRange = hasDefaultRate ? (rate - commonRate / 2, rate + commonRate) : null,
                 AttemptRate = SuccessProbability < 1 ? KeyCompromiseRate.TheftsPerYear(Keys) : null,
                 Note = isDelayed ? DelayNote : null,
                 Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, Keys.MinOperators),

@@ -29,7 +29,7 @@ internal static class VoteRoutes
             if (source != VoteSource.Borrowed || governance.CountsAtOnce[0].Any)
             {
                 var route = Price(EconomicRoutes.CreateUnpriced(name, needs, governance.Prize[0][0]), self, source);
-                yield return isGuarded ? route.WithNote(veto) : route;
+                yield return route.WithNote(isGuarded ? veto : "No guardian can cancel the proposal.");
             }
         }
     }

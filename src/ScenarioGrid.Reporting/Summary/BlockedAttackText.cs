@@ -9,6 +9,9 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>Explains why an attack never started or could not succeed, and how to test it.</summary>
 internal static class BlockedAttackText
 {
+    /// <summary>The cost in USD from which an attack reports that no money buys what it needs.</summary>
+    private const double UnaffordableCost = 1e14;
+
     /// <summary>Returns the sentence for a finding, or null if the finding is not about a blocked attack.</summary>
     public static string? GetSentence(ReportData data, Finding finding)
     {
@@ -105,7 +108,7 @@ internal static class BlockedAttackText
     }
 
     private static bool HasCostAndGain(Finding finding) =>
-        finding.Figures.ContainsKey("cost") && finding.Figures.ContainsKey("potentialGain");
+        finding.GetFigure("cost") < UnaffordableCost && finding.Figures.ContainsKey("potentialGain");
 
     private static string FormatCost(Finding finding)
     {

@@ -53,6 +53,12 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     private const double SecondsPerDay = 86_400;
     private const double MinPrice = 1e-30;
 
+    /// <summary>Longest purchase beyond the horizon that a pass must survive, in seconds (assumed).</summary>
+    private const double LongestSlowPurchase = 365 * SecondsPerDay;
+
+    /// <summary>Factor by which the wait exceeds the purchase, so that rounding does not rule it out.</summary>
+    private const double SlowPurchaseMargin = 1.01;
+
     /// <summary>Funds in USD below which the budget counts as spent.</summary>
     private const double MinFunds = 1;
 
@@ -89,6 +95,20 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
         if (HasVenue)
         {
             yield return new("buyImpact", 0.0001, 0.5, TacticScale.Logarithmic);
+        }
+    }
+
+    /// <summary>Returns the gradual purchase as a tactic, if it is cheaper but outlasts the horizon.</summary>
+    /// <param name="tokens">The tokens to buy.</param>
+    /// <param name="horizon">The length of the scenario, in seconds.</param>
+    /// <param name="source">The value of the attack's parameter <c>source</c> that selects a purchase.</param>
+    public IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics(double tokens, double horizon, int source)
+    {
+        var seconds = SlowPurchaseMargin * tokens / (p.VolumeShare * p.DailyVolume) * SecondsPerDay;
+        var isCheaper = UnhurriedCost(0, tokens)[0] <= SingleOrderCost(0, tokens)[0];
+        if (isCheaper && seconds > horizon && seconds <= LongestSlowPurchase)
+        {
+            yield return new Dictionary<string, double> { ["source"] = source, ["maxWait"] = seconds };
         }
     }
 
@@ -205,11 +225,16 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
 
     private Vec GradualCost(int i, Vec tokens)
     {
-        var days = tokens / p.DailyVolume;
+        var isTooSlow = tokens / p.DailyVolume * SecondsPerDay > p.MaxWait * p.VolumeShare;
+        return Vec.Select(isTooSlow, Unaffordable, UnhurriedCost(i, tokens));
+    }
+
+    /// <summary>Returns the cost of a gradual purchase that may take any time.</summary>
+    private Vec UnhurriedCost(int i, Vec tokens)
+    {
         var price = HasVenue ? Trader.Sales.Spot[i] : MarketPrice[i];
-        var cost = GradualCost(tokens, price, days, DailyDeviation(i), 1 - Trader.Sales.Fee[i]);
-        var isTooSlow = days * SecondsPerDay > p.MaxWait * p.VolumeShare;
-        return Vec.Select(isTooSlow, Unaffordable, HasVenue ? cost * (1 + p.BuyImpact) : cost);
+        var cost = GradualCost(tokens, price, tokens / p.DailyVolume, DailyDeviation(i), 1 - Trader.Sales.Fee[i]);
+        return HasVenue ? cost * (1 + p.BuyImpact) : cost;
     }
 
     private Vec GetBuyOrder(in Tick tick, int i, Vec missing, Vec gradualTokens)

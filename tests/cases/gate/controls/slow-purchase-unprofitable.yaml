@@ -1,0 +1,18 @@
+# Must pass. The treasury is worth less than the votes cost, however slowly they are bought.
+version: 1
+campaign: slow-purchase-unprofitable
+paths: 64
+scenario:
+  horizon: 30d
+  tick: 4h
+  stressTick: 4h
+  instances:
+    gov: {kind: gbm-market, spot: 48 USD, volatility: 5 %/yr, assetClass: major}
+    pool: {kind: constant-product-venue, market: gov, liquidity: 10M USD, liquiditySpeed: 0 /yr}
+    dao: {kind: token-governance, treasury: 1M USD, honestVotes: 200k tokens, quorum: 400k tokens, votingDelay: 2d,
+      votingPeriod: 3d, timelock: 7d, guardians: 0}
+  stress:
+    - {name: buyer, at: 1d, attack: vote-buying, governance: dao, market: gov, venue: pool, budget: 100M USD,
+        dailyVolume: 50k tokens, bribe: 100 %}
+limits:
+  - dao.stolen.p50 < 500k USD
