@@ -77,9 +77,13 @@ internal static class GateFindings
     public static Finding SetSeverity(Finding finding, AssessmentContext context) =>
         context.Frontier.Recommendation is { IsProposal: true, Cell: var proposal }
         && finding is { Severity: FindingSeverity.Error, Cell: { } cell }
-        && (cell != proposal.Index || proposal.IsRiskReduction)
+        && (cell != proposal.Index || proposal.IsRiskReduction || IsAdoptedDespiteBreach(proposal))
             ? finding with { Severity = FindingSeverity.Warning }
             : finding;
+
+    private static bool IsAdoptedDespiteBreach(EvaluatedCell proposal) =>
+        proposal.WithoutInherited is { } byOtherLimits && Gate.Review(byOtherLimits).Open.Count == 0
+        && byOtherLimits is { Passes: true, IsTested: true };
 
     private static Finding Describe(AssessmentContext context, AssumptionCheck check, FindingSeverity severity)
     {

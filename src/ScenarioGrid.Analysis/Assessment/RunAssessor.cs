@@ -164,7 +164,8 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var hasEnded = isFinished && _done == cellCount;
         var status = Gate.GetStatus(facts).GivenProgress(hasEnded, disputedCells);
         var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
-        var gaps = status == RunStatus.NotTested && facts.Judged is { } judged ? GateFindings.FindGaps(judged) : [];
+        var judged = facts.Judged?.WithoutInherited ?? facts.Judged;
+        var gaps = status == RunStatus.NotTested && judged is not null ? GateFindings.FindGaps(judged) : [];
         Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status), .. gaps];
         var isCurrentInDoubt = _current?.Objections.Any(result => result.Outcome == CaseOutcome.Undecided) == true;
         return new RunAssessment(status, isCurrentInDoubt ? Verdict.Undecided : _current?.Verdict, counts, findings)
@@ -176,18 +177,22 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     /// <summary>Adds the findings and figures that need the evidence. The status stays as it is.</summary>
     private static RunAssessment Explain(RunAssessment assessment, AssessmentContext context)
     {
+        // The reasons for the status of a proposal with inherited breaches lie in the test of the other limits.
+        var deciding = context.Evidence.Inheritance is { } inheritance
+            ? new AssessmentContext(inheritance.CreateState(context.Campaign))
+            : context;
         Finding[] findings =
         [
-            .. GateFindings.FindUntestedChanges(context),
+            .. GateFindings.FindUntestedChanges(deciding),
             .. TimeStepFindings.Find(context.Campaign, context.Evidence.TimeStep, assessment.Status),
             .. assessment.Findings,
-            .. GateFindings.FindConditions(context, assessment.Status),
-            .. GateFindings.FindHiddenLosses(context),
+            .. GateFindings.FindConditions(deciding, assessment.Status),
+            .. GateFindings.FindHiddenLosses(deciding),
             .. FindingRules.Apply(context),
         ];
-        var open = context.DecidingCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided);
+        var open = deciding.DecidingCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided);
         var pathsNeeded = assessment.Status == RunStatus.Undecided && open is not null
-            ? PathForecast.Compute(context.Campaign, open, context.Results[open.Index])
+            ? PathForecast.Compute(deciding.Campaign, open, deciding.Results[open.Index])
             : null;
         return assessment with
         {

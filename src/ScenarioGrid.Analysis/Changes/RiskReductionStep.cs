@@ -52,15 +52,16 @@ internal sealed class RiskReductionStep : IDecisionStep
         };
     }
 
+    /// <summary>Returns true if a material share of any protocol's positions becomes liquidatable at once.</summary>
+    internal static bool LiquidatesAtOnce(DecisionState state, EvaluatedCell proposal) => state.Evidence.ChangeCosts
+        .Any(cost => cost.Cell == proposal.Index && cost.Liquidatable > MaxLiquidatableShare * cost.Total);
+
     private static bool IsEligible(
         DecisionState state, EvaluatedCell current, EvaluatedCell proposal, List<SettingChange> changes)
     {
-        var costs = state.Evidence.ChangeCosts.Where(cost => cost.Cell == proposal.Index);
         var onlyTightens = changes.Count > 0
             && changes.TrueForAll(change => change.Tightens && change.Axis.IsDecision(state.Campaign.Instances));
-        if (!onlyTightens
-            || costs.Any(cost => cost.Liquidatable > MaxLiquidatableShare * cost.Total)
-            || (current.Passes && proposal.Verdict == Verdict.Fail))
+        if (!onlyTightens || LiquidatesAtOnce(state, proposal) || (current.Passes && proposal.Verdict == Verdict.Fail))
         {
             return false;
         }

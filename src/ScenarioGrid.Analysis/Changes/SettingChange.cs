@@ -71,6 +71,9 @@ internal sealed class SettingChange
     /// <summary>True if the change is declared to admit less risk.</summary>
     public bool Tightens => LooserSign * Increase < 0;
 
+    /// <summary>True if the setting is declared to admit no more risk at any value.</summary>
+    public bool IsNeutral => Parameter?.RiskTerm is { Looser: Looser.Neutral };
+
     /// <summary>True for a cap or a rate limit.</summary>
     public bool IsBound => Parameter?.RiskTerm is { IsBound: true };
 

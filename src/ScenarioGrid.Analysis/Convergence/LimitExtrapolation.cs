@@ -88,6 +88,18 @@ internal sealed class LimitExtrapolation
         return new LimitComparison(_run.Value, verdict, moved.Value, fineVerdict, isUnresolved);
     }
 
+    /// <summary>Returns the verdicts if the finer grid has enough paths to test the limit by itself.</summary>
+    public LimitComparison CompareDirectly()
+    {
+        var extrapolated = Compare();
+        var direct = _statistic.Evaluate(_fine);
+
+        // The sample lacks the run's allowance for unobserved losses, so only an order statistic can stand alone.
+        return _statistic is Quantile && extrapolated.FineVerdict == Verdict.Undecided
+            ? new LimitComparison(_run.Value, extrapolated.Verdict, direct.Value, Evaluate(direct).Verdict, false)
+            : extrapolated;
+    }
+
     /// <summary>Returns true if a mean or a probability is worse than the run's beyond sampling error.</summary>
     private bool IsWorseThanRun(Estimate fine)
     {

@@ -32,6 +32,9 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// <summary>The largest factor by which a grid that exceeds the budget may multiply the number of ticks.</summary>
     private const int MaxFactorOverBudget = 64;
 
+    /// <summary>The multiple of a case's paths with which the finer grid decides a doubt by itself (assumed).</summary>
+    private const int RefinementFactor = 2;
+
     /// <summary>The attacks without which the limits of a case were tested.</summary>
     internal IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
 
@@ -106,7 +109,13 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
 
         int[] measures = [.. MeanComparison.GetJudgedMeasures(campaign)];
         var simulated = CoupledSimulation.Run([.. trials.Select(trial => trial.Coupled)], measures, runner);
-        CheckedCase[] compared = [.. trials.Zip(simulated, (t, values) => Compare(new(t.Campaign), t.Case, values))];
+        var compared = trials.Zip(simulated, (t, values) => Compare(new(t.Campaign), t.Case, values, e => e.Compare()))
+            .ToArray();
+        foreach (var (index, trial) in trials.Index().Where(entry => IsInDoubt(compared[entry.Index])))
+        {
+            compared[index] = Refine(trial, measures, runner) ?? compared[index];
+        }
+
         foreach (var ((index, _), without) in withExclusions.Zip(compared[cases.Length..]))
         {
             compared[index] = without.Error is null ? compared[index] with { Limits = without.Limits } : without;
@@ -116,6 +125,26 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         {
             Tactic = tactic is var (attack, last) ? new(attack, last.Coupled.FineGrid.LongestTick, compared[^1]) : null,
         };
+    }
+
+    /// <summary>Returns true if the finer grid leaves a pass undecided, although it shows no breach.</summary>
+    private static bool IsInDoubt(CheckedCase compared) =>
+        compared.Limits.Any(limit => limit is { Verdict: Verdict.Pass, FineVerdict: Verdict.Undecided })
+        && compared.Limits.All(limit => limit is { Verdict: Verdict.Pass, FineVerdict: not Verdict.Fail });
+
+    /// <summary>Tests a case on the finer grid alone, with enough paths. Returns null if that is too costly.</summary>
+    private static CheckedCase? Refine(Trial trial, int[] measures, ICaseRunner runner)
+    {
+        var coupled = trial.Coupled;
+        var paths = (long)RefinementFactor * Estimate.CountPaths(trial.Case.Criteria);
+        if (trial.Campaign.RareEvent is not null || paths * coupled.FineGrid.Count > MaxBudget)
+        {
+            return null;
+        }
+
+        var refined = coupled with { Request = coupled.Request with { Paths = (int)paths } };
+        var values = CoupledSimulation.Run([refined], measures, runner)[0];
+        return Compare(new(trial.Campaign), trial.Case, values, extrapolation => extrapolation.CompareDirectly());
     }
 
     private IEnumerable<ExcludedAttack> GetExcluded(double[] settings) =>
@@ -143,7 +172,8 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             : null;
     }
 
-    private static CheckedCase Compare(ScenarioPlan plan, Case selected, CoupledPaths paths)
+    private static CheckedCase Compare(
+        ScenarioPlan plan, Case selected, CoupledPaths paths, Func<LimitExtrapolation, LimitComparison> judge)
     {
         if (paths.Error is { } error)
         {
@@ -160,7 +190,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             ? campaign.Limits.Select(limit => limit with { Statistic = StressCase.ToMedian(limit.Statistic) })
             : campaign.Limits;
         var limits = judged.Zip(selected.Criteria.Skip(campaign.Objectives.Count), (limit, estimate) =>
-            new LimitExtrapolation(limit, estimate, PairedValues.Create(campaign, limit.Measure, paths)).Compare());
+            judge(new LimitExtrapolation(limit, estimate, PairedValues.Create(campaign, limit.Measure, paths))));
         return new CheckedCase(selected.Cell, selected.Name, [.. means], [.. limits], Error: null);
     }
 

@@ -28,7 +28,8 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        return CheckTimeStep(Apply(CreateSteps(new MorePathsStep()), swept, runner, stop), runner);
+        var decided = Apply(CreateSteps(new MorePathsStep()), swept, runner, stop);
+        return TestOtherLimits(decided, runner, stop) ?? CheckTimeStep(decided, runner);
     }
 
     /// <summary>Returns the evidence with the last check, which never changes the recommendation.</summary>
@@ -70,6 +71,43 @@ public static class DecisionProcess
             stop.ThrowIfCancellationRequested();
             state = state.With(added);
         }
+    }
+
+    /// <summary>Tests a proposal again without the breaches that it inherits, or returns null if it has none.</summary>
+    /// <remarks>A cell that breaches a limit has faced no checks, and searches for tactics have stopped early.</remarks>
+    private static DecisionEvidence? TestOtherLimits(DecisionState state, ICaseRunner runner, CancellationToken stop)
+    {
+        var named = new StepRunner("inherited breaches", runner);
+        var limits = InheritedBreaches.FindCandidates(state, named);
+        if (limits.Length == 0)
+        {
+            return null;
+        }
+
+        var known = DecisionEvidence.None with
+        {
+            Results = [.. state.Campaign.FirstCells.Order().Select(state.GetResult)],
+            ChangeChecks = state.Evidence.ChangeChecks,
+        };
+        var other = new Inheritance(limits, known).CreateState(state.Campaign);
+        other = other.With(known.WithResults(
+            StressCaseCompletion.Complete(other.Campaign, other.Grid, known.Results, named)));
+
+        var sampling = new MorePathsStep();
+        IDecisionStep[] steps =
+            [.. CreateVerdictSteps(sampling), .. CreateCheckSteps(), new EqualPathsStep(sampling), new ConditionStep()];
+        other = Apply(steps, other, runner, stop);
+        if (!InheritedBreaches.AreConfirmed(other, limits, named))
+        {
+            return null;
+        }
+
+        var evidence = CheckTimeStep(other, runner);
+        return state.Evidence.WithResults(evidence.Results) with
+        {
+            Inheritance = new Inheritance(limits, evidence),
+            TimeStep = evidence.TimeStep,
+        };
     }
 
     private static DecisionEvidence? Advance(IDecisionStep step, DecisionState state, ICaseRunner runner)

@@ -49,6 +49,9 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>The comparisons of the proposal, or of the largest safe cap, with the current configuration.</summary>
     public IReadOnlyList<ChangeCheck> ChangeChecks { get; init; } = [];
 
+    /// <summary>The breaches that the proposal inherits, or null if there are none.</summary>
+    public Inheritance? Inheritance { get; init; }
+
     /// <summary>The costs of moving to the recommended configuration, the next step and the options.</summary>
     public IReadOnlyList<ChangeCost> ChangeCosts { get; init; } = [];
 
@@ -78,7 +81,9 @@ public sealed record DecisionEvidence : ICellEvidence
             return [.. own.SelectMany(check => check.Results), .. presumed.OfType<CaseCheck>()];
         }
 
-        return AttackConstraints.Apply(campaign, cells, AttackCases).Select(cell => ApplyChecks(cell, FindRows(cell)));
+        return AttackConstraints.Apply(campaign, cells, AttackCases)
+            .Select(cell => ApplyChecks(cell, FindRows(cell)))
+            .Select(cell => ApplyInheritance(campaign, cell));
     }
 
     /// <summary>Returns the evidence with the rows of a step, which replace its earlier rows for the cell.</summary>
@@ -103,6 +108,17 @@ public sealed record DecisionEvidence : ICellEvidence
 
         var cases = cell.StressCases.Select(c => c with { Limits = Withhold(c.Limits), IsAccepted = false });
         return cell with { AwaitsChecks = true, Limits = Withhold(cell.Limits), StressCases = [.. cases] };
+    }
+
+    private EvaluatedCell ApplyInheritance(Campaign campaign, EvaluatedCell cell)
+    {
+        if (Inheritance is null || cell.Index != campaign.Proposal)
+        {
+            return cell;
+        }
+
+        var byOtherLimits = Inheritance.CreateState(campaign).Frontier.Cells.Single(other => other.Index == cell.Index);
+        return cell with { InheritedLimits = Inheritance.Limits, WithoutInherited = byOtherLimits };
     }
 
     private EvaluatedCell ApplyChecks(EvaluatedCell cell, CaseCheck[] rows)

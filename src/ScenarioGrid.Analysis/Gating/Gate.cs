@@ -7,7 +7,8 @@ namespace ScenarioGrid.Analysis.Gating;
 /// <summary>The only source of a run's status. It is a pure function of the limits, changes and checks.</summary>
 /// <remarks>
 /// A cell passes in one of two ways. Either it meets the limits and every <see cref="PassCheck"/> holds in every
-/// required case, or it is a proposal that is shown to lower the risk. A result that is missing is open.
+/// required case, or it is a proposal that is shown to lower the risk. A result that is missing is open. A proposal
+/// is not judged by a limit whose breach it only inherits.
 /// </remarks>
 internal static class Gate
 {
@@ -81,6 +82,7 @@ internal static class Gate
         null => proposal.Passes ? RunStatus.NotTested : GetStatus(proposal),
         { HasNoEffect: true } => RunStatus.NotTested,
         { LowersRisk: true } change => change.Untested.Count == 0 ? RunStatus.Pass : RunStatus.NotTested,
+        _ when proposal.WithoutInherited is { } byOtherLimits => GetStatus(byOtherLimits),
         _ => GetStatus(proposal),
     };
 

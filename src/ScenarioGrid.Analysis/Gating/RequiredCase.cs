@@ -16,11 +16,16 @@ internal sealed record RequiredCase(CaseId Id, CaseRequest Request, Estimate[] C
     /// <summary>The tactic that replaces the one in the file, or null.</summary>
     public AttackCaseResult? Tactic { get; private init; }
 
+    /// <summary>The values of the uncertainties in a stress case with the tactics in the file.</summary>
+    public double[] Uncertainties { get; private init; } = [];
+
     /// <summary>True for a stress case with the tactics in the file.</summary>
     public bool IsStatedStress => Id is { StressCase: not null, Tactic: null };
 
-    /// <summary>The smallest relative headroom of any limit.</summary>
-    public double Margin => Limits.Select(limit => limit.Margin).DefaultIfEmpty().Min();
+    /// <summary>The smallest relative headroom of any simulated limit or, without one, of any limit.</summary>
+    /// <remarks>A tight exact limit would make all cases equal, so that a check could pick a mild one.</remarks>
+    public double Margin => Limits.Where(limit => !limit.IsExact).Min(limit => (double?)limit.Margin)
+        ?? Limits.Select(limit => limit.Margin).DefaultIfEmpty().Min();
 
     /// <summary>Lists the base case, the stress cases, and each of these under the tactics that were found.</summary>
     public static List<CaseId> ListIds(EvaluatedCell cell)
@@ -54,9 +59,10 @@ internal sealed record RequiredCase(CaseId Id, CaseRequest Request, Estimate[] C
         RequiredCase FromSweep(CaseId id, CaseAddress address)
         {
             var criteria = address.GetCriteria(campaign, result);
-            double[] settings = [.. cell.Settings, .. address.GetUncertainties(campaign, result)];
-            var request = new CaseRequest(settings, address.CountPaths(campaign, result));
-            return new RequiredCase(id, request, criteria, StressCaseVerdict.Evaluate(campaign, criteria));
+            double[] uncertainties = [.. address.GetUncertainties(campaign, result)];
+            var request = new CaseRequest([.. cell.Settings, .. uncertainties], address.CountPaths(campaign, result));
+            var limits = StressCaseVerdict.Evaluate(campaign, criteria);
+            return new RequiredCase(id, request, criteria, limits) { Uncertainties = uncertainties };
         }
     }
 

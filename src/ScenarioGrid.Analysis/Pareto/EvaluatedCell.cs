@@ -91,6 +91,13 @@ public sealed record EvaluatedCell(
     /// <summary>True if the cell is a proposal that is adopted whether or not it meets the limits.</summary>
     public bool IsRiskReduction => Change is { LowersRisk: true, Untested.Count: 0 };
 
+    /// <summary>The indices of the limits whose breach this proposal inherits from the current configuration.</summary>
+    public IReadOnlyList<int> InheritedLimits { get; init; } = [];
+
+    /// <summary>The cell as judged and checked without <see cref="InheritedLimits"/>, or null if there are none.
+    /// </summary>
+    public EvaluatedCell? WithoutInherited { get; init; }
+
     /// <summary>True if the scenario lets every attack and change take effect, and hides no loss.</summary>
     public bool IsTested =>
         InfeasibleAttacks.Count == 0 && !HasObjection(CaseOutcome.NotTested) && Change?.Untested is null or [];

@@ -38,6 +38,9 @@ public enum DecisionReason
     /// <summary>Change: the proposal lowers the risk, although it is not shown to meet every limit.</summary>
     ProposalLowersRisk,
 
+    /// <summary>The proposal meets every limit, except those whose breach it inherits without adding to it.</summary>
+    ProposalInheritsBreach,
+
     /// <summary>None: the proposal breaches a limit, is undecided or is not tested.</summary>
     ProposalNotSupported,
 }

@@ -110,6 +110,8 @@ public sealed class DecisionRule(
             null => null,
             { Passes: true, IsTested: true } proposal => new(proposal, DecisionReason.ProposalPasses),
             { IsRiskReduction: true } proposal => new(proposal, DecisionReason.ProposalLowersRisk),
+            { WithoutInherited: { Passes: true, IsTested: true } } proposal =>
+                new(proposal, DecisionReason.ProposalInheritsBreach),
             var proposal => new(proposal, DecisionReason.ProposalNotSupported),
         };
 

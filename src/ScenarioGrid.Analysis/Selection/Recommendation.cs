@@ -19,12 +19,13 @@ public sealed record Recommendation(EvaluatedCell Cell, DecisionReason Reason)
             RecommendedAction.Change,
         DecisionReason.LargestSafeCap or DecisionReason.ProposalPasses or DecisionReason.ProposalLowersRisk =>
             RecommendedAction.Change,
+        DecisionReason.ProposalInheritsBreach => RecommendedAction.Change,
         _ => RecommendedAction.None,
     };
 
     /// <summary>True if <see cref="Cell"/> is the proposal, which is judged instead of being chosen.</summary>
-    public bool IsProposal => Reason
-        is DecisionReason.ProposalPasses or DecisionReason.ProposalLowersRisk or DecisionReason.ProposalNotSupported;
+    public bool IsProposal => Reason is DecisionReason.ProposalPasses or DecisionReason.ProposalLowersRisk
+        or DecisionReason.ProposalInheritsBreach or DecisionReason.ProposalNotSupported;
 
     /// <summary>True if <see cref="Cell"/> passes every limit.</summary>
     public bool Passes => Cell.Passes;

@@ -50,6 +50,9 @@ public sealed record Campaign
     /// <summary>True if the file still has placeholder values. Its reports then start with a warning.</summary>
     public bool IsDraft { get; init; }
 
+    /// <summary>The facts that the campaign's sources lack. With any of them, it is a draft.</summary>
+    public IReadOnlyList<string> MissingInputs { get; init; } = [];
+
     /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
     public IReadOnlyList<Axis> Assumptions { get; init; } = [];
 
@@ -394,6 +397,12 @@ public sealed record RareEventSpec(int Measure, bool Falls)
 /// <param name="Text">The limit as written in the campaign file.</param>
 public sealed record LimitSpec(int Measure, string Statistic, Comparison Comparison, double Limit, string Text)
 {
+    /// <summary>True if the measure is the same on every path.</summary>
+    public bool IsExact { get; init; }
+
+    /// <summary>True if the limit is set aside, so that a proposal can be judged by the other limits.</summary>
+    public bool IsWaived { get; init; }
+
     /// <summary>True if higher values are worse.</summary>
     public bool IsUpper => Comparison is Comparison.Less or Comparison.LessOrEqual;
 
@@ -410,7 +419,9 @@ public sealed record LimitSpec(int Measure, string Statistic, Comparison Compari
     };
 
     /// <summary>Compares an estimate with the limit.</summary>
-    public LimitVerdict Evaluate(Estimate estimate) => LimitVerdict.Evaluate(Text, estimate, Comparison, Limit);
+    public LimitVerdict Evaluate(Estimate estimate) => IsWaived
+        ? new LimitVerdict(Text, Verdict.Pass, BoundViolation: 0, Margin: 1)
+        : LimitVerdict.Evaluate(Text, estimate, Comparison, Limit) with { IsExact = IsExact };
 
     /// <summary>Returns the share of paths that a percentile lets breach the limit, or 0 for other limits.</summary>
     public double GetToleratedShare() => StatisticCatalog.Find(Statistic) switch

@@ -25,8 +25,9 @@ public static class StressCaseSettings
             return settings;
         }
 
+        var rows = FindTellingLimits(campaign, baseCase, [.. stressCases.Take(index)]);
         double GetSmallestMargin(Estimate[] estimates) =>
-            StressCaseVerdict.Evaluate(campaign, estimates).Select(limit => limit.Margin).DefaultIfEmpty().Min();
+            rows.Select(row => GetMargin(campaign, row, estimates)).DefaultIfEmpty().Min();
 
         double[] worst = [.. cases.BaseValues];
         var margins = new double[worst.Length];
@@ -45,7 +46,7 @@ public static class StressCaseSettings
             var isMilder = IsMilder(campaign, uncertainty, level, worst[uncertainty]);
             var isHarsher = IsMilder(campaign, uncertainty, worst[uncertainty], level);
             var isTied = margin == margins[uncertainty]
-                || IsWithinSamplingError(campaign, stressCases[earlier], worstEstimates[uncertainty]);
+                || IsWithinSamplingError(campaign, rows, stressCases[earlier], worstEstimates[uncertainty]);
             var isWorse = isTied && (isMilder || isHarsher) ? isHarsher : margin <= margins[uncertainty];
             if (isWorse)
             {
@@ -77,17 +78,31 @@ public static class StressCaseSettings
         levels[axis.Index] == cases.BaseValues[axis.Index]
         || IsMilder(axis.Item, cases.BaseValues[axis.Index], levels[axis.Index]));
 
-    /// <summary>Returns true if two cases have overlapping confidence intervals for their tightest limit.</summary>
-    private static bool IsWithinSamplingError(Campaign campaign, Estimate[] first, Estimate[] second)
+    /// <summary>Returns the indices of the limits, without the exact ones that are equal in all cases.</summary>
+    private static int[] FindTellingLimits(Campaign campaign, Estimate[] baseCase, Estimate[][] stressCases)
     {
-        if (campaign.Limits.Count == 0)
+        bool IsConstant(int limit) => campaign.Limits[limit].IsExact && Array.TrueForAll(
+            stressCases, other => GetMargin(campaign, limit, other) == GetMargin(campaign, limit, baseCase));
+        return [.. Enumerable.Range(0, campaign.Limits.Count).Where(limit => !IsConstant(limit))];
+    }
+
+    /// <remarks>A waiver is ignored, because it must not change the case to which stored results belong.</remarks>
+    private static double GetMargin(Campaign campaign, int index, Estimate[] estimates)
+    {
+        var limit = campaign.Limits[index];
+        var estimate = estimates[campaign.Objectives.Count + index];
+        return LimitVerdict.Evaluate(limit.Text, estimate, limit.Comparison, limit.Limit).Margin;
+    }
+
+    /// <summary>Returns true if two cases have overlapping confidence intervals for their tightest limit.</summary>
+    private static bool IsWithinSamplingError(Campaign campaign, int[] limits, Estimate[] first, Estimate[] second)
+    {
+        if (limits.Length == 0)
         {
             return true;
         }
 
-        var margins = StressCaseVerdict.Evaluate(campaign, first)
-            .Zip(StressCaseVerdict.Evaluate(campaign, second), (one, other) => Math.Min(one.Margin, other.Margin));
-        var tightest = margins.Index().MinBy(limit => limit.Item).Index;
+        var tightest = limits.MinBy(i => Math.Min(GetMargin(campaign, i, first), GetMargin(campaign, i, second)));
         var a = first[campaign.Objectives.Count + tightest];
         var b = second[campaign.Objectives.Count + tightest];
 

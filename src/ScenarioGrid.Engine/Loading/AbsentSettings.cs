@@ -93,9 +93,19 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
         var known = new ExactAnalysis(spec).GetFigures(lender).Select(figure => figure.Name).ToHashSet();
         var families = known.Where(name => name.Contains('.')).Select(name => $"{lender}.{name.Split('.')[0]}.")
             .Distinct().ToList();
-        bool IsMissing(string word) => families.Exists(family => word.StartsWith(family, StringComparison.Ordinal))
-            && StatisticCatalog.Find(word.Split('.', 3)[2]) is null
-            && !known.Contains(word[(lender.Length + 1)..].Replace(".mean", "", StringComparison.Ordinal));
+        var keyedPorts = kind.Ports.Where(port => port is { IsLossRate: true, Key: not null })
+            .ToLookup(port => port.Name.Split('.')[0], port => port.Key);
+        bool IsMissing(string word)
+        {
+            if (word.Split('.') is [var owner, var port, var key, ..] && owner == lender && keyedPorts.Contains(port))
+            {
+                return !keyedPorts[port].Contains(key);
+            }
+
+            return families.Exists(family => word.StartsWith(family, StringComparison.Ordinal))
+                && word.Split('.', 3)[2] is not "*" and var subject && StatisticCatalog.Find(subject) is null
+                && !known.Contains(word[(lender.Length + 1)..].Replace(".mean", "", StringComparison.Ordinal));
+        }
 
         var sections = tree.Root.Entries.Where(entry => entry.Key is "limits" or "objectives");
         foreach (var item in sections.SelectMany(section => ScenarioTree.GetChildren(section.Value)))

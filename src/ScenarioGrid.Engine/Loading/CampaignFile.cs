@@ -23,7 +23,7 @@ public static class CampaignFile
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
-        "exhaustive", "draft", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
+        "exhaustive", "draft", "missing", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -125,7 +125,8 @@ public static class CampaignFile
             InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
             IsExhaustive = isExhaustive,
-            IsDraft = header.IsDraft,
+            IsDraft = header.IsDraft || header.MissingInputs.Length > 0,
+            MissingInputs = header.MissingInputs,
             InputLabels = inputLabels,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
@@ -158,8 +159,13 @@ public static class CampaignFile
     internal static SpecNode? FindCurrent(SpecMap root, string key) =>
         ListCurrent(root).FirstOrDefault(entry => NamePattern.Covers(entry.Key, key))?.Value;
 
-    private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems) =>
-        new(ReadName(map, keys, problems), keys.OptionalText(map, "description") ?? "", keys.Switch(map, "draft"));
+    private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems)
+    {
+        var items = keys.OptionalList(map, "missing")?.Items ?? [];
+        var missing = items.Select(item => keys.As<SpecScalar>(item, "a missing input", "text")?.Text).OfType<string>();
+        var name = ReadName(map, keys, problems);
+        return new(name, keys.OptionalText(map, "description") ?? "", keys.Switch(map, "draft"), [.. missing]);
+    }
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
     private static Campaign? CheckAndSchedule(
@@ -362,5 +368,5 @@ public static class CampaignFile
     }
 
     /// <summary>The keys that describe a campaign and do not affect its results.</summary>
-    private sealed record Header(string Name, string Description, bool IsDraft);
+    private sealed record Header(string Name, string Description, bool IsDraft, string[] MissingInputs);
 }

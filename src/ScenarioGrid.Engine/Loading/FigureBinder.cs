@@ -43,6 +43,27 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         return null;
     }
 
+    /// <summary>Returns a copy of a limit such as "lending.failureLoss.* &lt; 1M USD" for each subject.</summary>
+    /// <param name="limit">The limit.</param>
+    /// <param name="except">The names of the figures that have limits of their own.</param>
+    public IEnumerable<SpecScalar> ExpandSubjects(SpecScalar limit, IReadOnlyCollection<string> except)
+    {
+        var pattern = limit.Text.Split(' ')[0];
+        var parts = pattern.Split('.');
+        var owner = parts.Length == 3 ? SlotNames.Find(system.Instances, parts[0]) : null;
+        var figures = owner is null ? [] : _asWritten.GetFigures(owner.Name);
+        var family = figures.Where(figure => figure.Name.Contains('.') && GetFamily(figure.Name) == parts[1]).ToList();
+        if (family.Count == 0)
+        {
+            problems.Add(limit, "UNKNOWN_MEASURE", $"{Diagnostic.Quote(pattern)} matches no exact figure; a wildcard "
+                + "stands for the assets of a lender's book, as in lending.failureLoss.*");
+        }
+
+        var names = family.Where(figure => !figure.IsExemptFromWildcard).Select(f => $"{parts[0]}.{f.Name}");
+        return names.Except(except).Select(name => new SpecScalar(
+            null, "", limit.File, limit.Line, limit.Column, name + limit.Text[pattern.Length..], true, textColumn: 0));
+    }
+
     /// <summary>Returns the index of a figure among the measures, or null after reporting an error.</summary>
     public int? Add(SpecScalar at, FigureTerm term)
     {

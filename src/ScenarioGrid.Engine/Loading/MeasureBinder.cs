@@ -137,16 +137,27 @@ internal sealed class MeasureBinder
             : null;
     }
 
+    /// <summary>Returns true for a limit on all subjects of an exact figure, such as "lending.failureLoss.*".</summary>
+    public static bool HasWildcardSubject(SpecScalar limit) =>
+        limit.Text.Split(' ')[0].EndsWith(".*", StringComparison.Ordinal);
+
+    /// <summary>Reads the limits in their order. Those with a wildcard for the subject come last.</summary>
     public IReadOnlyList<LimitSpec> ReadLimits(SpecList? list)
     {
+        const string Shape = "text like 'vaults.badDebt.p99 < 2.5M USD'";
+        var lines = (list?.Items ?? []).Select(item => _keys.As<SpecScalar>(item, "a limit", Shape));
         var limits = new List<LimitSpec>();
-        foreach (var item in list?.Items ?? [])
+        foreach (var line in lines.OfType<SpecScalar>().OrderBy(HasWildcardSubject))
         {
-            if (_keys.As<SpecScalar>(item, "a limit", "text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar)
+            var members = _system.Groups.Expand(line, _system.AttackNames);
+            if (HasWildcardSubject(line))
             {
-                var members = _system.Groups.Expand(scalar, _system.AttackNames);
-                limits.AddRange(members.Select(ReadLimit).TakeWhile(limit => limit is not null).OfType<LimitSpec>());
+                // Only an upper limit replaces the wildcard, as when it accepts a larger amount for one subject.
+                var limited = limits.Where(limit => limit.IsUpper).Select(limit => _all[limit.Measure].Name).ToList();
+                members = members.SelectMany(member => Figures.ExpandSubjects(member, limited));
             }
+
+            limits.AddRange(members.Select(ReadLimit).TakeWhile(limit => limit is not null).OfType<LimitSpec>());
         }
 
         return limits;
@@ -173,8 +184,9 @@ internal sealed class MeasureBinder
         var node = new SpecScalar(null, "", scalar.File, scalar.Line,
             scalar.ColumnOf(scalar.Text.IndexOf(limit, at + sign.Length + 1, StringComparison.Ordinal)),
             limit, isPlain: true, textColumn: 0);
+        var comparison = StressCaseVerdict.ParseComparison(sign);
         return _values.ReadQuantity(node, "the limit", unit, out _) is { } value
-            ? new LimitSpec(measure, statistic, StressCaseVerdict.ParseComparison(sign), value, scalar.Text)
+            ? new LimitSpec(measure, statistic, comparison, value, scalar.Text) { IsExact = _all[measure].IsExact }
             : null;
     }
 

@@ -17,7 +17,7 @@ public static class PathCountChecks
     internal static void Warn(Campaign campaign, BoundScenario system, SpecList? nodes, DiagnosticBag problems)
     {
         // A line with a pattern stands for several limits, and gets at most one warning.
-        var lines = (nodes?.Items ?? []).OfType<SpecScalar>()
+        var lines = (nodes?.Items ?? []).OfType<SpecScalar>().Where(line => !MeasureBinder.HasWildcardSubject(line))
             .SelectMany(line => system.Groups.Expand(line, system.AttackNames), (line, _) => line);
         SpecScalar? warned = null;
         foreach (var (line, limit) in lines.Zip(campaign.Limits).Where(_ => campaign.RareEvent is null))

@@ -63,6 +63,12 @@ public sealed partial class CampaignSchema
             ("description",
                 new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
             ("draft", Switch("The file still has placeholder values, so the run is at best conditional.")),
+            ("missing", new JsonObject
+            {
+                ["type"] = "array",
+                ["items"] = new JsonObject { ["type"] = "string" },
+                ["description"] = "Facts that the sources lack. With any of them, the run is at best conditional.",
+            }),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("extraPaths", ExtraPaths()),

@@ -38,6 +38,9 @@ public sealed record LimitVerdict(string Text, Verdict Verdict, double BoundViol
     /// <summary>True if the verdict belongs to a stress case in which medians replace tail statistics.</summary>
     public bool UsesMedian { get; init; }
 
+    /// <summary>True if the limit is on a figure that is the same on every path.</summary>
+    public bool IsExact { get; init; }
+
     /// <summary>False if the measured event did not occur on any path.</summary>
     public bool HasData => !double.IsPositiveInfinity(Margin);
 

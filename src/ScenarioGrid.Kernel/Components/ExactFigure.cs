@@ -21,6 +21,17 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>The advice that ends the error message if a campaign uses the figure while it is unknown.</summary>
     public string Remedy { get; init; } = "state the inputs that it needs";
 
+    /// <summary>True if a limit on all subjects of the figure, such as "failureLoss.*", leaves this one out.</summary>
+    public bool IsExemptFromWildcard { get; init; }
+
+    /// <summary>
+    /// The words that the amount completes to a sentence, or null. A verdict states a limited figure that has them.
+    /// </summary>
+    public string? Lead { get; init; }
+
+    /// <summary>A sentence on what a limit on the figure does not cover, or null.</summary>
+    public string? Caveat { get; init; }
+
     /// <summary>Creates the sum of rate times amount over some routes.</summary>
     /// <remarks>
     /// It leaves out economic routes that have no rate. It is unknown if any other route lacks its rate or its amount,

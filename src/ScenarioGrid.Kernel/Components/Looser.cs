@@ -11,4 +11,7 @@ public enum Looser
 
     /// <summary>A lower value admits more risk, as with a margin or a fund.</summary>
     Lower,
+
+    /// <summary>The parameter only prices the service, as an interest rate does. No value admits more risk.</summary>
+    Neutral,
 }

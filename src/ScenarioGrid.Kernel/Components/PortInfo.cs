@@ -85,6 +85,9 @@ public sealed record PortInfo(
     /// <summary>True if the port has a <see cref="CreditLossAttribute"/>.</summary>
     public bool IsCreditLoss { get; } = PropertyChain[^1].IsDefined(typeof(CreditLossAttribute));
 
+    /// <summary>True if the port has a <see cref="LossRateAttribute"/>.</summary>
+    public bool IsLossRate => Property.IsDefined(typeof(LossRateAttribute));
+
     /// <summary>True if the port has a <see cref="MarketConditionAttribute"/>.</summary>
     public bool IsMarketCondition => Property.IsDefined(typeof(MarketConditionAttribute));
 

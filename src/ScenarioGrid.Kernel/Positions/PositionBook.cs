@@ -29,6 +29,24 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
     public int IndexOfAsset(string name) =>
         Enumerable.Range(0, Assets.Count).FirstOrDefault(index => Assets[index].Name == name, -1);
 
+    /// <summary>Returns each asset's symbol in a form that is valid and unique as the key of a measure.</summary>
+    public IReadOnlyList<string> GetMeasureKeys()
+    {
+        var keys = new List<string>();
+        foreach (var asset in Assets)
+        {
+            var key = string.Concat(asset.Name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
+            while (keys.Contains(key, StringComparer.OrdinalIgnoreCase))
+            {
+                key += '_';
+            }
+
+            keys.Add(key);
+        }
+
+        return keys;
+    }
+
     /// <summary>Returns the assets' prices at the time of the book, in dollars per token.</summary>
     public double[] GetPrices() => [.. Assets.Select(asset => asset.Price)];
 

@@ -41,9 +41,17 @@ public static class LenderFigures
         }
 
         var label = $"{figure.Label} ({asset.Name})";
-        return new ExactFigure($"{figure.Name}.{asset.Name}", label, figure.GetUnit(asset), figure.Definition, Compute)
+        var name = $"{figure.Name}.{asset.Name}";
+        var exact = new ExactFigure(name, label, figure.GetUnit(asset), figure.Definition, Compute)
         {
             Remedy = "add the totals, caps, rates or depth that it needs to the file of assets",
+        };
+        return figure != ReserveFigure.FailureLoss ? exact : exact with
+        {
+            Label = $"loss if {asset.Name} fails",
+            IsExemptFromWildcard = MajorAssets.Contains(asset),
+            Lead = $"If {asset.Name} fails, lenders can lose",
+            Caveat = "Faults in code, keys and oracles are not covered.",
         };
     }
 }

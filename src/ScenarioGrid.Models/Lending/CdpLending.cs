@@ -225,22 +225,27 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
 
         /// <summary>Share of the interest that goes to the reserve (Aave v3: 10 %).</summary>
         [Sourced("Aave v3")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 1)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.1);
 
         /// <summary>Borrow rate at utilisation 0 (Aave v3 rateStrategyStableTwo: 0).</summary>
         [Sourced("Aave v3")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 1)] public Quantity<PerYear> RateBase { get; init; } = new(0);
 
         /// <summary>Utilisation above which the borrow rate rises steeply (rateStrategyStableTwo: 80 %).</summary>
         [Sourced("Aave v3 rateStrategyStableTwo")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> RateKink { get; init; } = new(0.8);
 
         /// <summary>Increase in the borrow rate from utilisation 0 to the kink (rateStrategyStableTwo: 4 %).</summary>
         [Sourced("Aave v3 rateStrategyStableTwo")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 2)] public Quantity<PerYear> RateSlope { get; init; } = new(0.04);
 
         /// <summary>Increase in the borrow rate from the kink to utilisation 1 (rateStrategyStableTwo: 75 %).</summary>
         [Sourced("Aave v3 rateStrategyStableTwo")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 10)] public Quantity<PerYear> RateSlopeHigh { get; init; } = new(0.75);
 
         /// <summary>

@@ -124,18 +124,22 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
 
         /// <summary>Borrow rate at utilisation 0 (1.5 %).</summary>
         [Sourced("Compound v3")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 1)] public Quantity<PerYear> BorrowBase { get; init; } = new(0.015);
 
         /// <summary>Utilisation above which the borrow rate rises steeply (80 %).</summary>
         [Sourced("Compound v3")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> BorrowKink { get; init; } = new(0.8);
 
         /// <summary>Rise of the borrow rate per unit of utilisation below the kink (3.5 %).</summary>
         [Sourced("Compound v3")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 2)] public Quantity<PerYear> BorrowLow { get; init; } = new(0.035);
 
         /// <summary>Rise of the borrow rate per unit of utilisation above the kink (25 %).</summary>
         [Sourced("Compound v3")]
+        [RiskTerm(Looser.Neutral)]
         [Bounds(0, 20)] public Quantity<PerYear> BorrowHigh { get; init; } = new(0.25);
 
         /// <summary>Utilisation above which the supply rate rises steeply (80 %).</summary>

@@ -130,12 +130,24 @@ internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
                 var value = Factors.Balances[factor].Held[i] * Factors.GetSaleRatio(factor, i) / debtPrice;
                 value = isFinal ? Vec.Min(value, GetAsk(factor, i)) : value;
                 var loss = Vec.Max(InventoryCost[factor, i] - value, 0);
-                Factors.Balances[factor].BadDebt[i] += isFinal ? loss * debtPrice : 0;
                 total += loss;
+                if (isFinal)
+                {
+                    RecordInventoryLoss(factor, loss * debtPrice, i);
+                }
             }
         }
 
         return total;
+    }
+
+    private void RecordInventoryLoss(int factor, Vec dollars, int i)
+    {
+        Factors.Balances[factor].BadDebt[i] += dollars;
+        if ((dollars > 0).Any)
+        {
+            MultiAssetLoans.LossRates.RecordInventoryLoss(factor, dollars, i);
+        }
     }
 
     /// <summary>Returns the units of debt that the store front asks for all unsold collateral of a factor.</summary>
@@ -188,6 +200,7 @@ internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
             InventoryCost[leg.Factor, i] += costPerValue * Factors.MarketRatio[leg.Factor, i] * leg.Collateral;
         }
 
+        loans.LossRates.RecordSeizure(position.Row, closedDebt, i);
         loans.AssetReserves.AddDeposits(_debtAsset, credit, i);
         loans.Losses.Pending[_debtAsset] = badDebt;
         Credited[i] += credit * debtPrice;
@@ -250,7 +263,7 @@ internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
         var loss = Vec.Max(costBasis - sold.Debt, 0);
         loans.Losses.Pending[_debtAsset] = loss;
         loans.RealiseLoss(loss, i);
-        Factors.Balances[factor].BadDebt[i] += loss * debtPrice;
+        RecordInventoryLoss(factor, loss * debtPrice, i);
 
         // Absorb counted the whole cost basis as repaid debt. A sale below the market price repays less.
         var repayableAtMarket = Vec.Min(costBasis * debtPrice, sold.Collateral * Factors.MarketRatio[factor, i]);

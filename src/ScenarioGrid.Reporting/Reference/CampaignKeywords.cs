@@ -14,6 +14,8 @@ public static class CampaignKeywords
         new("extraPaths", "Budget of paths for results that the sweep leaves undecided, over all configurations. The "
             + "default follows from the size of the sweep, and 0 adds none.", "extraPaths: 20k"),
         new("draft", "The file still has placeholder values, so the run is at best conditional.", "draft: true"),
+        new("missing", "Facts that the sources lack. With any of them, the run is at best conditional.",
+            "missing: [the oracle of sUSDe]"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
         new("include", "YAML files with further instances, parameters, correlations and assumptions, such as the "

@@ -40,6 +40,7 @@ internal static class RiskFacts
         {
             Looser.Higher => "a higher value is looser",
             Looser.Lower => "a lower value is looser",
+            Looser.Neutral => "a change is neutral",
             _ => "no change counts as tighter",
         };
         var bound = term.IsBound ? "; it has no effect until it is reached" : "";

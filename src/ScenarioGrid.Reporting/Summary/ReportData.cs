@@ -139,7 +139,7 @@ public sealed class ReportData : ResultLookup
     {
         { Cell.AwaitsChecks: true } => "not yet checked",
         { Reason: DecisionReason.ProposalNotSupported } => "not recommended",
-        { Reason: DecisionReason.ProposalLowersRisk } => "recommended",
+        { Reason: DecisionReason.ProposalLowersRisk or DecisionReason.ProposalInheritsBreach } => "recommended",
         { Passes: false } or { Reason: DecisionReason.Untested } => "nearest to passing",
         _ => "recommended",
     };

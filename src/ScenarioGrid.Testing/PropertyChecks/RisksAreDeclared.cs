@@ -57,7 +57,7 @@ internal sealed class RisksAreDeclared : ComponentProperty
         {
             null when ResemblesBound(kind, parameter) =>
                 $"{parameter.Name} resembles a bound; state its direction, or Looser.Neither, with [RiskTerm]",
-            { IsBound: true, Looser: Looser.Neither } when parameter.Choices is null =>
+            { IsBound: true, Looser: Looser.Neither or Looser.Neutral } when parameter.Choices is null =>
                 $"{parameter.Name} has IsBound without a direction; state the direction or remove IsBound",
             { UsedIf: null } when declaredSwitch is not null =>
                 $"{parameter.Name} is used if '{declaredSwitch}', which is not a switch of the kind; correct UsedIf",

@@ -43,7 +43,8 @@ internal static class MixedProposals
 
     private static bool IsBound(StatedValue value) => value.Parameter.RiskTerm is { IsBound: true };
 
-    private static bool HasDirection(StatedValue value) => value.Parameter.RiskTerm is { Looser: not Looser.Neither };
+    private static bool HasDirection(StatedValue value) =>
+        value.Parameter.RiskTerm is { Looser: Looser.Higher or Looser.Lower };
 
     private static StatedValue Loosen(StatedValue value, double share) =>
         value.Multiply(value.Parameter.RiskTerm?.Looser == Looser.Lower ? 1 - share : 1 + share);

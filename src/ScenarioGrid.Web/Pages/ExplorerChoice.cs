@@ -129,6 +129,8 @@ internal sealed record ExplorerChoice(
         DecisionReason.LargestSafeCap => ("is recommended", "It has the largest tested cap that holds."),
         DecisionReason.ProposalPasses => ("is recommended", "The proposal meets every limit."),
         DecisionReason.ProposalLowersRisk => ("is recommended", "The proposal lowers the risk."),
+        DecisionReason.ProposalInheritsBreach =>
+            ("is recommended", "The proposal adds little to a breach that exists today, and meets the other limits."),
         DecisionReason.ProposalNotSupported =>
             ("is not recommended", "The proposal breaches a limit, is undecided or is not tested."),
         DecisionReason.CurrentUndecided =>

@@ -52,7 +52,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Usd> PeakAttackBadDebt { get; } = Lane.Output<Usd>();
 
     /// <summary>Bad debt as a share of the initial debt.</summary>
-    [Peak(nameof(PeakShortfallShare))] [CreditLoss]
+    [Peak(nameof(PeakShortfallShare))] [CreditLoss] [LossRate]
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of shortfallShare had bad debt stayed at its peak. It is set in the last tick.</summary>

@@ -68,13 +68,14 @@ internal sealed class MultiAssetLoans : LoanMarket
         AssetCaps = new AssetCaps(book, Caps);
         var setups = book.Reserves.CreateSetups(book, rules, p.LoanPool.InitialUtilisation);
         AssetReserves = new AssetReserves(book.Reserves, setups, LoanPool, Caps, Frozen);
-        Losses = new ReserveLosses(AssetReserves, PriceFactors, this);
+        LossRates = new LossRates(book);
+        Losses = new ReserveLosses(AssetReserves, PriceFactors, LossRates, this);
         _interest = new ReserveInterest(p, book, AssetReserves, Losses, PriceFactors, LoanPool);
         RowHoldings = new RowHoldings(book, AssetReserves, isDivisible);
         BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetReserves);
         ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);
         RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
-        RowShortfalls = new RowShortfalls(book, BookRows, PriceFactors, RowHoldings, AssetReserves);
+        RowShortfalls = new RowShortfalls(book, BookRows, PriceFactors, RowHoldings, AssetReserves, LossRates);
         CreditLines = new CreditLines(this);
         ReserveRuns = new ReserveRuns(depositors, this);
         Claims = new FactorClaims(this, borrowersSell: p.Borrowers.Policy == BorrowerPolicy.Sell);
@@ -94,6 +95,8 @@ internal sealed class MultiAssetLoans : LoanMarket
     public ReserveRuns ReserveRuns { get; }
 
     public ReserveLosses Losses { get; }
+
+    public LossRates LossRates { get; }
 
     public CreditLines CreditLines { get; }
 
@@ -350,6 +353,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         FalseLiquidations[i] += Vec.Where(isHealthyAtMarket & !isAttacker, closedDebt);
         BonusPaid[i] += closed.Collateral * unitValue - (closedDebt - badDebt);
         PriceFactors.Attribute(closed.Legs, closedDebt, badDebt, i);
+        LossRates.RecordBacked(position.Row, badDebt, i);
         if (isAttacker)
         {
             AttackBadDebt[i] += Vec.Max(badDebt, closedDebt - closed.Collateral * unitValue);
@@ -384,7 +388,11 @@ internal sealed class MultiAssetLoans : LoanMarket
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
-        LoanPool.Waterfall.RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
+
+        // In the last tick, the loss rates already include the loss on the inventory.
+        var openInventoryLoss = inventoryLoss * DebtBasketPrice[i];
+        var shortfall = RowShortfalls.EndScan(tick.IsLast ? 0 : openInventoryLoss, i);
+        LoanPool.Waterfall.RecordPeak(shortfall + openInventoryLoss, i);
         AssetReserves.Publish(i);
         ApplyFreeze(Book.FrozenCapitalEfficiency, i);
         if (tick.IsLast)
@@ -509,6 +517,7 @@ internal sealed class MultiAssetLoans : LoanMarket
                 loss += shortfall;
                 AttackBadDebt[i] += row == 0 && Book.AttackAsset >= 0 ? shortfall : 0;
                 PriceFactors.Attribute(RowHoldings.GetLegs(row, i), liquidated: 0, shortfall, i);
+                LossRates.RecordBacked(Book.Rows[row], shortfall, i);
             }
         }
 

@@ -43,22 +43,11 @@ internal sealed class ReserveList
     /// <summary>Share of the blocked withdrawals whose owners borrow other assets instead.</summary>
     public double ExitLoanShare { get; init; }
 
-    /// <summary>Returns the symbols of the material assets in a form that is valid and unique as a column.</summary>
+    /// <summary>Returns the keys of the measures of the material assets.</summary>
     public List<string> GetKeys()
     {
-        var keys = new List<string>();
-        foreach (var asset in Material)
-        {
-            var key = string.Concat(_file.All[asset].Asset.Name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
-            while (keys.Contains(key, StringComparer.OrdinalIgnoreCase))
-            {
-                key += '_';
-            }
-
-            keys.Add(key);
-        }
-
-        return keys;
+        var keys = _file.Book.GetMeasureKeys();
+        return [.. Material.Select(asset => keys[asset])];
     }
 
     /// <summary>Returns true if an asset has loans or is offered for them.</summary>

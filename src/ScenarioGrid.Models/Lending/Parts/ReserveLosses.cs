@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// A loss belongs to the reserve of the asset that was owed. The lender's funds serve all reserves, and cover the same
 /// share of each asset in a loss. Amounts are in dollars at the book's prices.
 /// </remarks>
-internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors, LoanMarket market)
+internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors, LossRates rates, LoanMarket market)
 {
     private readonly LoanPool _pool = market.LoanPool;
     private readonly double _initialCash = reserves.Lent.Sum(reserve => reserve.Cash);
@@ -127,6 +127,7 @@ internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors
     private Vec RecordLoss(ReserveSetup reserve, Vec amount, int i)
     {
         var dollars = amount * factors.MarketRatio[reserve.Factor, i];
+        rates.RecordOwed(reserve.Asset, dollars, i);
         if (reserves.FindMeasures(reserve.Asset) is { } measures)
         {
             measures.ReserveLoss[i] += dollars;

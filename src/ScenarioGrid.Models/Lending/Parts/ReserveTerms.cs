@@ -14,17 +14,22 @@ internal sealed record ReserveTerms
     public bool Borrowable { get; init; }
 
     /// <summary>Borrow rate at utilisation 0.</summary>
+    [RiskTerm(Looser.Neutral)]
     public double RateBase { get; init; }
 
     /// <summary>Utilisation above which the borrow rate rises steeply (optimal usage).</summary>
+    [RiskTerm(Looser.Neutral)]
     public double RateKink { get; init; }
 
     /// <summary>Increase in the borrow rate up to the kink (slope1).</summary>
+    [RiskTerm(Looser.Neutral)]
     public double RateSlope { get; init; }
 
     /// <summary>Increase in the borrow rate from the kink to utilisation 1 (slope2).</summary>
+    [RiskTerm(Looser.Neutral)]
     public double RateSlopeHigh { get; init; }
 
     /// <summary>Share of the interest that the protocol keeps.</summary>
+    [RiskTerm(Looser.Neutral)]
     public double ReserveFactor { get; init; }
 }

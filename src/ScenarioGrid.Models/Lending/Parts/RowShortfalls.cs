@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// examine are valued. Rows that owe less than one dollar are then left out.
 /// </remarks>
 internal sealed class RowShortfalls(
-    FactorBook book, BookRows rows, PriceFactors factors, RowHoldings holdings, AssetReserves reserves) : Part
+    FactorBook book, BookRows rows, PriceFactors factors, RowHoldings holdings, AssetReserves reserves, LossRates rates)
+    : Part
 {
     private readonly Vec[] _marketRatios = new Vec[book.AllFactors.Count];
 
@@ -29,7 +30,11 @@ internal sealed class RowShortfalls(
     public FlagLane HasUsedCreditLines { get; } = FlagLane.State(false);
 
     /// <summary>Starts a scan of the rows.</summary>
-    public void BeginScan() => _ofLiquidatableRows = 0;
+    public void BeginScan()
+    {
+        _ofLiquidatableRows = 0;
+        rates.BeginScan();
+    }
 
     /// <summary>Records a row after borrowers and keepers have acted on it.</summary>
     public void Add(in RowPosition position, int i)
@@ -42,12 +47,14 @@ internal sealed class RowShortfalls(
         var (collateral, debt) = factors.GetMarketValues(position.Legs, i);
         var shortfall = Vec.Max(position.DebtShare * debt - position.CollateralShare * collateral, 0);
         _ofLiquidatableRows += Vec.Where(position.IsLiquidatable, shortfall);
+        rates.AddScanned(position.Row, Vec.Where(position.IsLiquidatable, shortfall));
 
         // A row without collateral is never due again, so its debt is recorded once.
         var isUnsecured = position.IsDue & !(position.Value > 0);
         if (isUnsecured.Any)
         {
             var share = Vec.Where(isUnsecured, position.DebtShare);
+            rates.AddUnsecured(position.Row, share * debt, i);
             HasUnsecuredDebt[i] |= isUnsecured & (position.Debt > 0);
             for (var held = 0; held < position.Row.Assets.Length; held++)
             {
@@ -58,8 +65,10 @@ internal sealed class RowShortfalls(
         }
     }
 
-    /// <summary>Returns the shortfall in dollars after a complete scan.</summary>
-    public Vec EndScan(int i)
+    /// <summary>Returns the shortfall in dollars after a complete scan, and updates the peak loss rates.</summary>
+    /// <param name="inventoryLoss">The open loss on seized collateral in dollars, which the result omits.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public Vec EndScan(Vec inventoryLoss, int i)
     {
         Vec lowestError = 1;
         Vec highestError = 1;
@@ -80,11 +89,23 @@ internal sealed class RowShortfalls(
 
         foreach (var row in HasUsedCreditLines[i].Any ? _creditLines : [])
         {
-            scanned += rows.GetShortfall(row, _marketRatios, i);
+            var shortfall = rows.GetShortfall(row, _marketRatios, i);
+            rates.AddScanned(book.Rows[row], shortfall);
+            scanned += shortfall;
         }
 
         var areHealthyRowsSolvent = lowestError >= _maxThreshold * highestError;
-        return areHealthyRowsSolvent.All ? scanned : Vec.Select(areHealthyRowsSolvent, scanned, SumAllRows(i));
+        var valued = Vec.Zero;
+        for (var row = 0; row < book.Rows.Length && !areHealthyRowsSolvent.All; row++)
+        {
+            var shortfall = rows.GetShortfall(row, _marketRatios, i);
+            rates.AddValued(book.Rows[row], shortfall);
+            valued += shortfall;
+        }
+
+        var total = Vec.Select(areHealthyRowsSolvent, scanned, valued);
+        rates.RecordPeaks(total + inventoryLoss > 0, areHealthyRowsSolvent, inventoryLoss, i);
+        return total;
     }
 
     /// <summary>Returns the shortfall in dollars by valuing every row, and adds it to any amounts by asset.</summary>
