@@ -7,15 +7,22 @@ namespace ScenarioGrid.Analysis.Calibration;
 public readonly record struct PoolObservation(double Time, double Value);
 
 /// <summary>The reader of a pool's prices or depths, which are recorded at irregular times.</summary>
-/// <remarks>Reading ends at the first invalid row, because a faulty export repeats its error in many rows.</remarks>
+/// <remarks>
+/// Of several rows with one time, such as the swaps of a block, the last is kept. Reading ends at the first invalid
+/// row, because a faulty export repeats its error in many rows.
+/// </remarks>
 /// <param name="problems">The collector of errors and warnings.</param>
 public sealed class PoolHistoryReader(DiagnosticBag problems)
 {
     /// <summary>The remedy for a time that cannot be parsed.</summary>
     public const string TimeAdvice = "write a time such as 2021-05-19 or 2021-05-19T13:05:00Z, or Unix time";
 
-    private static readonly FileColumn Time = new("time", "timestamp");
-    private static readonly FileColumn Price = new("price");
+    /// <summary>The scale of Uniswap's square roots of prices, which is 2^96.</summary>
+    private const double Q96 = 79228162514264337593543950336.0;
+
+    private static readonly FileColumn Time = new("time", "timestamp", "block_timestamp");
+    private static readonly FileColumn Price = new("price") { IsOptional = true };
+    private static readonly FileColumn SqrtPrice = new("sqrtPriceX96") { IsOptional = true };
     private static readonly FileColumn Depth = new("depth");
     private static readonly FileColumn Series = new("series") { IsOptional = true };
 
@@ -25,7 +32,7 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
     /// <summary>Returns the prices of each series in order of time, or null after reporting an error.</summary>
     public PoolObservation[][]? ReadPrices(string path)
     {
-        var series = Read(path, [Time, Price, Series], file => file.Positive(Price))
+        var series = Read(path, [Time, Price, SqrtPrice, Series], ReadPrice)
             ?.Select(rows => RemoveOutliers(path, rows)).ToArray();
         foreach (var rows in series ?? [])
         {
@@ -47,11 +54,30 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
     /// <summary>Returns the Unix seconds of a time, or null if it is neither in ISO 8601 nor Unix time.</summary>
     public double? ParseTime(string text) => (_unix.Parse(text) ?? _iso.Parse(text))?.Seconds;
 
+    private static double? ReadPrice(ColumnFile file)
+    {
+        if (file.Has(Price))
+        {
+            return file.Positive(Price);
+        }
+
+        var root = file.Positive(SqrtPrice) / Q96;
+        return root is < 1e-50 or > 1e50
+            ? file.Invalid(SqrtPrice, "OUT_OF_RANGE", "give the integer that the pool reports")
+            : root * root;
+    }
+
     private PoolObservation[][]? Read(string path, FileColumn[] columns, Func<ColumnFile, double?> readValue)
     {
         using var file = ColumnFile.Open(path, path, columns, problems);
         if (file is null)
         {
+            return null;
+        }
+
+        if (!file.Has(Price) && !file.Has(SqrtPrice) && !file.Has(Depth))
+        {
+            file.Error(null, "MISSING_COLUMN", "the header lacks 'price'; give that or 'sqrtPriceX96'");
             return null;
         }
 
@@ -68,6 +94,11 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
             if (ReadTime(file, rows) is not { } time || readValue(file) is not { } value)
             {
                 return null;
+            }
+
+            if (rows.Count > 0 && rows[^1].Time == time)
+            {
+                rows.RemoveAt(rows.Count - 1);
             }
 
             rows.Add(new PoolObservation(time, value));
@@ -98,13 +129,8 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
             return file.Invalid(Time, "TIME_FORMAT", TimeAdvice);
         }
 
-        if (earlier.Count == 0 || time > earlier[^1].Time)
-        {
-            return time;
-        }
-
-        return time == earlier[^1].Time
-            ? file.Invalid(Time, "DUPLICATE_TIME", "an earlier row has the same time, so keep only the last of them")
+        return earlier.Count == 0 || time >= earlier[^1].Time
+            ? time
             : file.Invalid(Time, "UNSORTED_TIMES", "an earlier row has a later time, so sort the rows, oldest first");
     }
 }

@@ -7,6 +7,7 @@ using ScenarioGrid.Kernel.Positions;
 namespace ScenarioGrid.Analysis.Changes;
 
 /// <summary>The change of one setting between two configurations, and the direction that its kind declares.</summary>
+/// <remarks>The terms and members of a mode that had no members are applied and reverted together.</remarks>
 internal sealed class SettingChange
 {
     private readonly ScenarioPlan _plan;
@@ -18,17 +19,20 @@ internal sealed class SettingChange
         Axis = member;
         Current = current;
         Proposed = proposed;
-        Alone = [.. current.Select((value, i) => i == axis ? proposed[i] : value)];
-        Reverted = [.. proposed.Select((value, i) => i == axis ? current[i] : value)];
 
+        var without = Replace(proposed, current, [axis]);
         bool IsChanged(int instance) =>
-            !plan.GetParameterValues(instance, Reverted).SequenceEqual(plan.GetParameterValues(instance, proposed));
+            !plan.GetParameterValues(instance, without).SequenceEqual(plan.GetParameterValues(instance, proposed));
         var candidates = Axis.Target == AxisTarget.Slot ? 0 : plan.Campaign.Instances.Count;
         var owner = plan.WiringVariants.ResolveInstance(member.Owner, proposed);
         Instance = Enumerable.Range(0, candidates)
             .FirstOrDefault(instance => plan.Campaign.Instances[instance].Name == owner && IsChanged(instance), -1);
         Setting = GetBook(current) is { } book ? BookSetting.List(book).FirstOrDefault(s => s.Key == Axis.Field) : null;
         Parameter = Kind?.Parameters.FirstOrDefault(parameter => parameter.Name == Axis.Field);
+
+        int[] together = [axis, .. FindAxesOfNewMode()];
+        Alone = Replace(current, proposed, together);
+        Reverted = Replace(proposed, current, together);
     }
 
     /// <summary>The index of the setting among the axes.</summary>
@@ -124,5 +128,22 @@ internal sealed class SettingChange
             ? Math.Clamp(looser, range.Low / Axis.Factor, range.High / Axis.Factor)
             : looser;
         return settings;
+    }
+
+    private static double[] Replace(double[] settings, double[] source, int[] axes) =>
+        [.. settings.Select((value, axis) => axes.Contains(axis) ? source[axis] : value)];
+
+    /// <summary>Returns all axes of this setting's mode if it has no members today, and otherwise none.</summary>
+    private IEnumerable<int> FindAxesOfNewMode()
+    {
+        if (Setting?.Mode is not { } name || _plan.Axes[Index].IsGroup || GetBook(Current) is not { } book
+            || book.Modes.First(mode => mode.Name == name).HasMembers)
+        {
+            return [];
+        }
+
+        var keys = BookSetting.List(book).Where(setting => setting.Mode == name).Select(s => s.Key).ToHashSet();
+        bool IsOfMode(Axis other) => !other.IsGroup && other.Owner == Axis.Owner && keys.Contains(other.Field);
+        return Enumerable.Range(0, Current.Length).Where(axis => IsOfMode(_plan.Axes[axis]));
     }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
@@ -13,7 +14,9 @@ public sealed class BookComparison
     {
         Current = BookReserves.Get(current);
         Proposed = BookReserves.Get(proposed);
-        var all = BookSetting.List(current).Select(s => new BookChange(s, s.GetValue(current), s.GetValue(proposed)));
+        var prices = current.Assets.Select(asset => new BookSetting(BookTerm.Price, asset.Name));
+        var settings = BookSetting.List(current).Concat(prices);
+        var all = settings.Select(s => new BookChange(s, s.GetValue(current), s.GetValue(proposed)));
         Changes = [.. all.Where(change => !Axis.IsSame(change.Current, change.Proposed))];
         Assets = [.. Changes.SelectMany(change => GetAssets(change.Setting)).Distinct()];
         Figures = [.. from asset in Assets from figure in ReserveFigure.All select Compare(figure, asset)];
@@ -28,6 +31,13 @@ public sealed class BookComparison
 
     /// <summary>The settings that differ.</summary>
     public IReadOnlyList<BookChange> Changes { get; }
+
+    /// <summary>The assets and modes that both books have in addition to those of their files.</summary>
+    public IReadOnlyList<BookAddition> Additions { get; init; } = [];
+
+    /// <summary>The modes that get their first members. The terms and members of each are one change.</summary>
+    public IEnumerable<BookMode> NewModes => Current.Modes.Zip(Proposed.Modes)
+        .Where(mode => !mode.First.HasMembers && mode.Second.HasMembers).Select(mode => mode.Second);
 
     /// <summary>The indices of the assets whose terms change, including the collateral of a changed mode.</summary>
     public IReadOnlyList<int> Assets { get; }

@@ -48,11 +48,12 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
     private static readonly FileColumn SellColumn = new("sell") { IsOptional = true };
     private static readonly FileColumn BuyColumn = new("buy") { IsOptional = true };
     private static readonly FileColumn Sold = new("sold") { IsOptional = true };
+    private static readonly FileColumn SoldUsd = new("soldUsd") { IsOptional = true };
     private static readonly FileColumn Bought = new("bought") { IsOptional = true };
     private static readonly FileColumn Impact = new("impact", "price_impact") { IsOptional = true };
 
     private static readonly FileColumn[] BookColumns = [PairColumn, Within, Bids, Asks];
-    private static readonly FileColumn[] QuoteColumns = [SellColumn, BuyColumn, Sold, Bought, Impact];
+    private static readonly FileColumn[] QuoteColumns = [SellColumn, BuyColumn, Sold, SoldUsd, Bought, Impact];
     private static readonly string[] Dollars = ["", "USD", "USDC", "USDT", "DAI"];
 
     /// <summary>The options of a file of depth.</summary>
@@ -68,10 +69,11 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
         }
 
         var isBook = file.Has(Within) && file.Has(Bids) && !QuoteColumns.Any(file.Has);
-        if (!isBook && !(file.Has(Sold) && file.Has(Impact) && !BookColumns.Any(file.Has)))
+        var hasSizes = file.Has(Sold) || file.Has(SoldUsd);
+        if (!isBook && !(hasSizes && file.Has(Impact) && !BookColumns.Any(file.Has)))
         {
             file.Error(null, "MISSING_COLUMN", "the header needs either within_bps and bids_quote for an order book, "
-                + "or sold and impact for quotes, and no column of the other shape");
+                + "or impact with sold or soldUsd for quotes, and no column of the other shape");
             return null;
         }
 
@@ -167,7 +169,11 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
     private ImportedDepth? ReadQuotes()
     {
         keys.Reject($"{file.Name} is a list of quotes, which sell and buy select", Pair);
-        if (file.Has(Bought))
+        if (file.Has(SoldUsd))
+        {
+            keys.Reject("the column soldUsd gives the value of each sale", Price, QuotePrice);
+        }
+        else if (file.Has(Bought))
         {
             keys.Reject("the column bought gives the value of each sale", Price);
         }
@@ -194,13 +200,18 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
 
         CheckImpacts(rows);
         var quotes = rows.ConvertAll(row => row.Quote);
+        if (file.Has(SoldUsd))
+        {
+            return Fit(quotes);
+        }
+
         var price = file.Has(Bought)
             ? ReadQuotePrice(selection.ValueOf(BuyColumn))
             : keys.Positive(Price, UsdPerToken.Info);
         return price is { } factor ? Fit(quotes.ConvertAll(quote => quote with { Size = quote.Size * factor })) : null;
     }
 
-    /// <summary>Reads a quote. Its size is in the bought token if the file has it, and else in the sold one.</summary>
+    /// <summary>Reads a quote. Its size is in the first that the file has of soldUsd, bought and sold.</summary>
     private QuoteRow? ReadQuote(double time)
     {
         var impact = file.Text(Impact).EndsWith('%') ? file.Fraction(Impact) : file.Number(Impact);
@@ -209,8 +220,8 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
             impact = file.Invalid(Impact, "OUT_OF_RANGE", "write the loss as a fraction, such as 0.02 for 2 %");
         }
 
-        var sold = file.Positive(Sold);
-        var size = file.Has(Bought) ? file.Positive(Bought) / (1 - impact) : sold;
+        var sold = file.Positive(file.Has(SoldUsd) ? SoldUsd : Sold);
+        var size = file.Has(Bought) && !file.Has(SoldUsd) ? file.Positive(Bought) / (1 - impact) : sold;
         return size is { } value && impact is { } loss && sold is { } tokens
             ? new QuoteRow(file.Line, time, new ImpactQuote(value, loss), value / tokens)
             : null;

@@ -17,7 +17,10 @@ internal sealed class PositionBookFormat : IDataFormat
     private const string AllRows = "all";
 
     private static readonly string[] Keys =
-        ["file", "assets", "modes", "rows", "columns", "assetColumns", "ignoreColumns", "units", "acceptUnderwater"];
+    [
+        "file", "assets", "modes", BookAddition.AssetsKey, BookAddition.ModesKey, "rows", "columns", "assetColumns",
+        "ignoreColumns", "units", "acceptUnderwater",
+    ];
 
     public Type DataType => typeof(PositionBook);
 
@@ -52,6 +55,13 @@ internal sealed class PositionBookFormat : IDataFormat
             return null;
         }
 
+        book = Extend(book, keys.OptionalMap(map, BookAddition.AssetsKey), isMode: false, keys);
+        book = Extend(book, keys.OptionalMap(map, BookAddition.ModesKey), isMode: true, keys);
+        if (problems.Count > errorsBefore)
+        {
+            return null;
+        }
+
         try
         {
             var reduced = ReducedBook.Create(book, rows);
@@ -78,6 +88,8 @@ internal sealed class PositionBookFormat : IDataFormat
             ["file"] = CreateValue("string", "a CSV or Parquet file with one row per account and asset"),
             ["assets"] = CreateValue("string", "a CSV or Parquet file with each asset's price and terms"),
             ["modes"] = CreateValue("string", "a CSV or Parquet file of e-modes, debt ceilings or a vault's markets"),
+            [BookAddition.AssetsKey] = CreateValue("object", "the terms of further assets, which start closed"),
+            [BookAddition.ModesKey] = CreateValue("object", "the terms of further modes, which start without members"),
             ["rows"] = new JsonObject
             {
                 ["anyOf"] = new JsonArray(rowCount, new JsonObject { ["const"] = AllRows }),
@@ -95,6 +107,34 @@ internal sealed class PositionBookFormat : IDataFormat
             ["acceptUnderwater"] = CreateValue("boolean", "whether much of the debt may be liquidatable at the start"),
         };
         return CreateFileSchema(properties, "file", "assets");
+    }
+
+    /// <summary>Adds the assets or the modes that the campaign defines itself.</summary>
+    private static PositionBook Extend(PositionBook book, SpecMap? additions, bool isMode, KeyReader keys)
+    {
+        foreach (var entry in additions?.Entries ?? [])
+        {
+            if (keys.As<SpecMap>(entry.Value, entry.Key, "a map of its terms") is not { } map)
+            {
+                continue;
+            }
+
+            var terms =
+                from term in map.Entries
+                let value = keys.Text(map, term.Key)?.Text
+                where value is not null
+                select new StatedTerm(term.Key, value, $"{term.Key}: {value}");
+            try
+            {
+                book = new BookAddition(entry.Key, isMode, [.. terms]).AddTo(book);
+            }
+            catch (FormatException e)
+            {
+                keys.Problems.Add(map, "RANGE", e.Message);
+            }
+        }
+
+        return book;
     }
 
     private static int ReadRows(SpecMap map, DiagnosticBag problems)

@@ -37,11 +37,11 @@ public sealed class PriceBars
     /// <summary>Validates rows, sorts them by time, and moves slightly irregular times onto the usual step.</summary>
     /// <param name="file">The file's name for messages.</param>
     /// <param name="rowName">The word for a row in messages: "line" or "row".</param>
-    /// <param name="rows">The rows in any order.</param>
+    /// <param name="rows">The rows in any order. A row that repeats another with equal prices is dropped.</param>
     /// <param name="hasRange">Whether highs and lows are known.</param>
     /// <param name="isStampedAtEnd">Whether the given times are the ends of the bars.</param>
-    /// <exception cref="PriceFileException">There are too few rows, a price is invalid, a time is repeated, or the
-    /// bars differ in length.</exception>
+    /// <exception cref="PriceFileException">There are too few rows, a price is invalid, a time has two prices, or
+    /// the bars differ in length.</exception>
     public PriceBars(
         string file, string rowName, IReadOnlyList<PriceBar> rows, bool hasRange, bool isStampedAtEnd = false)
     {
@@ -50,12 +50,12 @@ public sealed class PriceBars
         HasRange = hasRange;
         IsStampedAtEnd = isStampedAtEnd;
         _rowName = rowName;
-        if (rows.Count < MinRows)
+        var sorted = rows.DistinctBy(row => row with { Row = 0 }).OrderBy(row => row.Time).ToArray();
+        if (sorted.Length < MinRows)
         {
-            throw new PriceFileException($"{file}: {rows.Count} rows; a series needs at least {MinRows}");
+            throw new PriceFileException($"{file}: {sorted.Length} rows; a series needs at least {MinRows}");
         }
 
-        var sorted = rows.OrderBy(row => row.Time).ToArray();
         Array.ForEach(sorted, CheckPrices);
         CheckDistinctTimes(sorted);
         var grid = BarGrid.Fit(Array.ConvertAll(sorted, row => row.Time));

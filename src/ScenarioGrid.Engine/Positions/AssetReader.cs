@@ -27,10 +27,12 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     private static readonly FileColumn Borrowed = new("borrowed", "totalBorrowed") { IsOptional = true };
     private static readonly FileColumn Frozen = new("frozen", "isFrozen") { IsOptional = true };
     private static readonly FileColumn Borrowable = new("borrowable", "borrowingEnabled") { IsOptional = true };
-    private static readonly FileColumn RateBase = new("rateBase") { IsOptional = true };
-    private static readonly FileColumn RateKink = new("rateKink", "kink") { IsOptional = true };
+    private static readonly FileColumn RateBase = new("rateBase", "borrowBase") { IsOptional = true };
+    private static readonly FileColumn RateKink = new("rateKink", "kink", "borrowKink") { IsOptional = true };
     private static readonly FileColumn RateSlope = new("rateSlope", "slope1") { IsOptional = true };
     private static readonly FileColumn RateSlopeHigh = new("rateSlopeHigh", "slope2") { IsOptional = true };
+    private static readonly FileColumn CometSlope = new("borrowSlopeLow") { IsOptional = true };
+    private static readonly FileColumn CometSlopeHigh = new("borrowSlopeHigh") { IsOptional = true };
     private static readonly FileColumn ReserveFactor = new("reserveFactor") { IsOptional = true };
     private static readonly FileColumn Depth = new("depthAt2Percent") { IsOptional = true };
     private static readonly FileColumn Oracle = new("oracle") { IsOptional = true };
@@ -43,8 +45,8 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     public static IReadOnlyList<FileColumn> Columns { get; } =
     [
         Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Cash, ProtocolFee, Supplied,
-        Borrowed, Frozen, Borrowable, RateBase, RateKink, RateSlope, RateSlopeHigh, ReserveFactor, Depth, Oracle,
-        Decimals,
+        Borrowed, Frozen, Borrowable, RateBase, RateKink, RateSlope, RateSlopeHigh, CometSlope, CometSlopeHigh,
+        ReserveFactor, Depth, Oracle, Decimals,
     ];
 
     /// <summary>Reads the assets. Returns null if the list of their names is incomplete.</summary>
@@ -196,10 +198,21 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
         }
     }
 
+    /// <summary>Reads the rate curve. Comet's slopes are per unit of utilisation, and are converted.</summary>
     private RateCurve? ReadRates()
     {
         const double MaxRate = 10;
-        FileColumn[] required = [RateKink, RateSlope, RateSlopeHigh];
+        var isComet = !file.IsEmpty(CometSlope) || !file.IsEmpty(CometSlopeHigh);
+        if (isComet && !(file.IsEmpty(RateSlope) && file.IsEmpty(RateSlopeHigh)))
+        {
+            file.Error(null, "AMBIGUOUS_LAYOUT", "the rate curve has two kinds of slopes; give either rateSlope and "
+                + "rateSlopeHigh, or Comet's borrowSlopeLow and borrowSlopeHigh");
+            return null;
+        }
+
+        var slope = isComet ? CometSlope : RateSlope;
+        var slopeHigh = isComet ? CometSlopeHigh : RateSlopeHigh;
+        FileColumn[] required = [RateKink, slope, slopeHigh];
         if (required.Append(RateBase).All(file.IsEmpty))
         {
             return null;
@@ -207,8 +220,8 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
 
         if (Array.Find(required, file.IsEmpty) is { } missing)
         {
-            file.Error(null, "MISSING_VALUE", $"the rate curve lacks {missing.Name}; give rateKink, rateSlope and "
-                + "rateSlopeHigh, or none of the rates");
+            file.Error(null, "MISSING_VALUE", $"the rate curve lacks {missing.Name}; give rateKink, {slope.Name} and "
+                + $"{slopeHigh.Name}, or none of the rates");
             return null;
         }
 
@@ -218,14 +231,18 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
             file.Invalid(RateKink, "OUT_OF_RANGE", "it must lie between 0 and 1");
         }
 
-        var steepSlope = file.NonNegative(RateSlopeHigh);
-        if (steepSlope > MaxRate)
+        var rateBase = file.ReadOptionalFraction(RateBase) ?? 0;
+        var low = file.Fraction(slope) ?? 0;
+        var high = file.NonNegative(slopeHigh) ?? 0;
+        var curve = isComet
+            ? RateCurve.Comet(rateBase, kink ?? 0, low, high)
+            : new RateCurve(rateBase, kink ?? 0, low, high);
+        if (curve.SlopeHigh > MaxRate)
         {
-            file.Invalid(RateSlopeHigh, "OUT_OF_RANGE", "write a rate of 75 % a year as 0.75");
+            file.Invalid(slopeHigh, "OUT_OF_RANGE", "write a rate of 75 % a year as 0.75");
         }
 
-        return new RateCurve(
-            file.ReadOptionalFraction(RateBase) ?? 0, kink ?? 0, file.Fraction(RateSlope) ?? 0, steepSlope ?? 0);
+        return curve;
     }
 
     private double ReadUnitsPerToken()

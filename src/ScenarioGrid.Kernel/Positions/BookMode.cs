@@ -16,4 +16,7 @@ public sealed record BookMode(
 
     /// <summary>The maximum debt in dollars, or null if there is no cap.</summary>
     public double? DebtCap { get; init; }
+
+    /// <summary>True if any asset is collateral or is lent in the mode.</summary>
+    public bool HasMembers => Collateral.Count + Borrowable.Count > 0;
 }

@@ -13,9 +13,14 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
     /// <summary>The largest value of a cap in dollars. A larger one is taken for an amount in base units.</summary>
     public const double MaxCapValue = 1e12;
 
-    /// <summary>The terms that an asset has.</summary>
+    private const double MinPrice = 1e-18;
+
+    /// <summary>The highest price in dollars per token. A higher one is taken for an oracle's scaled integer.</summary>
+    private const double MaxPrice = 1e7;
+
+    /// <summary>The terms that an asset has, apart from its price.</summary>
     public static IReadOnlyList<BookTerm> AssetTerms { get; } =
-        [.. Enum.GetValues<BookTerm>().Except([BookTerm.DebtCap, BookTerm.Collateral])];
+        [.. Enum.GetValues<BookTerm>().Except([BookTerm.DebtCap, BookTerm.Collateral, BookTerm.Price])];
 
     /// <summary>The terms that a mode has, apart from its assets.</summary>
     public static IReadOnlyList<BookTerm> ModeTerms { get; } =
@@ -41,7 +46,7 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
     /// <summary>True for a parameter of the curve of the borrow rate.</summary>
     public bool IsRate => Term is >= BookTerm.RateBase and <= BookTerm.RateSlopeHigh;
 
-    /// <summary>Returns every setting of a book.</summary>
+    /// <summary>Returns every setting of a book, apart from the prices.</summary>
     public static IEnumerable<BookSetting> List(PositionBook book)
     {
         ArgumentNullException.ThrowIfNull(book);
@@ -68,6 +73,7 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
     {
         BookTerm.SupplyCap or BookTerm.BorrowCap => GetTokenUnit(GetAsset(book)),
         BookTerm.DebtCap => Usd.Info,
+        BookTerm.Price => UsdPerToken.Info,
         BookTerm.Frozen or BookTerm.Borrowable or BookTerm.Collateral => null,
         BookTerm.RateBase or BookTerm.RateSlope or BookTerm.RateSlopeHigh => PerYear.Info,
         _ => Fraction.Info,
@@ -78,6 +84,7 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
     {
         BookTerm.SupplyCap or BookTerm.BorrowCap => (0, MaxCapValue / GetAsset(book).Price),
         BookTerm.DebtCap => (0, MaxCapValue),
+        BookTerm.Price => (MinPrice, MaxPrice),
         BookTerm.RateKink => (0.01, 0.99),
         BookTerm.RateSlope or BookTerm.RateSlopeHigh => (0, 10),
         _ => (0, 1),
@@ -152,6 +159,7 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
         BookTerm.RateKink => asset.Rates?.Kink,
         BookTerm.RateSlope => asset.Rates?.Slope,
         BookTerm.RateSlopeHigh => asset.Rates?.SlopeHigh,
+        BookTerm.Price => asset.Price,
         _ => asset.ReserveFactor,
     };
 
@@ -176,6 +184,7 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
         BookTerm.Frozen => asset with { IsFrozen = value != 0 },
         BookTerm.Borrowable => asset with { IsBorrowable = value != 0 },
         BookTerm.ReserveFactor => asset with { ReserveFactor = ToOptional(value) },
+        BookTerm.Price => asset with { Price = value },
         _ => asset.Rates is { } curve ? asset with { Rates = Apply(curve, value) } : asset,
     };
 

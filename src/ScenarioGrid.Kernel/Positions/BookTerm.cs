@@ -47,4 +47,7 @@ public enum BookTerm
 
     /// <summary>The protocol's share of the interest.</summary>
     ReserveFactor,
+
+    /// <summary>The oracle's price of a token. It has exact figures, but is not a parameter of a lender.</summary>
+    Price,
 }

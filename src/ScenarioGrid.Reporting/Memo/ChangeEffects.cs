@@ -34,8 +34,11 @@ internal static class ChangeEffects
             ? Math.Max(credit.Proposed - credit.Current ?? 0, 0)
             : 0;
 
-    private static bool ReachesLoans(BookChange change) =>
-        change.Setting.Term is BookTerm.LiquidationThreshold or BookTerm.Collateral && change.Proposed < change.Current;
+    private static bool ReachesLoans(BookChange change) => change.Setting.Term switch
+    {
+        BookTerm.LiquidationThreshold or BookTerm.Collateral => change.Proposed < change.Current,
+        var term => term == BookTerm.Price,
+    };
 
     private static string DescribeLiquidations(BookComparison comparison) => comparison.ForcedLiquidations switch
     {

@@ -40,19 +40,23 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
     {
         // The other terms of a new asset belong to its listing.
         var listed = assets.Where(asset => asset.IsListing).Select(asset => asset.Name).ToHashSet<string?>();
-        var changes = comparison.Changes
+        var newModes = comparison.NewModes.Select(mode => mode.Name).ToList();
+        var others = comparison.Changes.Where(change => !newModes.Exists(name => name == change.Setting.Mode)).ToList();
+        var changes = others
             .Where(change => !listed.Contains(change.Setting.Asset) || change.Setting.Term == BookTerm.SupplyCap)
             .ToList();
 
-        string Join(Func<BookChange, string> describe) => Prose.List(changes.Select((change, index) =>
+        IEnumerable<string> Shorten(Func<BookChange, string> describe) => changes.Select((change, index) =>
         {
             var text = describe(change);
             var repeated = index > 0 ? $"{changes[index - 1].Setting.Asset} " : " ";
             return text.StartsWith(repeated, StringComparison.Ordinal) ? text[repeated.Length..] : text;
-        }));
+        });
+        string Join(Func<BookChange, string> describe) =>
+            Prose.List(Shorten(describe).Concat(newModes.Select(name => $"new mode {name}")));
 
         var book = comparison.Current.Book;
-        var count = Prose.Count(comparison.Changes.Count, "change");
+        var count = Prose.Count(others.Count + newModes.Count, "change");
         string[] titles =
         [
             Join(change => Describe(book, change, listed.Contains(change.Setting.Asset), hasOrigin: true)),
@@ -61,7 +65,7 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
         ];
         var title = Array.Find(titles, text => Prose.GetWords(text).Length <= MaxTitleWords)
             ?? $"{count} to {Prose.Count(assets.Count, "asset")}";
-        return changes.Count == 0 ? "No change" : Capitalise(book, title);
+        return changes.Count + newModes.Count == 0 ? "No change" : Capitalise(book, title);
     }
 
     private static string Describe(PositionBook book, BookChange change, bool isListing, bool hasOrigin)
@@ -104,7 +108,17 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
             BookFigures.FormatTerm(change.Current, change.Setting.GetUnit(book)),
             BookFigures.FormatTerm(change.Proposed, change.Setting.GetUnit(book)));
 
-        var rows = comparison.Changes.Select(CreateRow).Concat(assets.SelectMany(a => a.GetListedTerms())).ToList();
+        var ofNewModes =
+            from mode in comparison.NewModes
+            from term in BookSetting.ModeTerms.Except([BookTerm.DebtCap])
+            let setting = new BookSetting(term, Asset: null, mode.Name)
+            where comparison.Changes.All(change => change.Setting != setting)
+            select new BookChange(setting, setting.GetValue(book), setting.GetValue(book));
+        List<SpecificationRow> rows =
+        [
+            .. comparison.Changes.Select(CreateRow), .. assets.SelectMany(asset => asset.GetListedTerms()),
+            .. ofNewModes.Select(term => CreateRow(term) with { Current = "n/a" }),
+        ];
         var tables = SpecificationRow.Tabulate(rows.Count > 1 ? rows : []);
         return new MemoBlock(SpecificationId, "Specification", tables, []);
     }

@@ -24,7 +24,7 @@ internal sealed record ChangedAsset(BookComparison Comparison, int Index, IReadO
 
     /// <summary>True if the change governs new loans against the asset.</summary>
     public bool ChangesCredit =>
-        Has(BookTerm.SupplyCap, BookTerm.Ltv, BookTerm.DebtCap, BookTerm.Collateral, BookTerm.Frozen);
+        Has(BookTerm.SupplyCap, BookTerm.Ltv, BookTerm.DebtCap, BookTerm.Collateral, BookTerm.Frozen, BookTerm.Price);
 
     /// <summary>True if the change governs how the asset is liquidated.</summary>
     public bool ChangesLiquidation =>
@@ -71,7 +71,8 @@ internal sealed record ChangedAsset(BookComparison Comparison, int Index, IReadO
     /// <summary>Returns the collateral terms that a listing brings into force without changing them.</summary>
     public IEnumerable<SpecificationRow> GetListedTerms()
     {
-        foreach (var mode in IsListing ? Comparison.Proposed.GetOpenModes(Index) : [])
+        var modes = IsListing ? Comparison.Proposed.GetOpenModes(Index) : [];
+        foreach (var mode in modes.ExceptBy(Comparison.NewModes.Select(mode => mode.Name), mode => mode.Name))
         {
             (BookTerm Term, double Value)[] terms =
             [

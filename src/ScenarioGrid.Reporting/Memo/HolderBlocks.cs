@@ -16,7 +16,8 @@ internal static class HolderBlocks
     public static MemoBlock CreateHolders(IReadOnlyList<ChangedAsset> assets)
     {
         var holders = assets.Where(asset => asset.ChangesCollateral).SelectMany(a => Tabulate(a, isDeposit: true));
-        var borrowers = assets.Where(asset => asset.ChangesBorrowing).SelectMany(a => Tabulate(a, isDeposit: false));
+        var borrowers = assets.Where(asset => asset.ChangesBorrowing || asset.Has(BookTerm.Price))
+            .SelectMany(a => Tabulate(a, isDeposit: false));
         var tables = holders.Concat(borrowers).Take(MaxTables);
         return new MemoBlock("holders", "Largest accounts with debt", [.. tables], []);
     }
@@ -61,7 +62,8 @@ internal static class HolderBlocks
         double GetTokens(int row) => book.Accounts[row].Holdings.Where(holding => holding.Asset == asset.Index)
             .Sum(holding => isDeposit ? holding.Supplied : holding.Borrowed);
         string FormatHealth(int row) => string.Join(" \u2192 ", new[] { book, proposed }
-            .Select(terms => FormatHealthFactor(terms.Evaluate(terms.Accounts[row], prices).HealthFactor)).Distinct());
+            .Select(terms => terms.Evaluate(terms.Accounts[row], terms.GetPrices()).HealthFactor)
+            .Select(FormatHealthFactor).Distinct());
 
         var rows = Enumerable.Range(0, book.Accounts.Count)
             .Where(row => book.Accounts[row] is { Count: 1, HasDebt: true } && GetTokens(row) > 0);

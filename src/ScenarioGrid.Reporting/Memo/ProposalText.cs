@@ -122,9 +122,12 @@ internal sealed class ProposalText
             return ["The run has no current configuration that differs from the proposal."];
         }
 
+        string NameAxis(int axis) => ProposedChange.Find(context)?.FindNewMode(context.Data.Axes[axis]) is { } mode
+            ? $"mode {mode.Name}"
+            : context.NameParameter(axis);
         string Name(UntestedChange change) =>
-            context.NameParameter(change.Axis!.Value) + (change.Member is null ? "" : $" in {change.Member}");
-        var subject = $"The change of {Prose.List(changes.Select(Name))}";
+            NameAxis(change.Axis!.Value) + (change.Member is null ? "" : $" in {change.Member}");
+        var subject = $"The change of {Prose.List(changes.Select(Name).Distinct())}";
         var first = context.Data.Axes[changes[0].Axis!.Value];
         var term = first.Members.First().Setting?.RiskTerm;
         var source = term is { IsBound: true } && !context.Campaign.IsFilledCap(first)

@@ -53,6 +53,11 @@ internal sealed class ProposedChange
     public bool ConcernsOracle(string oracle) => Books.Count == 0 || Books.SelectMany(book => book.Lender.Slots)
         .Any(s => s.Value.Contains(oracle) && (s.Key.Split('.', 2) is not [_, var factor] || Concerns(factor)));
 
+    /// <summary>Returns the new mode of which an axis is a term or a member, or null.</summary>
+    public BookMode? FindNewMode(Axis axis) => Books.Where(book => !axis.IsGroup && book.Lender.Name == axis.Owner)
+        .SelectMany(book => book.Comparison.NewModes)
+        .FirstOrDefault(mode => axis.Field.StartsWith($"modes.{mode.Name}.", StringComparison.Ordinal));
+
     /// <summary>Returns the change, or null unless both configurations have reliable results.</summary>
     public static ProposedChange? Find(MemoContext context) =>
         context.Current is { } current && ProposalSummary.Find(context) is { } cell && cell.Index != current.Index

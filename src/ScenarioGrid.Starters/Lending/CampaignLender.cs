@@ -38,6 +38,11 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
         return lenders;
     }
 
+    /// <summary>Returns the reason why a proposal does not fit the book of an existing campaign, or null.</summary>
+    public static string? FindAddition(BookComparison proposal) => proposal.Additions is [var first, ..]
+        ? $"the book of this campaign has no {first.Name}; start from the files of the book to create it"
+        : null;
+
     /// <summary>Returns the campaign with a proposal in place of its sweep and presets, or null after an error.
     /// </summary>
     /// <remarks>The scenario, the stress cases, the objectives and the limits are kept.</remarks>
@@ -45,7 +50,7 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
     {
         string[] pairParameters = Book.Pricing is null ? [.. Instance.Kind.Parameters.Select(p => p.Name)] : [];
         var settings = new ProposalSettings(proposal, Instance.Name, pairParameters);
-        if ((settings.FindObstacle() ?? FindFixedPeg(settings.Risks)) is { } obstacle)
+        if ((FindAddition(proposal) ?? settings.FindObstacle() ?? FindFixedPeg(settings.Risks)) is { } obstacle)
         {
             problems.Add(FileName, 1, 1, "NO_EFFECT", obstacle);
             return null;

@@ -78,6 +78,12 @@ internal sealed class ProposalRisks
     /// </summary>
     public string? FindObstacle()
     {
+        if (_proposal.Changes.FirstOrDefault(change => change.Setting.Term == BookTerm.Price) is { } repriced)
+        {
+            return $"a new price of {repriced.Setting.Asset} has exact figures only, which 'exposure' shows; leave it "
+                + "out to simulate the other changes";
+        }
+
         if (_proposal.Changes.FirstOrDefault(change => change.Proposed is Quantity.None) is { Setting: var removed })
         {
             return $"without a {removed.TermName}, {removed.Asset ?? removed.Mode} has no size to simulate; give the "

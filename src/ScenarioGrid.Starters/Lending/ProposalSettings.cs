@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using static ScenarioGrid.Starters.StarterYaml;
@@ -36,6 +37,10 @@ internal sealed class ProposalSettings(BookComparison proposal, string lender, I
     public IEnumerable<string> Labels => Settings.Where(setting => GetLabel(setting).Length <= MaxLabelLength)
         .Select(setting => $"{Quote(GetKey(setting))}: {Quote(GetLabel(setting))}");
 
+    /// <summary>The lines of the lender's <c>positions</c> that define the new assets and modes.</summary>
+    public IEnumerable<string> Additions =>
+        proposal.Additions.GroupBy(addition => addition.IsMode, FormatAdditions).SelectMany(lines => lines);
+
     /// <summary>The caps that must be filled although the proposal does not change them.</summary>
     public IEnumerable<BookSetting> OtherFilledCaps =>
         pairParameters.Count > 0 ? [] : Risks.UnusedCaps.Except(Settings);
@@ -65,6 +70,18 @@ internal sealed class ProposalSettings(BookComparison proposal, string lender, I
             ? $"a vault type of Maker has no {other.TermName} for {TermText.GetOwner(other)}; change the collateral's "
                 + "threshold (1 / liquidation ratio), bonus or supplyCap, or the borrowCap of the stablecoin"
             : Risks.FindObstacle();
+
+    private static IEnumerable<string> FormatAdditions(bool isMode, IEnumerable<BookAddition> additions)
+    {
+        yield return isMode
+            ? $"{BookAddition.ModesKey}:  # They have no members until the proposal adds some."
+            : $"{BookAddition.AssetsKey}:  # They are closed until the proposal raises their supply caps.";
+        foreach (var addition in additions)
+        {
+            var terms = addition.Terms.Select(term => $"{term.Name}: {Quote(term.Value)}");
+            yield return $"  {Quote(addition.Name)}: {FlowMap(terms)}";
+        }
+    }
 
     /// <summary>Returns the value above which a cap no longer binds. Loans cannot exceed the deposits.</summary>
     private double GetHighestEffectiveValue(BookSetting cap)

@@ -73,6 +73,7 @@ public sealed class StarterCampaign
         ArgumentNullException.ThrowIfNull(files);
         ArgumentNullException.ThrowIfNull(problems);
         question ??= new StarterQuestion();
+        book = question.Proposal?.Current.Book ?? book;
         var exposure = new BookExposure(book);
         var priced = question.FindPricedAssets(book).ToDictionary(asset => asset.Name);
         var totals = exposure.Assets.Where(total => priced.ContainsKey(total.Asset.Name))
@@ -428,7 +429,8 @@ public sealed class StarterCampaign
             options.AcceptUnderwater ? "acceptUnderwater: true" : null,
         ];
         var modes = options.ModesName is { } name && _files.Imported is null ? $"modes: {Quote(name)}" : null;
-        return lines.Prepend(modes).OfType<string>().Select(line => $"        {line}");
+        return lines.Prepend(modes).OfType<string>().Concat(_proposal?.Additions ?? [])
+            .Select(line => $"        {line}");
     }
 
     internal static string[] FormatCorrelations(StarterFactor[] factors)

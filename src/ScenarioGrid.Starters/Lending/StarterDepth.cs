@@ -9,7 +9,7 @@ public sealed record StarterDepth
     /// <summary>The file of quotes, or null.</summary>
     public string? File { get; init; }
 
-    /// <summary>True if the file lacks the proceeds of its quotes, so that the book's price must value them.</summary>
+    /// <summary>True if the file gives only the tokens sold, so that the book's price must value them.</summary>
     public bool NeedsPrice { get; init; }
 
     /// <summary>The tokens that select the rows of the file, or null for all rows.</summary>

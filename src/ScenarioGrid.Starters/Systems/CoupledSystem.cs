@@ -73,16 +73,34 @@ public sealed class CoupledSystem
     internal List<SystemMember> FindVenues(string market, string? chain = null) =>
         [.. Members.Where(m => m.IsVenue && GetMarket(m) == market && m.Chain == (chain ?? m.Chain))];
 
+    /// <summary>Returns what the lenders on a chain hold of a market's assets, largest first.</summary>
+    /// <remarks>Lenders on one chain share a venue, so each asset has the lowest depth that they state.</remarks>
+    internal AssetExposure[] FindHoldings(string market, string chain)
+    {
+        var held = Lenders.Where(lender => lender.Member.Chain == chain).SelectMany(lender => lender.Priced)
+            .Where(total => total.Asset.Factor == market).ToList();
+        var depths = held.ToLookup(t => AssetSymbols.Normalise(t.Asset.Name), t => t.Asset.DepthAt2Percent);
+        BookAsset ShareDepth(BookAsset asset) =>
+            asset with { DepthAt2Percent = depths[AssetSymbols.Normalise(asset.Name)].Min() };
+        return [.. held.OrderByDescending(total => total.Supplied + total.Borrowed)
+            .Select(total => total with { Asset = ShareDepth(total.Asset) })];
+    }
+
+    /// <summary>Returns true if a lender's book gives the depth of a market on a chain.</summary>
+    internal bool StatesDepth(string market, string chain) =>
+        FindHoldings(market, chain) is [{ Asset.DepthAt2Percent: not null }, ..];
+
     /// <summary>Returns an error for each material market that a lender cannot sell in, and for each unused depth.
     /// </summary>
     internal IEnumerable<string> CheckDepths(IReadOnlyDictionary<string, StarterDepth> depths)
     {
         foreach (var market in Markets)
         {
-            var lacking = Lenders.Where(l => l.Uses(market) && FindVenues(market, l.Member.Chain).Count == 0).ToList();
+            bool LacksDepth(string chain) => FindVenues(market, chain).Count == 0 && !StatesDepth(market, chain);
+            var lacking = Lenders.Where(lender => lender.Uses(market) && LacksDepth(lender.Member.Chain)).ToList();
             if (depths.ContainsKey(market) && lacking.Count == 0)
             {
-                yield return $"every lender of {market} has a venue on its chain; leave out --depth {market}";
+                yield return $"every lender of {market} has a venue or a stated depth; leave out --depth {market}";
             }
 
             var elsewhere = FindVenues(market) is [var other, ..] ? $" ({other.Name} is on {other.Chain})" : "";

@@ -199,9 +199,9 @@ public sealed class SystemCampaign
     private IEnumerable<string> FormatFactor(StarterFactor factor, string chain)
     {
         // A guessed depth depends on the holdings on this chain alone.
-        var held = GetLenders(chain).SelectMany(lender => lender.Priced).Where(t => t.Asset.Factor == factor.Name);
-        var local = factor with { Assets = [.. held.OrderByDescending(total => total.Supplied + total.Borrowed)] };
-        var instances = new FactorInstances(local, _question, imported: null) { Chain = chain };
+        var local = factor with { Assets = _system.FindHoldings(factor.Name, chain) };
+        var depths = _question.Depths.Where(depth => !_system.StatesDepth(depth.Key, chain)).ToDictionary();
+        var instances = new FactorInstances(local, _question with { Depths = depths }, null) { Chain = chain };
         if (NeedsFeed(factor, chain))
         {
             yield return $"{FactorInstances.GetName("feed", factor, chain)}: {instances.FormatOracle()}";

@@ -23,6 +23,9 @@ public sealed record WhatIfChoice(string Book, string Lender, string Subject, st
     /// <summary>The other changes of the proposal, each as ASSET.TERM=VALUE.</summary>
     public IReadOnlyList<string> Changes { get; private init; } = [];
 
+    /// <summary>Further changes as text, separated by semicolons. They can create an asset or a mode.</summary>
+    public string More { get; private init; } = "";
+
     /// <summary>The id of the chosen run, or null.</summary>
     public string? Run => Book.StartsWith(RunPrefix, StringComparison.Ordinal) ? Book[RunPrefix.Length..] : null;
 
@@ -53,6 +56,11 @@ public sealed record WhatIfChoice(string Book, string Lender, string Subject, st
         {
             Protocol = protocol,
             Changes = [.. ReadAll("change"), .. moved],
+            More = Get("more"),
         };
     }
+
+    /// <summary>Returns the changes in <see cref="More"/>.</summary>
+    internal string[] SplitMore() =>
+        More.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -80,7 +81,9 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         }
     }
 
-    private string? Obstacle => new StarterQuestion(Proposal: Proposal).FindObstacle();
+    private string? Obstacle => Lender is not null && Proposal is { Additions.Count: > 0 }
+        ? CampaignLender.FindAddition(Proposal)
+        : new StarterQuestion(Proposal: Proposal).FindObstacle();
 
     private IReadOnlyList<CampaignLender> Lenders { get; init; } = [];
 
@@ -110,7 +113,7 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         }
 
         string[] typed = choice.Value.Length > 0 ? [$"{choice.Subject}.{choice.Term}={choice.Value}"] : [];
-        string[] changes = [.. choice.Changes, .. typed];
+        string[] changes = [.. choice.Changes, .. typed, .. choice.SplitMore()];
         try
         {
             return changes.Length > 0 ? view with { Proposal = ChangeParser.Parse(book, changes) } : view;
@@ -130,6 +133,11 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     private static string Format(BookSetting setting, PositionBook book)
     {
         var value = setting.GetValue(book);
+        if (setting.IsCap && value == 0)
+        {
+            return StatedTerm.Closed;
+        }
+
         var isTokens = setting is { IsCap: true, Mode: null } && value < Quantity.None;
         return TermText.FormatValue(setting, value) + (isTokens ? $" {setting.Asset}" : "");
     }

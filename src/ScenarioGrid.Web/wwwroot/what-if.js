@@ -34,6 +34,6 @@
     request?.abort();
     request = new AbortController();
     clearTimeout(timer);
-    timer = setTimeout(update, target === value ? 250 : 0, request.signal);
+    timer = setTimeout(update, target.type === 'text' ? 250 : 0, request.signal);
   });
 })();

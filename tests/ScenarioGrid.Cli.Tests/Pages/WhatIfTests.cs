@@ -41,6 +41,19 @@ public sealed partial class WhatIfTests : IDisposable
         Assert.DoesNotMatch(">Simulate<", await GetAsync("term=supplyCap&value=none"));
     }
 
+    [Fact]
+    public async Task The_form_creates_a_mode_and_shows_a_cap_of_zero_as_closed()
+    {
+        const string Terms = "modes.m.ltv=80%25;modes.m.threshold=85%25;modes.m.bonus=2%25";
+        const string Members = "modes.m.collateral.WETH=true;modes.m.borrowable.USDC=true";
+        ReserveBook.Write(_folder);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+
+        var page = await site.Client.GetStringAsync($"/what-if?subject=NEW&term=supplyCap&more={Terms};{Members}");
+
+        Assert.Matches("(?s)>closed</output>.*>Simulate<.*New mode m", page);
+    }
+
     [SkippableFact]
     public async Task The_form_reads_only_listed_files_and_bounded_fields()
     {

@@ -64,6 +64,23 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
+    public async Task Each_chain_gets_the_lowest_depth_that_its_lenders_state()
+    {
+        const string Positions = "account,asset,supplied,borrowed\na,WETH,1000,0\na,USDC,0,400000";
+        static string FormatAssets(int depth) =>
+            $"asset,price,threshold,bonus,follows,depthAt2Percent\nWETH,2000,0.8,0.05,ETH,{depth}\nUSDC,1,0,0,USD,";
+        await _system.AddBookAsync("aave", "ethereum", FormatAssets(20_000_000), Positions);
+        await _system.AddBookAsync("spark", "ethereum", FormatAssets(18_000_000), Positions);
+        await _system.AddBookAsync("zero", "linea", FormatAssets(15_000), Positions);
+
+        var text = await _system.WriteAsync();
+
+        Assert.Empty(_system.Errors);
+        Assert.Matches("chain: ethereum, .*depthAt2Percent: 18000000 USD", text);
+        Assert.Matches("chain: linea, .*depthAt2Percent: 15000 USD", text);
+    }
+
+    [Fact]
     public async Task Only_an_operator_who_names_the_owner_sees_the_exposure_of_another_user()
     {
         await _system.AddBridgeAsync("kelp");

@@ -76,11 +76,13 @@ internal sealed partial class FactorOptions
         CommonOptions.Require(
             File.Exists(depth.File), $"--depth: '{depth.File}' is neither an amount, such as 500k, nor a file");
         var sold = new FileColumn("sold") { IsOptional = true };
+        var soldUsd = new FileColumn("soldUsd") { IsOptional = true };
         var bought = new FileColumn("bought") { IsOptional = true };
 
         // Errors in the file are reported when the campaign is validated.
-        using var file = ColumnFile.Open(depth.File!, depth.File!, [sold, bought], new DiagnosticBag());
-        return depth with { NeedsPrice = file is not null && file.Has(sold) && !file.Has(bought) };
+        using var file = ColumnFile.Open(depth.File!, depth.File!, [sold, soldUsd, bought], new DiagnosticBag());
+        var needsPrice = file is not null && file.Has(sold) && !file.Has(soldUsd) && !file.Has(bought);
+        return depth with { NeedsPrice = needsPrice };
     }
 
     private static AssetOracle ParseOracle(string text) => OracleText.Parse(text)

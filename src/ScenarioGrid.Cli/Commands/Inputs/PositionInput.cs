@@ -40,7 +40,7 @@ internal sealed class PositionInput
     private readonly Option<string[]> _changes = new("--change")
     {
         Description = "Proposed change, such as wstETH.supplyCap=450000 (tokens), WETH.rateKink=94%, CRV.frozen=true "
-            + "or modes.eth.ltv=90%; repeatable",
+            + "or modes.eth.ltv=90%; repeatable, and all terms of a new asset or mode create it",
         HelpName = "name=value",
     };
 

@@ -90,7 +90,7 @@ public sealed class LiquidityCalibrationTests : IDisposable
 
     [Theory]
     [InlineData("time,price 2021-01-03,1 2021-01-02,1 2021-01-01,1", Recovery, ":3:1: UNSORTED_TIMES")]
-    [InlineData("time,price 2021-01-01,1 2021-01-01,2", Recovery, "DUPLICATE_TIME")]
+    [InlineData("time,close 2021-01-01,1 2021-01-02,2", Recovery, "MISSING_COLUMN")]
     [InlineData("time,price,fee 2021-01-01,0,1 2021-01-02,0,1", Recovery, ":2:2: OUT_OF_RANGE")]
     [InlineData("time,price 2021-01-01,NaN", Recovery, "NOT_A_NUMBER")]
     [InlineData("time,price 18000000,1 18000001,1", Recovery, "TIME_FORMAT")]

@@ -74,7 +74,7 @@ public class ProposalFigureTests
         {
             Modes = [new BookMode("market", [0], [1], 0.915, 0.915, 0.026) { Debt = debt, DebtCap = 60e6 }],
         };
-        var comparison = ChangeParser.Parse(book, ["modes.market.debtCap=0"]);
+        var comparison = ChangeParser.Parse(book, ["modes.market.debtCap=closed"]);
 
         var expected = facts["expected"]!;
         AssertPair(expected["roomUnderDebtCapUsd"], comparison.Compare(ReserveFigure.OpenCredit, 0));

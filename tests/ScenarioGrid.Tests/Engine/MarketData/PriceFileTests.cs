@@ -193,7 +193,7 @@ public sealed class PriceFileTests : IDisposable
     [Theory]
     [InlineData("time,close\n0,1\n60,-1\n120,1\n", "line 3: prices must be finite and above 0")]
     [InlineData("time,close\n0,1\n60,Infinity\n120,1\n", "line 3: prices must be finite and above 0")]
-    [InlineData("time,close\n0,1\n60,1\n60,1\n", "line 4: the bar of 1970-01-01 00:01:00 is also in line 3")]
+    [InlineData("time,close\n0,1\n60,1\n60,2\n", "line 4: the bar of 1970-01-01 00:01:00 is also in line 3")]
     [InlineData("time,close\n0,1\n60,1\n240,1\n", "line 4: 2 bars are missing between 1970-01-01 00:01:00 and")]
     [InlineData("time,close\n0,1\n60,1\n120,NaN\n180,1\n", "line 5: 1 bars are missing")]
     [InlineData("time,close\n0,1\n60,1\n120,1\n210,1\n", "line 5: 1970-01-01 00:03:30 is 30 s away")]

@@ -26,7 +26,7 @@ public class ChangeSummaryTests
     [InlineData("LINK.supplyCap=1000000 LINK.ltv=40%", "LINK listing with a supply cap of 1,000,000", "6M USD")]
     [InlineData("WETH.rateKink=94% WETH.rateSlope=2.45%/yr", "WETH optimal utilisation to 94 % and", "2.43 %/yr")]
     [InlineData("modes.rseth.ltv=90% modes.rseth.threshold=91%", "LTV in mode rseth to 90 % and", "136M USD of debt")]
-    [InlineData("modes.rseth.debtCap=0", "Debt cap in mode rseth set to 0 USD", "0 USD, down from an unlimited")]
+    [InlineData("modes.rseth.debtCap=closed", "Debt cap in mode rseth set to 0 USD", "0 USD, down from an unlimited")]
     public void The_title_names_the_change_and_the_first_sentence_its_main_effect(
         string changes, string title, string effect)
     {
