@@ -7,9 +7,9 @@ namespace ScenarioGrid.Client.Monitoring;
 /// <param name="IntervalSeconds">The time between refreshes, from the operator's minimum to 30 days.</param>
 /// <param name="Options">Options of <c>scenariogrid import</c> without their dashes. All kinds take <c>chain-id</c>.
 /// Lenders take <c>from-block</c>, <c>log-range</c>, <c>quote-price</c>, <c>follows</c> (pairs such as weETH=ETH,
-/// separated by commas) and <c>rows</c>, and Morpho needs <c>market</c>. Pools take <c>quote</c> and
-/// <c>quote-price</c>. A Safe takes <c>value</c>. A governor takes <c>value</c>, <c>token</c>, <c>token-price</c> and
-/// <c>block-time</c>.</param>
+/// separated by commas) and <c>rows</c>. Morpho needs <c>market</c>, and takes <c>public-allocator</c>. Pools take
+/// <c>quote</c> and <c>quote-price</c>. A Safe takes <c>value</c>. A governor takes <c>value</c>, <c>token</c>,
+/// <c>token-price</c> and <c>block-time</c>.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.RefreshSchedule")]
 [Immutable]

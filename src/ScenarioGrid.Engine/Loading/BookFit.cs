@@ -148,7 +148,7 @@ internal sealed class BookFit(PositionBook source)
         Book = Book with { Accounts = [.. accounts] };
         Change(index, a => a with { Price = price, Supplied = a.Supplied * ratio, Borrowed = a.Borrowed * ratio });
         Change(index, a => a with { SupplyCap = a.SupplyCap * ratio, BorrowCap = a.BorrowCap * ratio });
-        Change(index, a => a with { Cash = a.Cash * ratio });
+        Change(index, a => a with { Cash = a.Cash * ratio, Reallocatable = a.Reallocatable * ratio });
         Notes.Add($"{Book.Assets[index].Name} is restated in tokens of {Dollars(price)}, as other data fix its market");
     }
 

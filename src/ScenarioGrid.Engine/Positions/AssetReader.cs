@@ -22,6 +22,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     private static readonly FileColumn SupplyCap = new("supplyCap") { IsOptional = true };
     private static readonly FileColumn BorrowCap = new("borrowCap") { IsOptional = true };
     private static readonly FileColumn Cash = new("cash", "availableLiquidity") { IsOptional = true };
+    private static readonly FileColumn Reallocatable = new("reallocatable") { IsOptional = true };
     private static readonly FileColumn ProtocolFee = new("protocolFee", "liquidationProtocolFee") { IsOptional = true };
     private static readonly FileColumn Supplied = new("supplied", "totalSupplied") { IsOptional = true };
     private static readonly FileColumn Borrowed = new("borrowed", "totalBorrowed") { IsOptional = true };
@@ -46,7 +47,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     [
         Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Cash, ProtocolFee, Supplied,
         Borrowed, Frozen, Borrowable, RateBase, RateKink, RateSlope, RateSlopeHigh, CometSlope, CometSlopeHigh,
-        ReserveFactor, Depth, Oracle, Decimals,
+        ReserveFactor, Depth, Oracle, Reallocatable, Decimals,
     ];
 
     /// <summary>Reads the assets. Returns null if the list of their names is incomplete.</summary>
@@ -102,6 +103,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
             SupplyCap = ReadTokens(SupplyCap, price),
             BorrowCap = ReadTokens(BorrowCap, price),
             Cash = file.ReadOptionalAmount(Cash),
+            Reallocatable = ReadTokens(Reallocatable, price),
             ProtocolFee = file.ReadOptionalFraction(ProtocolFee),
             Supplied = ReadTokens(Supplied, price),
             Borrowed = ReadTokens(Borrowed, price),

@@ -92,6 +92,7 @@ public static class BookTable
         WriteOptional(writer, asset.SupplyCap);
         WriteOptional(writer, asset.BorrowCap);
         WriteOptional(writer, asset.Cash);
+        WriteOptional(writer, asset.Reallocatable);
         WriteOptional(writer, asset.ProtocolFee);
         WriteOptional(writer, asset.Supplied);
         WriteOptional(writer, asset.Borrowed);
@@ -247,6 +248,7 @@ public static class BookTable
             SupplyCap = ReadOptional(reader, MaxAmount),
             BorrowCap = ReadOptional(reader, MaxAmount),
             Cash = ReadOptional(reader, MaxAmount),
+            Reallocatable = ReadOptional(reader, MaxAmount),
             ProtocolFee = ReadOptional(reader, max: 1),
             Supplied = ReadOptional(reader, MaxAmount),
             Borrowed = ReadOptional(reader, MaxAmount),

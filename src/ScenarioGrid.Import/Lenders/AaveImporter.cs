@@ -200,6 +200,11 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
                 result.Facts.Read($"{symbol}.priceSource", source.ToString(), "getSourceOfAsset()");
             }
 
+            if (reserve.PriceDescription.Length > 0)
+            {
+                result.Facts.Read($"{symbol}.priceDescription", reserve.PriceDescription, "description()");
+            }
+
             if (reserve.Deficit is { IsZero: false } deficit)
             {
                 result.Facts.Read($"{symbol}.deficit", reserve.Token.FormatTokens(deficit), "getReserveDeficit()");
@@ -242,6 +247,8 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
             .Read("frozen", "true if frozen, paused or inactive", Configuration)
             .Read("borrowable", "true if lent outside e-mode", Configuration)
             .Read("rateBase, rateKink, rateSlope, rateSlopeHigh", "fractions", "the reserve's rate strategy");
+        files.AssetColumns.Assume("reallocatable", "empty", "a borrower cannot have vaults move cash into the pool")
+            .Estimate("oracle", OracleDescription.ColumnContent, "description() of the price source");
         files.ModeColumns?.Read("mode", "a name", "the number and label of a category, or an isolated asset")
             .Read("collateral, borrowable", "symbols", $"the category's bitmaps and {Configuration}")
             .Read("ltv, threshold, bonus", "fractions", $"getEModeCategoryData(), or {Configuration}")

@@ -72,6 +72,9 @@ internal sealed class AaveReserve
 
     public Address? PriceSource { get; }
 
+    /// <summary>The price source's description of itself, which is empty if it has none.</summary>
+    public string PriceDescription { get; private set; } = "";
+
     /// <summary>The time until which liquidations are blocked after a pause, in seconds since 1970.</summary>
     public long GraceEnd { get; }
 
@@ -182,6 +185,7 @@ internal sealed class AaveReserve
             new(pool, "getVirtualUnderlyingBalance(address)", reserve.Token.Address),
             new(reserve.Token.Address, "balanceOf(address)", reserve.SupplyToken),
             new(reserve.SupplyToken, "scaledTotalSupply()"),
+            OracleDescription.CreateCall(reserve.PriceSource ?? default),
             .. reserve.GetRateCalls(),
         ]);
         foreach (var (reserve, total) in reserves.Zip(totals))
@@ -190,7 +194,8 @@ internal sealed class AaveReserve
             reserve.StableDebt = total[1].Succeeded ? total[1].GetUnsigned(0, 128) : 0;
             reserve.Cash = total[total[2].Succeeded ? 2 : 3].GetUnsigned(0, 128);
             reserve._scaledSupply = total[4].Succeeded ? total[4].GetUnsigned(0, 128) : null;
-            reserve.Rates = DecodeRates(total[5..9]) ?? DecodeRates(total[9..]);
+            reserve.PriceDescription = OracleDescription.Decode(total[5]);
+            reserve.Rates = DecodeRates(total[6..10]) ?? DecodeRates(total[10..]);
         }
 
         return reserves;
@@ -223,6 +228,7 @@ internal sealed class AaveReserve
             IsBorrowable = IsBorrowable,
             Rates = Rates?.ToCurve(),
             ReserveFactor = ReserveFactor,
+            Oracle = OracleDescription.Classify(Token.Stem, PriceDescription),
         };
     }
 

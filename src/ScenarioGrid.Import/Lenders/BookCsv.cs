@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Kernel.Positions;
 
@@ -22,7 +23,7 @@ internal sealed class BookCsv
     public IEnumerable<string> FormatAssets()
     {
         yield return "asset,price,threshold,bonus,follows,ltv,supplyCap,borrowCap,cash,protocolFee,supplied,borrowed,"
-            + "frozen,borrowable,rateBase,rateKink,rateSlope,rateSlopeHigh,reserveFactor";
+            + "frozen,borrowable,rateBase,rateKink,rateSlope,rateSlopeHigh,reserveFactor,reallocatable,oracle";
         foreach (var asset in _book.Assets)
         {
             var required = Join(asset.Price, asset.Threshold, asset.Bonus);
@@ -31,7 +32,10 @@ internal sealed class BookCsv
             var switches = $"{asset.IsFrozen},{asset.IsBorrowable}".ToLowerInvariant();
             var curve = asset.Rates;
             var rates = Join(curve?.Base, curve?.Kink, curve?.Slope, curve?.SlopeHigh, asset.ReserveFactor);
-            yield return string.Join(',', asset.Name, required, asset.Factor, limits, totals, switches, rates);
+            var oracle = asset.Oracle is { } known ? OracleText.Format(known) : "";
+            yield return string.Join(
+                ',', asset.Name, required, asset.Factor, limits, totals, switches, rates, Join(asset.Reallocatable),
+                oracle);
         }
     }
 

@@ -21,6 +21,9 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
     private readonly BigInteger _id = Hex.ParseNumber(marketId, Hex.WordDigits) ?? throw new ImportException(
         ImportFailure.InvalidInput, "--market must be the market's id, which is 0x and 64 hexadecimal digits");
 
+    /// <summary>The Public Allocator, or null for the one that is known on the chain.</summary>
+    public Address? Allocator { get; init; }
+
     /// <summary>Returns the event that names a debtor. The debtor is onBehalf, who may not be the caller.</summary>
     internal static AccountEvent GetBorrowEvent(Address morpho, BigInteger id) =>
         new(morpho, "Borrow(bytes32,address,address,address,uint256,uint256)", AccountTopic: 2) { FirstTopic = id };
@@ -41,7 +44,9 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
         var accounts = Array.ConvertAll(positions, position => ToAccount(position, market, tokens));
         var curve = await market.SampleRatesAsync(chain);
         assets[0] = assets[0] with { Supplied = positions.Sum(position => tokens[0].ToTokens(position.Collateral)) };
-        assets[1] = assets[1] with { Rates = curve.ToCurve() };
+        assets[0] = assets[0] with { Oracle = await MorphoOracle.ClassifyAsync(chain, market, tokens[0], result) };
+        var inflow = await ReadInflowAsync(chain, result, market, loanToken, loanPrice);
+        assets[1] = assets[1] with { Rates = curve.ToCurve(), Reallocatable = inflow };
         var files = new LenderFiles(result, tokens, new PositionBook(assets, accounts), options);
         result.Facts.Read("market", Hex.FormatNumber(_id, Hex.WordDigits), "the argument")
             .Read("oracle", market.Oracle.ToString(), "idToMarketParams()")
@@ -114,9 +119,46 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
             .Read("frozen, borrowable", "switches", "a market cannot be frozen, and lends only its loan token")
             .Estimate("rateBase, rateKink, rateSlope, rateSlopeHigh", "fractions", RateSource)
             .Read("reserveFactor", "a fraction", "the fee in market()");
+        files.AssetColumns
+            .Estimate("reallocatable", "tokens", "the vaults' maxIn in flowCaps(), each within its supply cap")
+            .Estimate("oracle", OracleDescription.ColumnContent, "description() of the oracle or its base feeds");
         files.PositionColumns
             .Read("supplied", "tokens", "the collateral in position()")
             .Read("borrowed", "tokens", "the shares in position(), with interest up to the block");
+    }
+
+    /// <summary>Returns the tokens that vaults can move into the market, or null after a warning.</summary>
+    private async Task<double?> ReadInflowAsync(
+        ChainReader chain, ImportResult result, MorphoMarket market, Erc20Token loanToken, double loanPrice)
+    {
+        double? LeaveEmpty(string reason)
+        {
+            result.Warn($"The import left the column reallocatable empty, because {reason}. Until it states the tokens "
+                + "that vaults can move in, cash sets no bound on the open credit or the failure loss.");
+            return null;
+        }
+
+        if (await PublicAllocator.FindAsync(chain, Address, Allocator) is not { } allocator)
+        {
+            return LeaveEmpty("no Public Allocator is known at this block, and --public-allocator names none");
+        }
+
+        if (Allocator is null && options is { Borrowers: not null, FromBlock: null })
+        {
+            return LeaveEmpty("--borrowers reads no logs, and so finds no vaults without --public-allocator");
+        }
+
+        result.Facts.Read("publicAllocator", allocator.Address.ToString(), "confirmed by its MORPHO()");
+        var inflows = await allocator.ReadInflowsAsync(market, _id, options.MaxLogRange);
+        foreach (var (vault, units) in inflows)
+        {
+            result.Facts.Estimate($"reallocatable.{vault}", loanToken.FormatTokens(units), "flowCaps() and config()");
+        }
+
+        var tokens = inflows.Sum(inflow => loanToken.ToTokens(inflow.Units));
+        return tokens * loanPrice <= BookSetting.MaxCapValue
+            ? tokens
+            : LeaveEmpty("the vaults' caps allow over a trillion dollars");
     }
 
     private async Task<Position[]> ReadPositionsAsync(ChainReader chain, Address[] candidates)

@@ -28,6 +28,7 @@ internal sealed class MorphoMarket
         Oracle = terms.GetAddress(2);
         RateModel = terms.GetAddress(3);
         Lltv = terms.GetInteger(4, 0, Wad - 1);
+        SupplyShares = totals.GetUnsigned(1, 128);
         BorrowAssets = totals.GetUnsigned(2, 128);
         BorrowShares = totals.GetUnsigned(3, 128);
         Cash = BigInteger.Max(totals.GetUnsigned(0, 128) - BorrowAssets, 0);
@@ -48,6 +49,8 @@ internal sealed class MorphoMarket
 
     /// <summary>The protocol's share of the interest, as a wad.</summary>
     public BigInteger Fee { get; }
+
+    public BigInteger SupplyShares { get; }
 
     public BigInteger BorrowShares { get; }
 
@@ -93,6 +96,10 @@ internal sealed class MorphoMarket
         var allShares = BorrowShares + VirtualShares;
         return (shares * (BorrowAssets + 1) + allShares - 1) / allShares;
     }
+
+    /// <summary>Converts supply shares to base units of the loan token. It omits the fee's pending shares.</summary>
+    public BigInteger ToDeposit(BigInteger shares) =>
+        shares * (Cash + BorrowAssets + 1) / (SupplyShares + VirtualShares);
 
     /// <summary>Returns the curve through the rates at three utilisations. It omits the model's adaptation.</summary>
     public async Task<RateCurveParameters> SampleRatesAsync(ChainReader chain)

@@ -25,6 +25,10 @@ public sealed record BookAsset(string Name, double Price, double Threshold, doub
     /// <summary>The number of tokens that the lender holds and can pay out, or null if it is not known.</summary>
     public double? Cash { get; init; }
 
+    /// <summary>The tokens that a borrower can have vaults move into the reserve, or null if not stated.</summary>
+    /// <remarks>They add to what new deposits can borrow, but not to the deposits or the utilisation.</remarks>
+    public double? Reallocatable { get; init; }
+
     /// <summary>The share of the liquidation bonus that the protocol keeps, or null if it is not known.</summary>
     public double? ProtocolFee { get; init; }
 

@@ -63,7 +63,9 @@ public sealed class BookReserves
         && (All[asset].IsBorrowable || Array.Exists(_modes, mode => mode.Borrowable.Contains(asset)));
 
     /// <summary>Returns the tokens of an asset that can be borrowed now, within its cash and its cap.</summary>
-    public double GetLendable(int asset) => IsLent(asset) ? Math.Min(All[asset].Cash, All[asset].BorrowRoom) : 0;
+    /// <remarks>The cash includes what vaults can move in.</remarks>
+    public double GetLendable(int asset) =>
+        IsLent(asset) ? Math.Min(All[asset].ReachableCash, All[asset].BorrowRoom) : 0;
 
     /// <summary>Returns true if a higher supply cap also allows more loans of an asset.</summary>
     /// <remarks>Many exports omit borrow caps, so a collateral counts only if the book says that it is lent.</remarks>

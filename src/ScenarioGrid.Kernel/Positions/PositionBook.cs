@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Positions;
 
@@ -24,6 +25,14 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
     /// <summary>Returns the book with one row per borrower, as far as the accounts are available.</summary>
     public PositionBook Unmerge() =>
         Unmerged is null ? this : this with { Accounts = Unmerged.Accounts, Unmerged = null };
+
+    /// <summary>Returns the book in which vaults can move in any amount of an asset, unless it states one.</summary>
+    /// <remarks>The figures of a Morpho Blue market use it, because the market's own cash is no bound on new loans.
+    /// </remarks>
+    public PositionBook WithUnboundedInflows() => this with
+    {
+        Assets = [.. Assets.Select(asset => asset with { Reallocatable = asset.Reallocatable ?? Quantity.None })],
+    };
 
     /// <summary>Returns the index of an asset, or -1 if the book has none of that name.</summary>
     public int IndexOfAsset(string name) =>

@@ -18,6 +18,9 @@ public sealed record Reserve(int Index, BookAsset Asset, double ListedSupply, do
     /// <summary>The tokens that can be paid out. Accounts do not show them, because exports omit depositors.</summary>
     public double Cash => Math.Max(Asset.Cash ?? Asset.Supplied - Borrowed ?? Quantity.None, 0);
 
+    /// <summary>The cash plus the tokens that vaults can move in.</summary>
+    public double ReachableCash => Cash + (Asset.Reallocatable ?? 0);
+
     /// <summary>The share of the deposits that is lent, or null if the deposits are not known.</summary>
     public double? Utilisation =>
         Cash < Quantity.None ? Borrowed / Math.Max(Math.Max(Supplied, Borrowed), 1e-30) : null;

@@ -9,7 +9,7 @@ public enum CreditBound
     /// <summary>The collateral has reached its supply cap.</summary>
     SupplyCap,
 
-    /// <summary>The borrowed reserve has no more cash.</summary>
+    /// <summary>The borrowed reserve has no more cash, and vaults can move in no more.</summary>
     Cash,
 
     /// <summary>The borrowed asset has reached its borrow cap.</summary>

@@ -45,6 +45,7 @@ public static class LenderFigures
         var exact = new ExactFigure(name, label, figure.GetUnit(asset), figure.Definition, Compute)
         {
             Remedy = "add the totals, caps, rates or depth that it needs to the file of assets",
+            UnboundedRemedy = GetUnboundedRemedy(figure),
         };
         return figure != ReserveFigure.FailureLoss ? exact : exact with
         {
@@ -53,5 +54,13 @@ public static class LenderFigures
             Lead = $"If {asset.Name} fails, lenders can lose",
             Caveat = "Faults in code, keys and oracles are not covered.",
         };
+    }
+
+    private static string? GetUnboundedRemedy(ReserveFigure figure)
+    {
+        ReserveFigure[] boundByCash = [ReserveFigure.Lendable, ReserveFigure.OpenCredit, ReserveFigure.FailureLoss];
+        return boundByCash.Contains(figure)
+            ? "set a borrow cap, or state the lent asset's cash and, for Morpho, the column 'reallocatable'"
+            : null;
     }
 }

@@ -35,11 +35,12 @@ public sealed record OpenLoan(BookAsset Asset, BookMode Mode, double Value, Cred
             var debts = mode.Borrowable.OrderBy(debt => debt == collateral.Index).ThenByDescending(d => lendable[d]);
             foreach (var debt in debts.Select(index => reserves.All[index]).ToList())
             {
+                var reserveBound = debt.ReachableCash < debt.BorrowRoom ? CreditBound.Cash : CreditBound.BorrowCap;
                 (double Value, CreditBound Bound)[] limits =
                 [
                     (Quantity.None, CreditBound.None),
                     (deposits * mode.LoanToValue, CreditBound.SupplyCap),
-                    (lendable[debt.Index], debt.Cash < debt.BorrowRoom ? CreditBound.Cash : CreditBound.BorrowCap),
+                    (lendable[debt.Index], reserveBound),
                     (debtRoom, CreditBound.DebtCap),
                 ];
                 var (value, bound) = limits.MinBy(limit => limit.Value);

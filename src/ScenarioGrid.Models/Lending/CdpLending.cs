@@ -382,7 +382,8 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         public PositionBook? GetBook()
         {
             var resolved = Resolve();
-            return ConfiguredBook.Find(resolved.Loans, resolved.LoanRules, resolved.LiquidationBonus);
+            var book = ConfiguredBook.Find(resolved.Loans, resolved.LoanRules, resolved.LiquidationBonus);
+            return Rules == LendingRules.MorphoBlue ? book?.WithUnboundedInflows() : book;
         }
 
         /// <inheritdoc/>

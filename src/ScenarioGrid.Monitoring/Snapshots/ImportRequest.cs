@@ -106,11 +106,22 @@ internal sealed class ImportRequest
     private Importer CreateImporter(string kind, Address address) => kind switch
     {
         AaveImporter.Kind => new AaveImporter(address, ReadLenderOptions()),
-        MorphoImporter.Kind => new MorphoImporter(address, ReadMarket(), ReadLenderOptions()),
+        MorphoImporter.Kind => CreateMorphoImporter(address),
         SafeImporter.Kind => new SafeImporter(address) { Value = Number("value", 1, MaxValue) },
         GovernorImporter.Kind => CreateGovernorImporter(address),
         _ => CreatePoolImporter(kind, address),
     };
+
+    private MorphoImporter CreateMorphoImporter(Address address)
+    {
+        var allocator = Text("public-allocator");
+        Require(allocator is null || Address.TryParse(allocator, out _),
+            $"the option public-allocator must be {Address.Format}");
+        return new MorphoImporter(address, ReadMarket(), ReadLenderOptions())
+        {
+            Allocator = allocator is null ? null : Address.Parse(allocator),
+        };
+    }
 
     private PoolImporter CreatePoolImporter(string kind, Address address) =>
         new(kind, address) { Quote = Text("quote"), QuotePrice = Number("quote-price", MinPrice, MaxPrice) };

@@ -158,7 +158,7 @@ public sealed record DecisionMemo
             JudgesProposal = context.Data.Assessment.JudgesProposal,
             Title = verdict.GetTitle(),
             Scope = MethodBlock.GetScope(context),
-            Verdict = verdict.GetSentences(),
+            Verdict = UnboundedFigures.AddRemedy(context, verdict.GetSentences()),
             MorePaths = morePaths,
             UncoveredLoss = DescribeUncoveredLosses(context),
             Parameters = TakeCaveats(ParametersBlock.Create(context)),

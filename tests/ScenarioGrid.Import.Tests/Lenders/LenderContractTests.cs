@@ -102,7 +102,10 @@ public sealed class LenderContractTests(LenderChain chain)
         AssertClose(loan.Cash + loan.Borrowed ?? 1, loan.Supplied ?? 0, 1e-12);
         Assert.Equal([false, true], book.Assets.Select(asset => asset.IsBorrowable));
         Assert.NotNull(loan.Rates);
-        Assert.Empty(ImportedBook.LoadCampaign(result).Warnings);
+
+        // The local chain has no Public Allocator.
+        Assert.Null(loan.Reallocatable);
+        Assert.Contains("reallocatable", $"{Assert.Single(ImportedBook.LoadCampaign(result).Warnings)}");
     }
 
     [SkippableTheory]

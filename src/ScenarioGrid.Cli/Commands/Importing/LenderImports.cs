@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Lenders;
 
 namespace ScenarioGrid.Cli.Commands.Importing;
@@ -68,13 +69,26 @@ internal sealed class LenderImports
             HelpName = "id",
             Required = true,
         };
+        var allocator = new Option<string>("--public-allocator")
+        {
+            Description = "Public Allocator whose vaults can move cash into the market [default: Morpho's own, on "
+                + "Ethereum, Arbitrum, Base, Optimism, Polygon and Unichain]",
+            HelpName = "address",
+        };
+        MorphoImporter CreateImporter(ParseResult parsed, Address address) =>
+            new(address, parsed.GetRequiredValue(market), options.Read(parsed))
+            {
+                Allocator = parsed.GetValue(allocator) is { } text
+                    ? ImportSubcommand.ParseAddress(text, allocator.Name)
+                    : null,
+            };
+
         return ImportSubcommand.Create(MorphoImporter.Kind,
             "Import the borrowers and terms of a Morpho Blue market.\n\n"
             + "The import fails unless the borrowers' shares add up to the market's.\n\n"
             + "Example: scenariogrid import morpho-blue 0xBBBBBbbBBb9cC5e90e3b3Af64bdAF62C37EEFFCb --market 0xb323...",
             "Address of the Morpho contract",
-            (parsed, address) => new MorphoImporter(address, parsed.GetRequiredValue(market), options.Read(parsed)),
-            [market, .. options.Options]);
+            CreateImporter, [market, allocator, .. options.Options]);
     }
 
     private LenderOptions Read(ParseResult parsed)

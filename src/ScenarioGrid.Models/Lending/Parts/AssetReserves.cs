@@ -9,6 +9,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// utilisation_a   = debt_a / (debt_a + cash_a)
 /// lendable_a      = min(cash_a, borrowCap_a * borrowCapMultiple - debt_a), or 0 while the reserve is frozen
 /// </code>
+/// <para>Attackers can also borrow what vaults can move in. It becomes a deposit when they do.</para>
 /// <para>The lender's own cash, deposits and utilisation are those of all reserves that lend.</para>
 /// <para>Source: aave-v3-origin, ReserveLogic.sol, ValidationLogic.sol and LiquidationLogic.sol.</para>
 /// </remarks>
@@ -25,6 +26,9 @@ internal sealed class AssetReserves(
 
     /// <summary>Amount that each reserve holds.</summary>
     public Lane<Usd> AssetCash { get; } = Lane.State<Usd>(0, setups.Length);
+
+    /// <summary>Amount that attackers can still have vaults move into each reserve.</summary>
+    public Lane<Usd> AssetReallocatable { get; } = Lane.State<Usd>(0, setups.Length);
 
     /// <summary>All open loans of each asset, including interest.</summary>
     public Lane<Usd> AssetDebt { get; } = Lane.State<Usd>(0, setups.Length);
@@ -67,6 +71,7 @@ internal sealed class AssetReserves(
         foreach (var reserve in setups)
         {
             AssetCash[reserve.Asset, i] = reserve.Cash;
+            AssetReallocatable[reserve.Asset, i] = reserve.Reallocatable;
             AssetDebt[reserve.Asset, i] = reserve.Debt;
             AssetDeposits[reserve.Asset, i] = reserve.Deposits;
             AssetCollateral[reserve.Asset, i] = reserve.Collateral;
@@ -104,9 +109,28 @@ internal sealed class AssetReserves(
 
     /// <summary>Returns the amount that a reserve can lend within its cash and its cap.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec GetLendable(ReserveSetup reserve, int i)
+    public Vec GetLendable(ReserveSetup reserve, int i) => LimitLoan(reserve, AssetCash[reserve.Asset, i], i);
+
+    /// <summary>Returns the amount that a reserve can lend once vaults have moved in all that they can.</summary>
+    public Vec GetLendableToAttackers(ReserveSetup reserve, int i) =>
+        LimitLoan(reserve, AssetCash[reserve.Asset, i] + AssetReallocatable[reserve.Asset, i], i);
+
+    /// <summary>Lets vaults deposit the part of a loan that the reserve's cash does not cover.</summary>
+    public void Reallocate(int asset, Vec loan, int i)
     {
-        var cash = Vec.Where(!IsFrozen(reserve, i), AssetCash[reserve.Asset, i]);
+        if (setups[asset].Reallocatable > 0)
+        {
+            var movedIn = Vec.Clamp(loan - AssetCash[asset, i], 0, AssetReallocatable[asset, i]);
+            AssetReallocatable[asset, i] -= movedIn;
+            AddDeposits(asset, movedIn, i);
+            AddCash(asset, movedIn, i);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vec LimitLoan(ReserveSetup reserve, Vec available, int i)
+    {
+        var cash = Vec.Where(!IsFrozen(reserve, i), available);
         if (reserve.BorrowCap >= Quantity.None)
         {
             return cash;

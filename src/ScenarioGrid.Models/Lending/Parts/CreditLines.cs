@@ -73,6 +73,7 @@ internal sealed class CreditLines(MultiAssetLoans loans)
             var allowed = Vec.Min(unusedValue / GetCover(offer, i), Vec.Where(IsOpen(line, i), _available[index]));
             var lent = Vec.Max(Vec.Min(wanted, allowed), 0);
             unusedValue -= lent * GetCover(offer, i);
+            _reserves.Reallocate(offer.Asset, lent, i);
             loans.AttackBorrowed[i] += Lend(line, index, lent, i);
             if (_reserves.FindMeasures(offer.Asset) is { } measures)
             {
@@ -123,12 +124,16 @@ internal sealed class CreditLines(MultiAssetLoans loans)
     /// <summary>Divides the reserves and the room under all caps among the offers to attackers, best first.</summary>
     private void FindAvailable(CreditLine line, int i)
     {
+        // An asset with several offers counts several times in the total, but its own reserve still bounds its loans.
+        var totalCash = loans.LoanPool.Cash[i];
         foreach (var offer in line.Offers)
         {
-            _lendable[offer.Asset] = GetLendable(offer, i);
+            var inReserve = _reserves.GetLendableToAttackers(_reserves.All[offer.Asset], i);
+            _lendable[offer.Asset] = Vec.Where(_factors.IsAccepted(_book.GetFactor(offer.Asset), i), inReserve);
+            totalCash += _reserves.AssetReallocatable[offer.Asset, i];
         }
 
-        var room = loans.GetRoom(i);
+        var room = loans.GetRoom(totalCash, i);
         for (var index = 0; index < line.Offers.Length; index++)
         {
             ref var lendable = ref _lendable[line.Offers[index].Asset];

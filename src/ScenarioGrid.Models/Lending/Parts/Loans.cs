@@ -35,6 +35,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
 
     private readonly Parameters _p = p;
     private readonly LoanRules _rules = rules;
+    private readonly double _initialReallocatable = p.Pair?.Debt.Reallocatable * p.Pair?.Debt.Price ?? 0;
 
     /// <summary>Paths of the vector that is being advanced on which borrowers act after keepers.</summary>
     private Mask _hasLateBorrowers;
@@ -107,6 +108,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// <summary>Collateral that is not lent out, before this tick. It is tracked only if it is limited.</summary>
     public Lane<Token> UnlentCollateral { get; } = Lane.State<Token>();
 
+    /// <summary>Amount that attackers can still have vaults move into the pool, in units of debt.</summary>
+    public Lane<Usd> Reallocatable { get; } = Lane.State<Usd>();
+
     /// <summary>Collateral pledged this tick.</summary>
     [Inflow("base")] public Lane<Token> BaseIn { get; } = Lane.State<Token>();
 
@@ -158,6 +162,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Borrowers.Start(tick, Price(i), i);
         LiquidatableAtStart[i] = Borrowers.GetLiquidatableDebt(Price(i), recoveryRatio: 0, i);
         LoanPool.Start(i);
+        Reallocatable[i] = _initialReallocatable;
         InitialPrice[i] = MarketPrice(i);
         UnlentCollateral[i] = LendsCollateral ? _rules.CollateralCash / InitialPrice[i] : 0;
         Liquidators.KeeperBidding.Start(i);
@@ -165,7 +170,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
         BorrowLimit[i] = _rules.LoanToValue / (1 + LoanFee[i]);
         CapitalEfficiency[i] = BorrowLimit[i];
-        Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
+        Caps.Publish(TotalCollateral(i), InitialPrice[i], LendableToAttackers(i) * DebtUnitPrice(i), i);
     }
 
     /// <summary>Applies these rules to the initial borrowers of another configuration.</summary>
@@ -323,8 +328,13 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     }
 
     /// <summary>Returns the amount that can be lent now.</summary>
-    private Vec Lendable(int i) => Vec.Where(
-        !IsLendingSuspended, Caps.GetLendable(LoanPool.Cash[i], TotalDebt(i) + LoanPool.GetRetainedDebt(i), i));
+    private Vec Lendable(int i) => LimitLoan(LoanPool.Cash[i], i);
+
+    /// <summary>Returns the amount that can be lent once vaults have moved in all that they can.</summary>
+    private Vec LendableToAttackers(int i) => LimitLoan(LoanPool.Cash[i] + Reallocatable[i], i);
+
+    private Vec LimitLoan(Vec cash, int i) =>
+        Vec.Where(!IsLendingSuspended, Caps.GetLendable(cash, TotalDebt(i) + LoanPool.GetRetainedDebt(i), i));
 
     /// <summary>Accepts an attacker's collateral and lends as much as it supports at the oracle price.</summary>
     private void LendToAttacker(Vec price, int i)
@@ -336,7 +346,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
         var headroom = AttackerCollateral[i] * price * _rules.LoanToValue - AttackerDebt[i];
         var maxLoan = Vec.Max(headroom, BaseIn[i] * price * _rules.LoanToValue) / debtPerUnitLent;
-        var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, Lendable(i)));
+        var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, LendableToAttackers(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
         AttackerDebt[i] += lent * debtPerUnitLent;
         PayAttackers(lent, DebtUnitPrice(i), i);
@@ -544,7 +554,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
         PublishLosses(tick, debt, i);
         LoanPool.Waterfall.RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
-        Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
+        Caps.Publish(TotalCollateral(i), InitialPrice[i], LendableToAttackers(i) * DebtUnitPrice(i), i);
         ApplyFreeze(remainingLoanToValue: 0, i);
         if (tick.IsLast)
         {
@@ -589,10 +599,17 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     }
 
     /// <summary>Pays a loan to attackers, given in units of debt with their dollar price.</summary>
+    /// <remarks>Vaults deposit the part that the cash does not cover.</remarks>
     private void PayAttackers(Vec lent, Vec unitPrice, int i)
     {
+        var movedIn = Vec.Clamp(lent - LoanPool.Cash[i], 0, Reallocatable[i]);
+        Reallocatable[i] -= movedIn;
+        LoanPool.Deposits[i] += movedIn;
+        LoanPool.Receive(movedIn, i);
+
+        // A loan that uses all the cash can exceed it by a rounding error.
         AttackBorrowed[i] = lent * unitPrice;
-        LoanPool.Cash[i] -= lent;
+        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] - lent, 0);
         LoanPool.UsdOut[i] += lent;
     }
 }

@@ -125,8 +125,11 @@ internal sealed class MultiAssetLoans : LoanMarket
     public override Mask IsUp(int i) => KeeperBidding.Keepers.IsOpen(i);
 
     /// <summary>Returns the amount that the lender as a whole can lend, at the book's prices.</summary>
-    public Vec GetRoom(int i) => Vec.Where(
-        !IsLendingSuspended, Caps.GetLendable(LoanPool.Cash[i], _p.Caps.BorrowCap.IsNone ? 0 : GetTotalDebt(i), i));
+    public Vec GetRoom(int i) => GetRoom(LoanPool.Cash[i], i);
+
+    /// <summary>Returns the amount that the lender as a whole could lend with the given cash.</summary>
+    public Vec GetRoom(Vec cash, int i) =>
+        Vec.Where(!IsLendingSuspended, Caps.GetLendable(cash, _p.Caps.BorrowCap.IsNone ? 0 : GetTotalDebt(i), i));
 
     public void Start(in Tick tick, int i)
     {

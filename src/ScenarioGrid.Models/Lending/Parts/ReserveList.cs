@@ -81,6 +81,7 @@ internal sealed class ReserveList
             return new ReserveSetup(index, book.GetFactor(index), ApplyRates(rules, asset))
             {
                 Cash = cash[index],
+                Reallocatable = asset.Reallocatable * asset.Price ?? 0,
                 Debt = listed + unlisted,
                 UnlistedDebt = unlisted,
                 Collateral = collateral,

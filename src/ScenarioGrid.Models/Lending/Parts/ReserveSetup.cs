@@ -9,6 +9,9 @@ internal sealed record ReserveSetup(int Asset, int Factor, LoanRules Rules)
     /// <summary>The amount that the reserve holds.</summary>
     public double Cash { get; init; }
 
+    /// <summary>The amount that attackers can have vaults move in.</summary>
+    public double Reallocatable { get; init; }
+
     /// <summary>All loans, including <see cref="UnlistedDebt"/>.</summary>
     public double Debt { get; init; }
 

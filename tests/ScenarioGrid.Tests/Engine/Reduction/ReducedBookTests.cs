@@ -71,7 +71,7 @@ public class ReducedBookTests
         var reversed = ReducedBook.Create(Full with { Accounts = [.. Full.Accounts.Reverse()] }, rows: 128);
 
         Assert.Equal(BookTable.Encode(Reduced).Hash, BookTable.Encode(reversed).Hash);
-        Assert.Equal("2d22151c5719cd9b", BookTable.Encode(Reduced).Hash[..16]);
+        Assert.Equal("e294dc1d39577495", BookTable.Encode(Reduced).Hash[..16]);
     }
 
     [Theory]
