@@ -17,6 +17,9 @@ internal static class StarterYaml
     public static string Dollars(double value) =>
         $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
 
+    /// <summary>Formats an amount that the user has chosen, with a suffix such as M.</summary>
+    public static string StatedDollars(double value) => $"{QuantityFormat.Text(value, Count.Info)} USD";
+
     /// <summary>Formats a known share.</summary>
     public static string Percent(double share) => (100 * share).ToString("G12", CultureInfo.InvariantCulture) + " %";
 

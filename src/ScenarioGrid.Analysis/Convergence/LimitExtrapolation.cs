@@ -94,8 +94,8 @@ internal sealed class LimitExtrapolation
         var extrapolated = Compare();
         var direct = _statistic.Evaluate(_fine);
 
-        // The sample lacks the run's allowance for unobserved losses, so only an order statistic can stand alone.
-        return _statistic is Quantile && extrapolated.FineVerdict == Verdict.Undecided
+        // The sample lacks the run's allowance for unobserved losses, so only a percentile can stand alone.
+        return _limit.GetToleratedShare() > 0 && extrapolated.FineVerdict == Verdict.Undecided
             ? new LimitComparison(_run.Value, extrapolated.Verdict, direct.Value, Evaluate(direct).Verdict, false)
             : extrapolated;
     }

@@ -6,7 +6,8 @@ namespace ScenarioGrid.Analysis.Exposure;
 /// <summary>Infers which price factors are pegged, which a book does not state.</summary>
 /// <remarks>
 /// A peg needs a price near that of its target, and also a name that refers to the target or a mode for correlated
-/// assets that has both. Any other factor is volatile. A target is never pegged to a further factor, except to the
+/// assets that has both, or an oracle that is an exchange rate.
+/// Any other factor is volatile. A target is never pegged to a further factor, except to the
 /// dollar. All bounds are assumed.
 /// </remarks>
 public sealed class PegEvidence
@@ -35,22 +36,24 @@ public sealed class PegEvidence
     /// <summary>Returns the peg of each factor other than USD, by its name.</summary>
     /// <param name="book">The book as its files state it.</param>
     /// <param name="assets">The totals of the assets to consider. They may have other factors than in the book.</param>
-    /// <param name="ratePriced">Factors that are known to have an exchange rate, and so may have any price.</param>
-    public static IReadOnlyDictionary<string, FactorPeg> Assess(
-        PositionBook book, IEnumerable<AssetExposure> assets, params IReadOnlyCollection<string> ratePriced)
+    public static IReadOnlyDictionary<string, FactorPeg> Assess(PositionBook book, IEnumerable<AssetExposure> assets)
     {
-        var evidence = new PegEvidence(book, ratePriced);
+        // A factor with an exchange rate may have any price.
+        var ratePriced = assets.Where(total => total.Asset.Oracle?.Type == OracleType.ExchangeRate);
+        var evidence = new PegEvidence(book, [.. ratePriced.Select(total => total.Asset.Factor)]);
         var factors = assets.Where(total => total.Asset.Factor != Dollar).OrderByDescending(GetValue)
             .GroupBy(total => total.Asset.Factor).Select(evidence.CreateFactor).ToList();
 
         // A factor can follow only an earlier one. Of two related tokens, the collateral must be able to lose its peg.
         var ordered = factors.OrderByDescending(factor => FactorNames.IsMajor(factor.Name))
             .ThenBy(factor => factors.Exists(other => factor.IsNamedAfter(other) || factor.IsSplitFrom(other)))
+            .ThenBy(factor => evidence._ratePriced.Contains(factor.Name))
             .ThenByDescending(factor => factor.Borrowed);
         var pegs = new Dictionary<string, FactorPeg>();
         foreach (var factor in ordered)
         {
-            var peg = evidence.FindNamedPeg(factor) ?? evidence.FindDollarPeg(factor) ?? evidence.FindModePeg(factor);
+            var peg = evidence.FindNamedPeg(factor) ?? evidence.FindDollarPeg(factor)
+                ?? evidence.FindModePeg(factor) ?? evidence.FindRatePeg(factor);
             pegs[factor.Name] = peg is null ? evidence.ExplainVolatility(factor) : CheckClaim(factor, peg, factors);
             if (peg?.Underlying is null)
             {
@@ -137,6 +140,22 @@ public sealed class PegEvidence
         _targets.Find(target => IsPricedLike(factor, target) && SharesMode(factor, target.Assets.Contains)) is { } found
             ? new FactorPeg(found.Name, "a mode for correlated assets and its price agree")
             : null;
+
+    /// <summary>Returns the peg of a factor with an exchange rate to the nearest price, whatever its name.</summary>
+    private FactorPeg? FindRatePeg(Factor factor)
+    {
+        const string Reason = "its oracle is an exchange rate, and its price agrees";
+        if (!_ratePriced.Contains(factor.Name))
+        {
+            return null;
+        }
+
+        double GetRatio(Factor other) =>
+            Math.Max(factor.Main.Price / other.Main.Price, other.Main.Price / factor.Main.Price);
+        var nearest = _targets.Where(target => GetRatio(target) <= MaxPriceRatio).MinBy(GetRatio);
+        var target = HasDollarPrice(factor.Main) ? Dollar : nearest?.Name;
+        return target is null ? null : new FactorPeg(target, Reason);
+    }
 
     private FactorPeg ExplainVolatility(Factor factor)
     {

@@ -42,7 +42,7 @@ internal sealed class LenderFiles
         _result = result;
         _tokens = tokens;
         _options = options;
-        _book = new PriceFactorChoice(tokens, book, options).Apply(result);
+        _book = ApplyOracles(new PriceFactorChoice(tokens, book, options).Apply(result));
         var csv = new BookCsv(_book);
         AssetColumns = result.AddTable(AssetsFile, csv.FormatAssets())
             .Assume("follows", "the price factor", "see 'factors' for the reasons; change it with --follows");
@@ -96,6 +96,9 @@ internal sealed class LenderFiles
     /// <summary>The lender's uncovered losses in dollars, to be set by the importer.</summary>
     public double RealisedBadDebt { get; set; }
 
+    /// <summary>The protocol, whose rules decide what bounds a failure loss.</summary>
+    public LendingProtocol Protocol { get; init; }
+
     /// <summary>Imports the venues that the user named, and adds the campaign.</summary>
     /// <exception cref="ImportException">A venue cannot be imported, or no price can move.</exception>
     public async Task AddCampaignAsync(ChainReader chain)
@@ -129,11 +132,55 @@ internal sealed class LenderFiles
         {
             VenuePrices = venuePrices,
             RealisedBadDebt = RealisedBadDebt,
+            LookAlikes = [.. _book.Assets.Where(IsLookAlike).Select(asset => asset.Name)],
         };
         var files = new StarterFiles(PositionsFile, AssetsFile, Markets: null) { Imported = imported };
-        _result.Campaign = StarterCampaign.Create(_book, files, marketsPath: null, new DiagnosticBag())
-            ?? throw new ImportException(ImportFailure.InvalidInput, "every asset follows USD, so no price can move; "
-                + "give the collateral a price factor of its own, as in --follows USDT=USDT");
+        var problems = new DiagnosticBag();
+        var missing = new MissingOptions();
+        _result.Campaign = StarterCampaign.Create(_book, files, null, problems, CreateQuestion(), missing)
+            ?? throw new ImportException(ImportFailure.InvalidInput, DescribeFailure(problems));
+        if (missing.Describe() is { } advice)
+        {
+            _result.Warn(advice.ReplaceLineEndings(" "));
+        }
+    }
+
+    private string DescribeFailure(DiagnosticBag problems) =>
+        _book.Assets.All(asset => asset.Factor == BookAsset.DollarFactor)
+            ? "every asset follows USD, so no price can move; give the collateral a price factor of its own, as in "
+                + "--follows USDT=USDT"
+            : problems.Sorted()[0].Message;
+
+    private bool IsLookAlike(BookAsset asset, int index) =>
+        MajorTokens.IsLookAlike(_result.Block.ChainId, asset.Name, _tokens[index].Address);
+
+    private StarterQuestion CreateQuestion()
+    {
+        var question = new StarterQuestion(Protocol);
+        try
+        {
+            var accepted = LendingPolicy.ParseAccepted(_options.Accepted, question.ApplyRules(_book));
+            return question with { Policy = new LendingPolicy { Accepted = accepted } };
+        }
+        catch (FormatException exception)
+        {
+            throw new ImportException(ImportFailure.InvalidInput, $"--accept: {exception.Message}");
+        }
+    }
+
+    /// <summary>Returns the book with the oracles that the user states.</summary>
+    private PositionBook ApplyOracles(PositionBook book)
+    {
+        var assets = book.Assets.ToArray();
+        foreach (var (name, oracle) in _options.Oracles)
+        {
+            var followers = Enumerable.Range(0, assets.Length)
+                .Where(index => assets[index].Factor.Equals(name, StringComparison.OrdinalIgnoreCase)).ToList();
+            followers = followers.Count > 0 ? followers : [PriceFactorChoice.FindAsset(_tokens, name, "--oracle")];
+            followers.ForEach(index => assets[index] = assets[index] with { Oracle = oracle });
+        }
+
+        return book with { Assets = assets };
     }
 
     /// <summary>Adds a pool as the venue of an asset's factor, and returns the asset's price in that pool.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Import.Lenders;
 
@@ -28,6 +29,12 @@ public sealed record LenderOptions
     /// <summary>The price factors of an earlier import, by symbol. They are kept, because campaigns refer to them.
     /// </summary>
     public IReadOnlyDictionary<string, string> EarlierFactors { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The losses that the lender accepts if a collateral fails, each as ASSET=AMOUNT.</summary>
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
+    /// <summary>Oracles by the symbols of assets. They replace those that the importer infers.</summary>
+    public IReadOnlyDictionary<string, AssetOracle> Oracles { get; init; } = new Dictionary<string, AssetOracle>();
 
     /// <summary>The Uniswap pools in which liquidators sell, by the symbol of the collateral.</summary>
     public IReadOnlyDictionary<string, Address> Venues { get; init; } = new Dictionary<string, Address>();

@@ -3,6 +3,7 @@ using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Import.Lenders;
 
@@ -47,7 +48,10 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
         assets[0] = assets[0] with { Oracle = await MorphoOracle.ClassifyAsync(chain, market, tokens[0], result) };
         var inflow = await ReadInflowAsync(chain, result, market, loanToken, loanPrice);
         assets[1] = assets[1] with { Rates = curve.ToCurve(), Reallocatable = inflow };
-        var files = new LenderFiles(result, tokens, new PositionBook(assets, accounts), options);
+        var files = new LenderFiles(result, tokens, new PositionBook(assets, accounts), options)
+        {
+            Protocol = LendingProtocol.Morpho,
+        };
         result.Facts.Read("market", Hex.FormatNumber(_id, Hex.WordDigits), "the argument")
             .Read("oracle", market.Oracle.ToString(), "idToMarketParams()")
             .Read("rateModel", market.RateModel.ToString(), "idToMarketParams()");

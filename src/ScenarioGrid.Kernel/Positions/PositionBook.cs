@@ -38,6 +38,11 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
     public int IndexOfAsset(string name) =>
         Enumerable.Range(0, Assets.Count).FirstOrDefault(index => Assets[index].Name == name, -1);
 
+    /// <summary>Returns true if an asset can back debt, under its own terms or those of a mode or an account.</summary>
+    public bool IsCollateral(int asset) => Assets[asset].Threshold > 0
+        || Modes.Any(mode => mode.Collateral.Contains(asset))
+        || Accounts.Any(account => account.Holdings.Any(holding => holding.Asset == asset && holding.Threshold > 0));
+
     /// <summary>Returns each asset's symbol in a form that is valid and unique as the key of a measure.</summary>
     public IReadOnlyList<string> GetMeasureKeys()
     {

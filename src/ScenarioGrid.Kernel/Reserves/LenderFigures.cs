@@ -22,7 +22,7 @@ public static class LenderFigures
         {
             foreach (var asset in stated.Assets)
             {
-                yield return Create(figure, asset, configured);
+                yield return Create(figure, asset, stated, configured);
             }
         }
 
@@ -32,7 +32,8 @@ public static class LenderFigures
             () => configured.Value is { } book ? ForcedLiquidations.Compute(stated.Unmerge(), book).Debt : null);
     }
 
-    private static ExactFigure Create(ReserveFigure figure, BookAsset asset, Lazy<PositionBook?> configured)
+    private static ExactFigure Create(
+        ReserveFigure figure, BookAsset asset, PositionBook stated, Lazy<PositionBook?> configured)
     {
         double? Compute()
         {
@@ -50,11 +51,16 @@ public static class LenderFigures
         return figure != ReserveFigure.FailureLoss ? exact : exact with
         {
             Label = $"loss if {asset.Name} fails",
-            IsExemptFromWildcard = MajorAssets.Contains(asset),
+            IsExemptFromWildcard = MajorAssets.Contains(asset) || !MayBackLoans(stated, asset),
             Lead = $"If {asset.Name} fails, lenders can lose",
             Caveat = "Faults in code, keys and oracles are not covered.",
         };
     }
+
+    /// <summary>Returns true if an asset is collateral in the files, or if the campaign sets any of its terms.</summary>
+    private static bool MayBackLoans(PositionBook book, BookAsset asset) =>
+        book.IsCollateral(book.IndexOfAsset(asset.Name))
+        || book.NamedKeys.Any(key => $"{key}.".Contains($".{asset.Name}.", StringComparison.Ordinal));
 
     private static string? GetUnboundedRemedy(ReserveFigure figure)
     {

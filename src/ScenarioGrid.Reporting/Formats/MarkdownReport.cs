@@ -15,6 +15,7 @@ internal sealed class MarkdownReport : ReportFormat
     public override void Write(ReportData data, Stream to)
     {
         var memo = DecisionMemo.Create(data);
+        memo = memo.IsPost ? ToolInstructions.MoveToAppendix(memo) : memo;
         string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
         var headline = Escape($"{memo.Label}: {memo.Title}");
         List<string> paragraphs =

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The configurations of a run that differ only in one cap.</summary>
 /// <param name="Axis">The index of the cap among the settings.</param>
 /// <param name="Cells">At least three configurations, by ascending cap.</param>
-/// <param name="Criteria">The limits, with the one that most caps miss first, or else the objectives.</param>
+/// <param name="Criteria">A simulated limit and then those that most caps miss, or else the objectives.</param>
 internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<Criterion> Criteria)
 {
     private const int MinCaps = 3;
@@ -98,8 +98,14 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
         int CountMisses(Criterion limit) => cells.Count(cell => cell.StressCases.Select(result => result.Limits)
             .Append(cell.Limits).Any(limits => limits.Length > 0 && limits[limit.Position].Verdict != Verdict.Pass));
 
-        return context.Limits.Count == 0
-            ? [.. context.Objectives.OrderBy(objective => objective.IsExact)]
-            : [.. context.Limits.OrderByDescending(CountMisses).ThenBy(limit => limit.IsExact)];
+        if (context.Limits.Count == 0)
+        {
+            return [.. context.Objectives.OrderBy(objective => objective.IsExact)];
+        }
+
+        // Large caps often exceed an exact limit too, which must not hide their simulated losses.
+        var ranked = context.Limits.OrderByDescending(CountMisses).ToList();
+        var simulated = ranked.Where(limit => !limit.IsExact).Take(1);
+        return [.. simulated.Union(ranked)];
     }
 }

@@ -26,7 +26,10 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     private bool IsAdjusted => CampaignAdjustments.AreMaterial(context.Campaign);
 
-    private EvaluatedCell? Cell => _reason.Cell is { } index ? context.Data.FindCell(index) : null;
+    private IReadOnlyList<string> Missing => context.Campaign.MissingInputs;
+
+    private EvaluatedCell? Cell =>
+        _reason.Cell is { } index && context.Data.FindCell(index) is { } cell ? cell.WithoutInherited ?? cell : null;
 
     /// <summary>Returns the finding that the headline states, or null if the run is not conditional.</summary>
     public static Finding? FindReason(MemoContext context) => context.Status == RunStatus.Conditional
@@ -50,6 +53,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     public IReadOnlyList<string> GetSentences() => (_reason.Code, Cell?.Assumptions) switch
     {
+        (FindingCode.Draft, _) when Missing.Count > 0 => [FindingText.DescribeMissing(Missing)],
         (FindingCode.Draft, _) when IsAdjusted => ["Large adjustments prevent a pass.", FindingText.AdjustmentRemedy],
         (FindingCode.Draft, _) =>
             ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."],

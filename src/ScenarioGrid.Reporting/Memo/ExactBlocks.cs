@@ -66,6 +66,7 @@ internal static class ExactBlocks
         AddIf(asset.Has(BookTerm.SupplyCap), ReserveFigure.SupplyCapUsage);
         AddIf(asset.Has(BookTerm.SupplyCap, BookTerm.Frozen), ReserveFigure.SupplyRoom);
         AddIf(ShowsCredit(asset), ReserveFigure.OpenCredit);
+        AddIf(ShowsCredit(asset), ReserveFigure.FailureLoss);
         AddIf(asset.Has(BookTerm.Ltv, BookTerm.Collateral), ReserveFigure.MaxLtv);
         AddIf(asset.ChangesCollateral, ReserveFigure.DebtBacked, ReserveFigure.DebtBackedShare);
         AddIf(asset.Has(BookTerm.BorrowCap), ReserveFigure.BorrowCapUsage, ReserveFigure.BorrowRoom);

@@ -295,6 +295,12 @@ internal sealed class ImpactBlock(MemoContext context)
     private MemoValue GetVerdict(EvaluatedCell cell, Row row)
     {
         var limit = row.Criterion;
+        if (cell.WithoutInherited is { } byOtherLimits)
+        {
+            var isInherited = cell.InheritedLimits.Contains(limit.Position);
+            return isInherited ? MemoContext.InheritedBreach : GetVerdict(byOtherLimits, row);
+        }
+
         if (IsCondition(cell, limit))
         {
             return MemoContext.FormatVerdict(cell);

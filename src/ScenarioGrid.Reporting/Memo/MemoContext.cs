@@ -25,6 +25,9 @@ internal sealed class MemoContext
         Cells = [.. new[] { Current, data.Reported }.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index)];
     }
 
+    /// <summary>The verdict on a breach that exists today, and to which a proposal adds little.</summary>
+    public static MemoValue InheritedBreach { get; } = new("inherited breach", Verdict.Undecided);
+
     public ReportData Data { get; }
 
     public Campaign Campaign => Data.Campaign;
@@ -111,10 +114,12 @@ internal sealed class MemoContext
         Data.GetEstimate(cell.Index, criterion.Measure, criterion.Statistic) ?? Estimate.NoData;
 
     /// <summary>Returns the limit with the worst verdict and, among those, the least headroom.</summary>
-    /// <remarks>A breach in dollars comes first, because it shows what is at stake.</remarks>
+    /// <remarks>A breach in dollars comes first, because it shows what is at stake. A figure that has a sentence
+    /// of its own comes last.</remarks>
     public Criterion FindTightestLimit(IReadOnlyList<LimitVerdict> verdicts) => Limits
         .OrderBy(limit => Rank(verdicts[limit.Position].Verdict))
         .ThenByDescending(limit => limit.Unit == Usd.Info && verdicts[limit.Position].Verdict == Verdict.Fail)
+        .ThenBy(limit => Campaign.Measures[limit.Measure].Figure?.Lead is not null)
         .ThenBy(limit => verdicts[limit.Position].Margin)
         .First();
 
@@ -177,6 +182,7 @@ internal sealed class MemoContext
     {
         { Limits.Length: 0 } => new MemoValue(""),
         { AwaitsChecks: true, Verdict: not Verdict.Fail } => FormatVerdict(cell, cell.Verdict),
+        { WithoutInherited: { Passes: true, IsTested: true, IsConditional: false } } => InheritedBreach,
         { IsConditional: true } => new MemoValue("conditional", Verdict.Undecided),
         _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
         { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),

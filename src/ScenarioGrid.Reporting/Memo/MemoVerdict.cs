@@ -19,7 +19,9 @@ internal sealed class MemoVerdict(MemoContext context)
 
     private CellCounts Counts => context.Data.Assessment.Counts;
 
-    private string AllLimits => VerdictText.DescribeAllLimits(context.Limits.Count);
+    private string AllLimits => Proposal?.Cell.WithoutInherited is null
+        ? VerdictText.DescribeAllLimits(context.Limits.Count)
+        : "the other limits";
 
     private Finding? HiddenLoss => HiddenLossText.FindReason(context.Data.Assessment);
 
@@ -66,17 +68,7 @@ internal sealed class MemoVerdict(MemoContext context)
 
         if (Proposal is { } proposal)
         {
-            var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
-            var reasons = Judge(proposal.Cell);
-            if (proposal.LeavesLimitsUnchanged && context.Status is RunStatus.Fail or RunStatus.Conditional)
-            {
-                reasons = [reasons[0], "This risk is about the same under the current terms.", .. reasons[1..]];
-            }
-
-            // The main effect of a passing proposal must fit into the headline, because no limit may cover it.
-            var leading = context.Status == RunStatus.Pass && !proposal.Cell.IsRiskReduction ? 1 : 2;
-            string?[] all = [.. reasons.Take(leading), proposal.MainEffect, .. reasons.Skip(leading), caps];
-            return [.. all.OfType<string>()];
+            return DescribeProposal(proposal);
         }
 
         if (context.Status == RunStatus.Conditional)
@@ -100,7 +92,52 @@ internal sealed class MemoVerdict(MemoContext context)
         string?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
             : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
-        return [.. sentences.OfType<string>()];
+        var stated = first.Passes ? new StatedFigures(context, first).DescribePass() : [];
+        return [.. sentences.OfType<string>(), .. stated];
+    }
+
+    private List<string> DescribeProposal(ProposalText proposal)
+    {
+        var cell = proposal.Cell;
+        var figures = new StatedFigures(context, cell);
+        var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
+        var reasons = cell.WithoutInherited is { } rest ? JudgeByOtherLimits(cell, rest) : Judge(cell);
+        if (proposal.LeavesLimitsUnchanged && cell.WithoutInherited is null
+            && context.Status is RunStatus.Fail or RunStatus.Conditional)
+        {
+            reasons = [reasons[0], "This risk is about the same under the current terms.", .. reasons[1..]];
+        }
+
+        if (context.Status == RunStatus.Fail && figures.DescribeBreach() is { } breach)
+        {
+            reasons = [breach, .. reasons.Where(reason => reason != breach)];
+        }
+
+        // The main effect of a passing proposal must fit into the headline, because no limit may cover it.
+        var meetsAll = context.Status == RunStatus.Pass && cell is { IsRiskReduction: false, WithoutInherited: null };
+        var leading = meetsAll ? 1 : 2;
+        string[] stated = context.Status is RunStatus.Pass or RunStatus.Conditional ? [.. figures.DescribePass()] : [];
+        string?[] all = [.. reasons.Take(leading), .. stated, proposal.MainEffect, .. reasons.Skip(leading), caps];
+        return [.. all.OfType<string>()];
+    }
+
+    /// <summary>States the breach that a proposal inherits, and then its result for the other limits.</summary>
+    private string?[] JudgeByOtherLimits(EvaluatedCell proposal, EvaluatedCell rest)
+    {
+        var cases = proposal.StressCases.Select(result => result.Limits).Prepend(proposal.Limits);
+        var breaches = cases.SelectMany(_ => proposal.InheritedLimits, (limits, i) => (Verdict: limits[i], i));
+        var (verdict, position) = breaches.MinBy(breach => breach.Verdict.Margin);
+        var limit = context.Limits[position];
+        var figure = $"{limit.GetLabel(context.Campaign, verdict)}: {limit.Format(limit.GetValue(verdict))} "
+            + $"(limit {limit.LimitText}).";
+        const string Inherited = "A limit is breached today, and the proposal adds little or nothing to that breach.";
+        if (context.Status != RunStatus.Pass)
+        {
+            return [.. Judge(rest).Take(2), Inherited, figure, .. Judge(rest).Skip(2)];
+        }
+
+        var hasOthers = context.Limits.Count > proposal.InheritedLimits.Count;
+        return [Inherited, figure, hasOthers ? "The proposal meets the other limits." : null];
     }
 
     /// <summary>Returns the reasons for the status of a proposal, with the most important first.</summary>
@@ -264,6 +301,12 @@ internal sealed class MemoVerdict(MemoContext context)
         }
 
         var failsBaseCase = cell.Limits.Any(limit => limit.Verdict == Verdict.Fail);
+        var breachesOnlyFigures = cell.Limits.All(limit => limit.IsExact || limit.Verdict != Verdict.Fail);
+        if (failsBaseCase && breachesOnlyFigures && new StatedFigures(context, cell).DescribeBreach() is { } breach)
+        {
+            return breach;
+        }
+
         if (!failsBaseCase && AttackConstraints.FindWorst(cell.AttackCases, null) is { Criteria.Length: > 0 } attack
             && (attack.Verdict == Verdict.Fail || !cell.FailsRequiredCases))
         {

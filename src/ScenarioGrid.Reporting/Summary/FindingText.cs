@@ -55,6 +55,7 @@ internal static class FindingText
                 + $"{Prose.Duration(finding.Figures["fineTick"])}.",
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
+            FindingCode.Draft when data.Campaign.MissingInputs is [_, ..] missing => DescribeMissing(missing),
             FindingCode.Draft when CampaignAdjustments.AreMaterial(data.Campaign) =>
                 $"The campaign no longer fits its snapshot. {AdjustmentRemedy}",
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
@@ -78,6 +79,10 @@ internal static class FindingText
         return $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} takes {amount} "
             + $"instead of {staged}{place}. {remedy}";
     }
+
+    /// <summary>Returns the sentences on the inputs that a campaign lists as missing.</summary>
+    internal static string DescribeMissing(IEnumerable<string> inputs) =>
+        $"The campaign cannot pass without {Prose.List(inputs)}. Supply what is listed under \"missing\".";
 
     private static string DescribeUnratedRoutes(IReadOnlyList<Finding> findings)
     {

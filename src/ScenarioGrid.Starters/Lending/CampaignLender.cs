@@ -45,8 +45,11 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
 
     /// <summary>Returns the campaign with a proposal in place of its sweep and presets, or null after an error.
     /// </summary>
-    /// <remarks>The scenario, the stress cases, the objectives and the limits are kept.</remarks>
-    public Campaign? Propose(BookComparison proposal, DiagnosticBag problems)
+    /// <remarks>
+    /// The scenario, the stress cases, the objectives and the limits are kept. A campaign with limits also gets those
+    /// that a starter has for the affected loans and collaterals, unless it has its own.
+    /// </remarks>
+    public Campaign? Propose(BookComparison proposal, DiagnosticBag problems, LendingPolicy? policy = null)
     {
         string[] pairParameters = Book.Pricing is null ? [.. Instance.Kind.Parameters.Select(p => p.Name)] : [];
         var settings = new ProposalSettings(proposal, Instance.Name, pairParameters);
@@ -57,7 +60,9 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
         }
 
         var root = (SpecMap)SpecReader.Read(FileName, Encoding.UTF8.GetBytes(Campaign.Text), problems)!;
-        string[] overrides = [.. FormatSections(root, settings), .. FormatSwitches(settings)];
+        var question = new StarterQuestion(Proposal: proposal) { Policy = policy ?? new() };
+        string[] overrides =
+            [.. FormatSections(root, settings), .. FormatSwitches(settings), .. FormatLimits(root, question)];
         var changed = CampaignOverrides.Read(FileName, root, overrides, Campaign.Catalog, problems, Campaign.Tables);
 
         // The leading comments name the files from which the tables were made.
@@ -103,8 +108,29 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
             $"sweep={FlowMap(sweep)}", $"current={FlowMap(kept.Concat(settings.Current))}",
             $"presets={{proposal: {FlowMap(kept.Concat(settings.Proposed))}}}", "change={}",
             $"labels={FlowMap(labels.Concat(settings.Labels))}",
-            $"description=The scenario and the limits are those of {Campaign.Name}.",
+            $"description=The scenario is that of {Campaign.Name}.",
         ];
+    }
+
+    private IEnumerable<string> FormatLimits(SpecMap root, StarterQuestion question)
+    {
+        if (!root.TryGet("limits", out var section) || section is not SpecList { Items.Count: > 0 } written)
+        {
+            return [];
+        }
+
+        var rule = new LendingLimits(Instance.Name, Book, question) { HasOnePair = Book.Pricing is null };
+        var accepted = question.Policy.Accepted.Keys.Select(asset => $"{Instance.Name}.failureLoss.{asset}");
+        StarterLimit[] stated = question.Policy.MaxBadDebt is null ? [] : [rule.LimitBadDebt(deficit: 0)];
+        var replaced = accepted.Concat(stated.Select(limit => limit.Subject)).ToList();
+        static string GetSubject(string limit) => limit.Split(' ')[0];
+
+        var limited = Campaign.Limits.Select(limit => GetSubject(limit.Text)).Except(replaced).ToList();
+        var added = stated.Concat(rule.LimitLossRates()).Concat(rule.LimitFailureLosses())
+            .ExceptBy(limited, limit => limit.Subject).Select(limit => $"{limit.Subject} {limit.Bound}");
+        var all = written.Items.OfType<SpecScalar>().Select(item => item.Text)
+            .Where(text => !replaced.Contains(GetSubject(text))).Concat(added);
+        return [$"limits=[{string.Join(", ", all.Select(Quote))}]"];
     }
 
     private IEnumerable<string> FormatSwitches(ProposalSettings settings)

@@ -17,7 +17,8 @@ public sealed class EventStarter(EventFacts facts, RecordedEvent opening)
     private static readonly string[] Removals =
     [
         "scenario.stress=[]", "scenario.correlations=[]", "sweep={}", "current=", "change={}", "uncertainties={}",
-        "assumptions={}", "labels={}", "objectives={}", "limits=[]", "description=The replay of a recorded event.",
+        "assumptions={}", "labels={}", "objectives={}", "limits=[]", "missing=[]",
+        "description=The replay of a recorded event.",
     ];
 
     /// <summary>The instances that receive the book and the prices.</summary>

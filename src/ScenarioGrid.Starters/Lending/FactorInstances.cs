@@ -7,7 +7,7 @@ namespace ScenarioGrid.Starters.Lending;
 
 /// <summary>The market, the oracle and the venue of one price factor in a <see cref="StarterCampaign"/>.</summary>
 /// <param name="factor">The factor.</param>
-/// <param name="question">The protocol, and the depths and oracles that the user gives.</param>
+/// <param name="question">The protocol, and the depths that the user gives.</param>
 /// <param name="imported">The imported lender, or null.</param>
 internal sealed class FactorInstances(StarterFactor factor, StarterQuestion question, ImportedLender? imported)
 {
@@ -56,7 +56,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
 
     private string AssetClass => factor switch
     {
-        _ when factor.HasKnownPeg || FactorNames.IsStakedEther(factor.Name) => "pegged",
+        _ when factor.AppearsPegged => "pegged",
         _ when MajorDepth is not null => "major",
         _ => "long-tail",
     };
@@ -137,7 +137,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
 
     public string FormatOracle()
     {
-        var oracle = question.Oracles.GetValueOrDefault(factor.Name);
+        var oracle = factor.Oracle;
         var market = $"market: {Quote(factor.Market)}";
         var underlying = factor.PegTarget is { } other ? $", underlying: {GetName("feed", other, Chain)}" : "";
         var updates = question.Protocol == LendingProtocol.Maker ? "osmDelay: 1h" : "heartbeat: 1h, deviation: 0.5 %";

@@ -13,6 +13,9 @@ public sealed record ImportedLender(string File, string CampaignName, long Chain
     /// <summary>The lender's <c>initialBadDebt</c> in dollars, for which the limit must allow.</summary>
     public double RealisedBadDebt { get; init; }
 
+    /// <summary>The assets that have the symbol of a major asset, but not its known address.</summary>
+    public IReadOnlyCollection<string> LookAlikes { get; init; } = [];
+
     /// <summary>Returns the name of the venue of a price factor.</summary>
     public static string GetVenueName(string factor) => new StarterFactor(factor, []).Prefix + "-venue";
 }

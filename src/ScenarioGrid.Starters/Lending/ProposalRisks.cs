@@ -20,6 +20,10 @@ internal sealed class ProposalRisks
         Debts = [.. proposal.Changes.SelectMany(FindDebts).Distinct()];
         LoosenedCollaterals = [.. loosened.SelectMany(FindCollaterals).Distinct()];
 
+        var risky = proposal.Changes.Where(IsNeitherTighterNorNeutral).ToList();
+        var named = risky.Select(change => change.Setting).Where(setting => setting.Asset is not null);
+        AssetsAtRisk = [.. named.SelectMany(GetAssets).Union(risky.SelectMany(FindAffectedCollaterals)).Order()];
+
         // A debt cap is filled by itself.
         var unpledged = loosened.Where(change => change.Setting.Term != BookTerm.DebtCap).SelectMany(FindCollaterals)
             .Where(asset => !BacksDebt(asset)).Select(asset => GetCap(BookTerm.SupplyCap, asset));
@@ -33,6 +37,9 @@ internal sealed class ProposalRisks
 
     /// <summary>Those of <see cref="Collaterals"/> whose risk can increase.</summary>
     public IReadOnlyList<int> LoosenedCollaterals { get; }
+
+    /// <summary>The assets with a change that is neither tighter nor neutral, including one of their modes.</summary>
+    public IReadOnlyList<int> AssetsAtRisk { get; }
 
     /// <summary>The assets that must rise, because the terms of loans in them change.</summary>
     public IReadOnlyList<int> Debts { get; }
@@ -97,7 +104,8 @@ internal sealed class ProposalRisks
             : null;
     }
 
-    private static bool IsTokenOfFactor(BookAsset asset) =>
+    /// <summary>Returns true for the token after which its factor is named, or for its wrapped form.</summary>
+    public static bool IsTokenOfFactor(BookAsset asset) =>
         new[] { asset.Factor, "W" + asset.Factor }.Contains(asset.Name, StringComparer.OrdinalIgnoreCase);
 
     private static bool Loosens(BookChange change) => change.Setting.Term switch
@@ -108,6 +116,18 @@ internal sealed class ProposalRisks
         BookTerm.LiquidationBonus => true,
         _ => change.Proposed > change.Current,
     };
+
+    private static bool IsNeitherTighterNorNeutral(BookChange change) => change.Setting switch
+    {
+        { IsRate: true } or { Term: BookTerm.ReserveFactor } => false,
+        { Term: BookTerm.ProtocolFee } => true,
+        _ => Loosens(change),
+    };
+
+    /// <summary>Returns the collaterals of a change. A mode's debt cap is filled with loans against all of them.
+    /// </summary>
+    private IEnumerable<int> FindAffectedCollaterals(BookChange change) =>
+        change.Setting.Term == BookTerm.DebtCap ? GetAssets(change.Setting) : FindCollaterals(change);
 
     private BookSetting GetCap(BookTerm term, int asset) => new(term, _book.Assets[asset].Name);
 

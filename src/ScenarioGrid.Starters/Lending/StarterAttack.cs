@@ -4,7 +4,8 @@ using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
 
-/// <summary>An attack that borrows against a collateral whose oracle can stay above the market.</summary>
+/// <summary>An attack that borrows against a collateral whose oracle stops at a floor.</summary>
+/// <remarks>The limit on the failure loss covers the oracles that ignore the market altogether.</remarks>
 /// <param name="Factor">The factor of the collateral.</param>
 /// <param name="Asset">The collateral.</param>
 /// <param name="LoanShare">The loan per token at the oracle's lowest price, as a share of today's price.</param>
@@ -21,7 +22,7 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
         bool IsChanged(StarterAttack attack) =>
             question.Proposal?.Assets.Contains(book.IndexOfAsset(attack.Asset.Name)) == true;
 
-        var attacks = factors.SelectMany(f => Find(f, question.Oracles.GetValueOrDefault(f.Name), GetLtv));
+        var attacks = factors.SelectMany(factor => Find(factor, GetLtv));
         var possible = attacks.Where(attack => attack.LoanShare > 0)
             .OrderByDescending(IsChanged).ThenByDescending(attack => attack.LoanShare);
         return [.. possible.DistinctBy(attack => attack.Factor.Name)];
@@ -48,15 +49,9 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
 
     private string Venue => $"{Factor.Prefix}-venue";
 
-    private static IEnumerable<StarterAttack> Find(
-        StarterFactor factor, AssetOracle oracle, Func<BookAsset, double> getLtv)
+    private static IEnumerable<StarterAttack> Find(StarterFactor factor, Func<BookAsset, double> getLtv)
     {
-        var lowestShare = oracle.Type switch
-        {
-            OracleType.Market => 0,
-            OracleType.Floor => oracle.MinPrice / factor.Price,
-            _ => 1,
-        };
+        var lowestShare = factor.Oracle.Type == OracleType.Floor ? factor.Oracle.MinPrice / factor.Price : 0;
         return factor.Assets.Select(total => total.Asset)
             .Select(asset => new StarterAttack(factor, asset, lowestShare * getLtv(asset)));
     }

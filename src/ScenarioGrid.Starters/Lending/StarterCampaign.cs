@@ -13,24 +13,17 @@ namespace ScenarioGrid.Starters.Lending;
 /// <remarks>The text marks every value that the files do not determine as assumed.</remarks>
 public sealed class StarterCampaign
 {
-    /// <summary>The severity of the price move in the stress cases of a proposal (assumed).</summary>
-    private const double StressSeverity = 1.2;
-
     /// <summary>The tail loss that one point of loan-to-value is worth, as a share of the debt (assumed).</summary>
     private const double LtvWorthShare = 0.0003;
 
     /// <summary>The share of seized collateral that Compound v2 keeps (protocolSeizeShareMantissa).</summary>
     private const double CompoundSeizeShare = 0.028;
 
-    /// <summary>The deepest plausible discount of a pegged token whose oracle ignores it, in percent (assumed).
-    /// </summary>
-    internal const int FailedPegDiscount = 30;
-
     /// <summary>The fall of a long-tail token against which a proposal lends more, in percent (assumed).</summary>
     private const int LongTailCrash = 50;
 
     internal const string UncertaintiesHeading =
-        "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too";
+        "uncertainties:  # ASSUMED: stress cases, in which the limits must hold too";
 
     private readonly StarterQuestion _question;
     private readonly PositionBook _book;
@@ -38,6 +31,7 @@ public sealed class StarterCampaign
     private readonly StarterFactor[] _factors;
     private readonly StarterFiles _files;
     private readonly ProposalSettings? _proposal;
+    private readonly LendingLimits _limits;
 
     private StarterCampaign(
         PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files, StarterQuestion question)
@@ -47,6 +41,11 @@ public sealed class StarterCampaign
         _exposure = exposure;
         _factors = factors;
         _files = files;
+        _limits = new LendingLimits("lending", book, question)
+        {
+            HasOnePair = IsMaker,
+            LookAlikes = files.Imported?.LookAlikes ?? [],
+        };
         if (question.Proposal is { } proposal)
         {
             var parameters = IsMaker ? ProposalSettings.MakerParameters : [];
@@ -65,10 +64,11 @@ public sealed class StarterCampaign
     /// <param name="marketsPath">The path from which to read the file of markets, or null if there is none.</param>
     /// <param name="problems">The collector of errors.</param>
     /// <param name="question">The protocol and the change to assess, if they are known.</param>
+    /// <param name="missing">The collector of the options without which the campaign cannot pass.</param>
     /// <exception cref="IOException">The file of markets cannot be read.</exception>
     public static string? Create(
         PositionBook book, StarterFiles files, string? marketsPath, DiagnosticBag problems,
-        StarterQuestion? question = null)
+        StarterQuestion? question = null, MissingOptions? missing = null)
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentNullException.ThrowIfNull(problems);
@@ -78,8 +78,7 @@ public sealed class StarterCampaign
         var priced = question.FindPricedAssets(book).ToDictionary(asset => asset.Name);
         var totals = exposure.Assets.Where(total => priced.ContainsKey(total.Asset.Name))
             .Select(total => total with { Asset = priced[total.Asset.Name] }).ToList();
-        var ratePriced = question.Oracles.Where(oracle => oracle.Value.Type == OracleType.ExchangeRate);
-        var pegs = PegEvidence.Assess(book, totals, [.. ratePriced.Select(oracle => oracle.Key)]);
+        var pegs = PegEvidence.Assess(book, totals);
         var markets = marketsPath is null ? [] : ReadMarkets(marketsPath, files.Markets!, problems);
         var factors = StarterFactor.Find(book, totals, pegs, markets, problems);
         if (factors.Length == 0)
@@ -94,7 +93,7 @@ public sealed class StarterCampaign
                 + "of Maker has one collateral; export one vault type at a time");
         }
 
-        foreach (var message in factors.Select(factor => CheckOracle(factor, question)).OfType<string>())
+        foreach (var message in factors.Select(CheckOracle).OfType<string>())
         {
             problems.Add(files.Assets, 1, 1, "RANGE", message);
         }
@@ -106,20 +105,21 @@ public sealed class StarterCampaign
             problems.Add(files.Assets, 1, 1, "NO_EFFECT", obstacle);
         }
 
-        return problems.HasErrors ? null : starter.Format();
+        missing ??= new MissingOptions();
+        starter.Report(missing);
+        return problems.HasErrors ? null : starter.Format(missing);
     }
 
     /// <summary>Returns the reason why the chosen oracle does not fit a factor, or null.</summary>
-    internal static string? CheckOracle(StarterFactor factor, StarterQuestion question) =>
-        question.Oracles.GetValueOrDefault(factor.Name) switch
-        {
-            { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
-                $"an exchange rate needs an underlying asset, but neither its name nor a mode ties {factor.Name} to "
-                + "the dollar or another factor; rename it in 'follows', or choose another --oracle",
-            { Type: OracleType.Floor } oracle when oracle.MinPrice > factor.Price =>
-                $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower it in --oracle",
-            _ => null,
-        };
+    internal static string? CheckOracle(StarterFactor factor) => factor.Oracle switch
+    {
+        { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
+            $"an exchange rate needs an underlying asset, but no name, mode or price ties {factor.Name} to the dollar "
+            + "or another factor; rename it in 'follows', or choose another oracle",
+        { Type: OracleType.Floor } oracle when oracle.MinPrice > factor.Price =>
+            $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower the floor",
+        _ => null,
+    };
 
     internal static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
     {
@@ -161,6 +161,22 @@ public sealed class StarterCampaign
             _ => null,
         };
         return _question.Proposal?.Changes.Select(Check).OfType<string>().FirstOrDefault() ?? _proposal?.FindObstacle();
+    }
+
+    /// <summary>Reports the unknown oracles of changed or large collaterals, and the unaccepted failure losses.
+    /// </summary>
+    private void Report(MissingOptions missing)
+    {
+        var terms = _question.Proposal?.Proposed.Book ?? _book;
+        var changed = GetFactors(_proposal?.Risks.Collaterals.Union(_limits.GrowingCollaterals));
+        bool IsLarge(StarterFactor factor) => _exposure.DefaultLimit < factor.Assets
+            .Where(total => terms.IsCollateral(terms.IndexOfAsset(total.Asset.Name))).Sum(total => total.Supplied);
+        foreach (var factor in _factors.Where(f => f.LacksOracle(_factors) && (changed.Contains(f) || IsLarge(f))))
+        {
+            missing.AddOracle(factor.Name);
+        }
+
+        _limits.ReportUnaccepted(missing);
     }
 
     /// <summary>Returns the factors of some assets, as far as their prices move.</summary>
@@ -209,17 +225,17 @@ public sealed class StarterCampaign
         {
             var depths = changed.Where(shock.Moves).Select(factor => $", {GetDepth(factor)}: 0.5");
             var move = MovesAsset(shock)
-                ? $"{shock.Name}.size: {Intensify(shock.OppositeSize)} %{string.Concat(depths)}"
+                ? $"{shock.Name}.size: {StarterShock.Intensify(shock.OppositeSize)} %{string.Concat(depths)}"
                 : $"{shock.Name}.size: {shock.OppositeSize} %";
             return $"    - {{{move}{FormatUnmoved(shocks, shock)}}}";
         }
 
+        var severity = StarterShock.StressSeverity.ToString(CultureInfo.InvariantCulture);
         return
         [
             UncertaintiesHeading,
             .. changed.Select(factor => $"  {GetDepth(factor)}: [0.5]"),
-            .. shocks.Where(MovesAsset)
-                .Select(shock => FormattableString.Invariant($"  {shock.Name}.severity: [{StressSeverity}]")),
+            .. shocks.Where(MovesAsset).Select(shock => $"  {shock.Name}.severity: [{severity}]"),
             "  cases:", .. opposite.Select(FormatCase), .. draws, .. FormatAssumptions(shocks.Except(varied), []),
             .. labels,
         ];
@@ -248,19 +264,13 @@ public sealed class StarterCampaign
     }
 
     /// <summary>Returns the other plausible sizes of shocks.</summary>
-    /// <remarks>An oracle that ignores a discount triggers no liquidation, so nothing limits the loss.</remarks>
-    private string[] FormatAssumptions(IEnumerable<StarterShock> shocks, List<StarterShock> opposite)
+    private static string[] FormatAssumptions(IEnumerable<StarterShock> shocks, List<StarterShock> opposite)
     {
         var lines = new List<string>();
         foreach (var shock in shocks)
         {
-            List<int> sizes = opposite.Contains(shock) ? [shock.OppositeSize] : [];
-            var oracle = _question.Oracles.GetValueOrDefault(shock.Factor.Name);
-            if (shock.Factor.IsPegged && oracle.Type != OracleType.Market)
-            {
-                sizes.Add(-FailedPegDiscount);
-            }
-
+            var reversed = opposite.Contains(shock) ? shock.OppositeSize.ToString(CultureInfo.InvariantCulture) : null;
+            var sizes = new[] { reversed, shock.IgnoredDiscount }.OfType<string>().ToList();
             if (sizes.Count > 0)
             {
                 lines.Add($"  {shock.Name}.size: [{string.Join(", ", sizes.Select(size => $"{size} %"))}]");
@@ -277,10 +287,6 @@ public sealed class StarterCampaign
         return ["labels:", .. lines, "  lending.largestBorrowerDraw: Largest borrower's credit drawn"];
     }
 
-    /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
-    private static string Intensify(int percent) =>
-        (100 * (Math.Pow(1 + percent / 100.0, StressSeverity) - 1)).ToString("G2", CultureInfo.InvariantCulture);
-
     private static string[] FormatSection(string heading, List<string> lines) =>
         lines.Count > 0 ? [heading, .. lines] : [];
 
@@ -293,7 +299,7 @@ public sealed class StarterCampaign
             : shock;
     }
 
-    private string Format()
+    private string Format(MissingOptions missing)
     {
         var shocks = Array.ConvertAll(_factors, ChooseShock);
         var attacks = StarterAttack.Find(_book, _factors, _question);
@@ -301,7 +307,7 @@ public sealed class StarterCampaign
         [
             FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
             .. FormatCorrelations(_factors), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
-            .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(), "",
+            .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(), .. missing.Section, "",
         ];
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
@@ -455,12 +461,6 @@ public sealed class StarterCampaign
             + string.Concat(sweep);
     }
 
-    /// <summary>Returns limits on open credit as comments. There is no default, because sound assets have much too.
-    /// </summary>
-    private IEnumerable<string> FormatOpenCreditLimits() => (_proposal?.Risks.LoosenedCollaterals ?? [])
-        .Select(asset => $"\n  # - lending.openCredit.{_book.Assets[asset].Name} < 50M USD"
-            + "  # what stolen or unbacked tokens may borrow");
-
     /// <summary>Returns a limit on the cost of a threshold cut to borrowers, which bad debt does not show.</summary>
     private string FormatLiquidationLimit() => _proposal is { Risks.CutsThreshold: true }
         ? $"\n  - lending.liquidatableAtOnce < {Dollars(0.01 * _exposure.Debt)}  # ASSUMED: 1 % of the debt"
@@ -491,17 +491,6 @@ public sealed class StarterCampaign
             """;
     }
 
-    /// <summary>Returns the limit on bad debt. With a deficit it is exact, as rounding could use up the margin.
-    /// </summary>
-    private string FormatLossLimit()
-    {
-        const string Comment = "  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral";
-        return _files.Imported is { RealisedBadDebt: > 0 and var deficit }
-            ? $"{ExactDollars(Math.Ceiling(deficit + _exposure.DefaultLimit))}{Comment}\n"
-                + $"  # The limit also allows for the present deficits of {Dollars(deficit)}."
-            : Dollars(_exposure.DefaultLimit) + Comment;
-    }
-
     private string FormatQuestion()
     {
         var sweep = _proposal is null ? FormatCuts() : FormatProposal(_proposal);
@@ -517,12 +506,14 @@ public sealed class StarterCampaign
                 maximise: lending.capitalEfficiency.mean
                 worth: {worth} per point  # ASSUMED: 0.03 % of the debt
             """;
+        var limits = _limits.LimitLossRates().Concat(_limits.LimitFailureLosses())
+            .Prepend(_limits.LimitBadDebt(_files.Imported?.RealisedBadDebt ?? 0));
         return $"""
             {sweep}objectives:
-              loss: minimise lending.badDebt.es99{ltv}
+              loss: minimise lending.badDebt.es95{ltv}
               {borrowerCosts}
             limits:
-              - lending.badDebt.p99 < {FormatLossLimit()}
-            """ + FormatLiquidationLimit() + string.Concat(FormatOpenCreditLimits());
+            {string.Join('\n', limits.Select(limit => limit.Line))}
+            """ + FormatLiquidationLimit();
     }
 }

@@ -23,6 +23,15 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>The peg that the book suggests, with the reason.</summary>
     public FactorPeg Peg { get; private init; } = new(null, "");
 
+    /// <summary>The oracle that the user or the book states, or null.</summary>
+    public AssetOracle? StatedOracle { get; init; }
+
+    /// <summary>The oracle in the campaign. Unless one is stated, it follows the market.</summary>
+    public AssetOracle Oracle => StatedOracle.GetValueOrDefault();
+
+    /// <summary>Whether its price appears to be tied to another, even one that the book lacks.</summary>
+    public bool AppearsPegged => HasKnownPeg || FactorNames.IsStakedEther(Name);
+
     /// <summary>The factor to which it is pegged, or null.</summary>
     public StarterFactor? PegTarget { get; private init; }
 
@@ -62,8 +71,12 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         var factors = assets.OrderByDescending(total => total.Supplied + total.Borrowed)
             .GroupBy(total => total.Asset.Factor, (name, totals) => new StarterFactor(name, [.. totals]))
             .ToArray();
-        factors = Array.ConvertAll(factors,
-            factor => factor with { FileFactor = GetFileFactor(factor.Assets[0].Asset), Peg = pegs[factor.Name] });
+        factors = Array.ConvertAll(factors, factor => factor with
+        {
+            FileFactor = GetFileFactor(factor.Assets[0].Asset),
+            Peg = pegs[factor.Name],
+            StatedOracle = factor.Assets.Select(total => total.Asset.Oracle).FirstOrDefault(known => known is not null),
+        });
         foreach (var market in markets)
         {
             Assign(factors, market, problems);
@@ -71,6 +84,11 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
 
         return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
     }
+
+    /// <summary>Returns true if the factor is pegged and its oracle is unknown, so that it must not be guessed.</summary>
+    /// <remarks>An asset that was separated from the dollar or a volatile factor keeps that market feed.</remarks>
+    public bool LacksOracle(IEnumerable<StarterFactor> factors) => StatedOracle is null && AppearsPegged
+        && factors.Any(inFile => inFile.Name == FileFactor && inFile.AppearsPegged);
 
     /// <summary>Returns the factor with a market that has none of some names, as a lender may have that of a token.
     /// </summary>
@@ -80,7 +98,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>Returns the factor of a bridged token, after one for the locked asset if it has no other peg.</summary>
     public StarterFactor[] AsBridged()
     {
-        var locked = this with { Name = $"{Name}-LOCKED" };
+        var locked = this with { Name = $"{Name}-LOCKED", StatedOracle = null };
         var peg = new FactorPeg(locked.Name, "a bridge backs it");
         return HasKnownPeg ? [this] : [locked, this with { Peg = peg, PegTarget = locked }];
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -12,6 +13,9 @@ namespace ScenarioGrid.Starters.Lending;
 /// <param name="IsOppositeHarmful">True if that move also puts debt at risk.</param>
 internal sealed record StarterShock(StarterFactor Factor, int Size, int OppositeSize, bool IsOppositeHarmful)
 {
+    /// <summary>The severity of the price move in the stress cases of a proposal (assumed).</summary>
+    public const double StressSeverity = 1.2;
+
     /// <summary>The size of a fall or a rise, in percent (assumed).</summary>
     private const int Move = 30;
 
@@ -26,6 +30,11 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     /// <summary>True for a fall of a price that is not pegged.</summary>
     public bool IsCrash => !Factor.IsPegged && Size < 0;
 
+    /// <summary>The deepest plausible discount in percent if the oracle ignores it, and otherwise null.</summary>
+    /// <remarks>It is that of the stress cases. The limit on the failure loss covers anything deeper.</remarks>
+    public string? IgnoredDiscount =>
+        Factor.IsPegged && Factor.Oracle.Type != OracleType.Market ? Intensify(-Discount) : null;
+
     public string Name => Factor.Prefix + (Factor.IsPegged, Size < 0) switch
     {
         (false, true) => "-crash",
@@ -33,6 +42,10 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
         (true, true) => "-depeg",
         (true, false) => "-premium",
     };
+
+    /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
+    public static string Intensify(int percent) =>
+        (100 * (Math.Pow(1 + percent / 100.0, StressSeverity) - 1)).ToString("G2", CultureInfo.InvariantCulture);
 
     /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
     public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;

@@ -31,6 +31,9 @@ public sealed class CoupledSystem
 
     internal IReadOnlyList<SystemMember> Members { get; }
 
+    /// <summary>The books of the lenders.</summary>
+    public IReadOnlyList<PositionBook> Books => [.. Lenders.Select(lender => lender.Book)];
+
     internal SystemAssets Assets { get; }
 
     internal IReadOnlyList<SystemLender> Lenders { get; }

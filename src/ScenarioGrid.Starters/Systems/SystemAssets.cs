@@ -97,14 +97,28 @@ internal sealed class SystemAssets
 
     /// <summary>Returns the markets with their pegs, largest first.</summary>
     /// <param name="lenders">The lenders.</param>
+    /// <param name="oracles">The oracles that the user states, by market.</param>
     /// <param name="fitted">The instances of the file of markets.</param>
     /// <param name="problems">The collector of errors in that file.</param>
     public StarterFactor[] FindFactors(
-        IReadOnlyList<SystemLender> lenders, IEnumerable<SpecEntry> fitted, DiagnosticBag problems)
+        IReadOnlyList<SystemLender> lenders, IReadOnlyDictionary<string, AssetOracle> oracles,
+        IEnumerable<SpecEntry> fitted, DiagnosticBag problems)
     {
         var book = MergeListings(lenders);
+        var stated = lenders.SelectMany(lender => lender.Priced).Select(total => total.Asset)
+            .Where(asset => asset.Oracle is not null).ToLookup(asset => asset.Factor, asset => asset.Oracle);
+
+        // The lenders share one oracle for each market, so it is unknown if they disagree.
+        AssetOracle? FindOracle(string market)
+        {
+            var agreed = stated[market].Distinct().ToList() is [var only] ? only : null;
+            return oracles.TryGetValue(market, out var given) ? given : agreed;
+        }
+
+        BookAsset Place(string symbol) => book.Assets[book.IndexOfAsset(symbol)]
+            with { Factor = GetMarket(symbol), Oracle = FindOracle(GetMarket(symbol)) };
         AssetExposure Add(IGrouping<string, AssetExposure> same) => new(
-            book.Assets[book.IndexOfAsset(same.Key)] with { Factor = GetMarket(same.Key) },
+            Place(same.Key),
             same.Sum(total => total.Supplied), same.Sum(total => total.Borrowed), same.First().MeanThreshold);
 
         var totals = lenders.SelectMany(lender => lender.Priced).GroupBy(total => Key(total.Asset.Name))

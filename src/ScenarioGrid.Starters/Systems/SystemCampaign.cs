@@ -25,14 +25,15 @@ public sealed class SystemCampaign
     private SystemCampaign(CoupledSystem system, StarterFactor[] factors, StarterQuestion question)
     {
         _system = system;
-        _factors = factors;
+        _question = question;
         _chains = [.. system.Members.Select(member => member.Chain).Distinct().Order(StringComparer.Ordinal)];
-        _thefts = [.. system.Bridges.Select(CreateTheft)];
 
         // An oracle that ignores the market lets stolen tokens borrow most.
-        var oracles = question.Oracles.ToDictionary();
-        Array.ForEach(_thefts, theft => oracles.TryAdd(theft.Token.Name, new AssetOracle(OracleType.ExchangeRate)));
-        _question = question with { Oracles = oracles };
+        var bridged = system.Bridges.Select(system.GetMarket).ToList();
+        _factors = Array.ConvertAll(factors, factor => bridged.Contains(factor.Name)
+            ? factor with { StatedOracle = factor.StatedOracle ?? new AssetOracle(OracleType.ExchangeRate) }
+            : factor);
+        _thefts = [.. system.Bridges.Select(CreateTheft)];
     }
 
     /// <summary>Returns the text of the campaign, or null after adding a sentence for each error.</summary>
@@ -40,39 +41,59 @@ public sealed class SystemCampaign
     /// <param name="question">The depths and the oracles that the user gives.</param>
     /// <param name="markets">The path of a file of markets and its name in the campaign, or null.</param>
     /// <param name="errors">The collector of errors.</param>
+    /// <param name="missing">The collector of the options without which the campaign cannot pass.</param>
     /// <exception cref="IOException">The file of markets cannot be read.</exception>
     public static string? Create(
-        CoupledSystem system, StarterQuestion question, (string Path, string Name)? markets, List<string> errors)
+        CoupledSystem system, StarterQuestion question, (string Path, string Name)? markets, List<string> errors,
+        MissingOptions? missing = null)
     {
         var problems = new DiagnosticBag();
         var fitted = markets is { } file ? StarterCampaign.ReadMarkets(file.Path, file.Name, problems) : [];
-        var factors = system.Assets.FindFactors(system.Lenders, fitted, problems);
+        var factors = system.Assets.FindFactors(system.Lenders, question.Oracles, fitted, problems);
         var campaign = new SystemCampaign(system, factors, question);
         errors.AddRange(problems.Sorted().Select(problem => problem.Message));
-        errors.AddRange(factors.Select(factor => StarterCampaign.CheckOracle(factor, question)).OfType<string>());
+        errors.AddRange(factors.Select(StarterCampaign.CheckOracle).OfType<string>());
         errors.AddRange([.. system.CheckDepths(question.Depths), .. campaign.FindObstacles()]);
-        return errors.Count == 0 ? campaign.Format(markets?.Name) : null;
+        missing ??= new MissingOptions();
+        campaign.Report(missing);
+        return errors.Count == 0 ? campaign.Format(markets?.Name, missing) : null;
     }
 
-    private static string FormatLimit(SystemLender lender)
+    /// <summary>Returns a limit for each further claim on a stolen token, as attackers pledge only one.</summary>
+    private static IEnumerable<StarterLimit> LimitFurtherClaims(SystemLender lender)
     {
-        var limit = lender.LossLimit;
-        var realised = lender.Member.GetValue("initialBadDebt");
-        var text = realised > 0 ? ExactDollars(Math.Ceiling(realised + limit)) : Dollars(limit);
-        return $"  - {lender.Member.Name}.badDebt.p99 < {text}";
-    }
-
-    private static string FormatCreditLimit(SystemLender lender, BookAsset asset, double limit) =>
-        $"  - {Quote($"{lender.Member.Name}.openCredit.{asset.Name} < {Dollars(limit)}").Replace(@"\u003C", "<")}"
-        + "  # what an attacker may borrow in addition";
-
-    /// <summary>Returns a limit for each further asset that attackers could use, as they pledge only one.</summary>
-    private IEnumerable<string> FormatCreditLimits(SystemLender lender)
-    {
-        var stale = FindAttacks(lender).Select(attack => attack.Asset).Where(a => a != FindPledged(lender));
         var perClaim = UnsimulatedShare * lender.LossLimit / Math.Max(lender.Bridged.Length - 1, 1);
-        return lender.Bridged.Skip(1).Select(asset => FormatCreditLimit(lender, asset, perClaim))
-            .Concat(stale.Except(lender.Bridged).Select(asset => FormatCreditLimit(lender, asset, lender.LossLimit)));
+        return lender.Bridged.Skip(1).Select(asset => new StarterLimit(
+            $"{lender.Member.Name}.openCredit.{asset.Name}", $"< {Dollars(perClaim)}",
+            "ASSUMED: what an attacker may borrow in addition"));
+    }
+
+    private LendingLimits CreateRule(SystemLender lender) => new(lender.Member.Name, lender.Book, _question);
+
+    private IEnumerable<string> FormatLimits(SystemLender lender)
+    {
+        var rule = CreateRule(lender);
+        var limits = rule.LimitFailureLosses().Prepend(rule.LimitBadDebt(lender.Member.GetValue("initialBadDebt")));
+        return limits.Concat(LimitFurtherClaims(lender)).Select(limit => limit.Line);
+    }
+
+    /// <summary>Reports the unknown oracles of large collaterals, and the unaccepted failure losses.</summary>
+    private void Report(MissingOptions missing)
+    {
+        static bool IsLarge(SystemLender lender, StarterFactor factor) => lender.LossLimit < lender.Priced
+            .Where(total => total.Asset.Factor == factor.Name)
+            .Where(total => lender.Book.IsCollateral(lender.Book.IndexOfAsset(total.Asset.Name)))
+            .Sum(total => total.Supplied);
+        var unknown = _factors.Where(factor => factor.LacksOracle(_factors));
+        foreach (var factor in unknown.Where(factor => _system.Lenders.Any(lender => IsLarge(lender, factor))))
+        {
+            missing.AddOracle(factor.Name);
+        }
+
+        foreach (var lender in _system.Lenders)
+        {
+            CreateRule(lender).ReportUnaccepted(missing);
+        }
     }
 
     private StarterAttack[] FindAttacks(SystemLender lender) =>
@@ -125,7 +146,7 @@ public sealed class SystemCampaign
     private bool NeedsFeed(StarterFactor factor, string chain)
     {
         var ratePriced = _factors.Where(other => other.PegTarget?.Name == factor.Name)
-            .Where(other => _question.Oracles.GetValueOrDefault(other.Name).Type == OracleType.ExchangeRate);
+            .Where(other => other.Oracle.Type == OracleType.ExchangeRate);
         return GetLenders(chain).Any(lender => lender.Uses(factor.Name) && !lender.Member.IsMaker)
             || ratePriced.Any(other => IsSold(other, chain) || NeedsFeed(other, chain));
     }
@@ -139,9 +160,9 @@ public sealed class SystemCampaign
 
     private IEnumerable<string> GetVenues(StarterFactor factor) => _chains.SelectMany(c => GetVenues(factor, c));
 
-    private string Format(string? markets)
+    private string Format(string? markets, MissingOptions missing)
     {
-        var cases = new SystemCases(_system.Lenders, _factors, _thefts, _question);
+        var cases = new SystemCases(_system.Lenders, _factors, _thefts);
         var bridges = _thefts.SelectMany(theft => theft.FormatInstances(GetVenues(theft.Token)));
         var instances = FormatMarkets().Concat(_chains.SelectMany(FormatChain)).Concat(bridges);
 
@@ -150,7 +171,8 @@ public sealed class SystemCampaign
         lines.AddRange(_thefts.SelectMany(theft => theft.FormatStress()));
         lines.AddRange(cases.Shocks.Select(shock => shock.Format()));
         lines.AddRange(_factors.SelectMany(f => GetVenues(f)).Select(v => StarterShock.FormatFlight(v, v)));
-        lines.AddRange([.. _system.Lenders.SelectMany(FormatAttack), .. cases.Format(), .. FormatQuestion(), ""]);
+        lines.AddRange([.. _system.Lenders.SelectMany(FormatAttack), .. cases.Format(), .. FormatQuestion()]);
+        lines.AddRange([.. missing.Section, ""]);
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
 
@@ -282,9 +304,8 @@ public sealed class SystemCampaign
             + $"  {sale}-holders: {{report: {sale}.holderLoss.mean}}");
         return
         [
-            "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es99", .. others,
-            "limits:  # ASSUMED: 1 % of each lender's debt, plus its present losses",
-            .. _system.Lenders.Select(FormatLimit), .. _system.Lenders.SelectMany(FormatCreditLimits),
+            "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es95", .. others,
+            "limits:", .. _system.Lenders.SelectMany(FormatLimits),
         ];
     }
 }

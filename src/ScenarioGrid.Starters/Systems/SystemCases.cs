@@ -1,4 +1,3 @@
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;
 using Moves = System.Collections.Generic.Dictionary<string, int>;
 
@@ -15,19 +14,14 @@ internal sealed class SystemCases
     private readonly IReadOnlyList<SystemLender> _lenders;
     private readonly StarterFactor[] _factors;
     private readonly SystemTheft[] _thefts;
-    private readonly ILookup<bool, StarterShock> _stalePegsByTheft;
 
-    public SystemCases(
-        IReadOnlyList<SystemLender> lenders, StarterFactor[] factors, SystemTheft[] thefts, StarterQuestion question)
+    public SystemCases(IReadOnlyList<SystemLender> lenders, StarterFactor[] factors, SystemTheft[] thefts)
     {
         _lenders = lenders;
         _factors = factors;
         _thefts = thefts;
         _own = lenders.ToDictionary(lender => lender, ChooseOwnShocks);
         Shocks = Array.ConvertAll(factors, ChooseShock);
-        _stalePegsByTheft = Shocks.Where(shock => shock.Factor.IsPegged)
-            .Where(shock => question.Oracles.GetValueOrDefault(shock.Factor.Name).Type != OracleType.Market)
-            .ToLookup(shock => thefts.Any(theft => theft.Token == shock.Factor));
     }
 
     /// <summary>The shocks of the base case.</summary>
@@ -37,9 +31,8 @@ internal sealed class SystemCases
     public IEnumerable<string> Format()
     {
         var cases = ListCases().Select(settings => StarterYaml.FlowMap(settings)).Except(["{}"]);
-
-        // As a required case, a failed peg would hide whether the bridge contains the theft.
-        var pegs = _stalePegsByTheft[true].Select(s => $"  {s.Name}.size: [-{StarterCampaign.FailedPegDiscount} %]");
+        var pegs = Shocks.Where(shock => shock.IgnoredDiscount is not null)
+            .Select(shock => $"  {shock.Name}.size: [{shock.IgnoredDiscount} %]");
         return
         [
             StarterCampaign.UncertaintiesHeading, "  cases:", .. cases.Select(settings => $"    - {settings}"),
@@ -98,12 +91,7 @@ internal sealed class SystemCases
         return shocks[0] with { Factor = factor, IsOppositeHarmful = isOppositeHarmful };
     }
 
-    private IEnumerable<Moves> ListMoves(StarterShock[] shocks)
-    {
-        var failed = _stalePegsByTheft[false].Select(shock => shock.Factor.Name).Where(GetMoves(shocks).ContainsKey)
-            .Select(factor => new Moves(GetMoves(shocks)) { [factor] = -StarterCampaign.FailedPegDiscount });
-        return Vary(shocks, shock => shock.IsOppositeHarmful).Concat(failed);
-    }
+    private static IEnumerable<Moves> ListMoves(StarterShock[] shocks) => Vary(shocks, s => s.IsOppositeHarmful);
 
     private IEnumerable<Moves> ListDrawnMoves(SystemLender lender) =>
         Vary(_own[lender], shock => shock.CanHarmDrawnInReverse(lender.Book, _factors, lender.LossLimit));

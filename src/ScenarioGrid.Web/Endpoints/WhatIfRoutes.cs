@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -15,6 +16,7 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <summary>Routes of the form that shows the exact figures of a change to a book, and simulates it.</summary>
 internal static class WhatIfRoutes
 {
+    private const string SampleBook = "sample-assets.csv";
     private const int MaxListedRuns = 20;
     private const int MaxDefaultBooks = 4;
 
@@ -109,13 +111,25 @@ internal static class WhatIfRoutes
         if (!BookFiles.IsCampaign(name))
         {
             var (book, names) = files.ReadBook(name);
-            return view.WithBook(book) with { Files = names };
+            return view.WithBook(book) with { Files = names, IsSample = name == SampleBook && files.IsExample(name) };
         }
 
         var problems = new DiagnosticBag();
         return await EditorRoutes.BindAsync(cache, http, files.ReadCampaign(name), problems) is { } campaign
             ? view.WithLenders(CampaignLender.Find(campaign))
             : view with { Error = problems.Sorted()[0].ToString() };
+    }
+
+    private static StarterQuestion ReadQuestion(WhatIfView view, BookComparison proposal)
+    {
+        try
+        {
+            return view.CreateQuestion(proposal);
+        }
+        catch (FormatException e)
+        {
+            throw new GridException(GridErrorCode.Invalid, $"Limits and oracles: {e.Message}");
+        }
     }
 
     private static async Task<Campaign> CreateCampaignAsync(RunCache cache, HttpContext http, WhatIfView view)
@@ -126,8 +140,8 @@ internal static class WhatIfRoutes
         }
 
         var problems = new DiagnosticBag();
-        var campaign = view.Lender?.Propose(proposal, problems);
-        var question = new StarterQuestion(view.Choice.Protocol, proposal);
+        var question = ReadQuestion(view, proposal);
+        var campaign = view.Lender?.Propose(proposal, problems, question.Policy);
         if (view.Files is { } files && StarterCampaign.Create(view.Book!, files, null, problems, question) is { } text)
         {
             campaign = await EditorRoutes.BindAsync(cache, http, Encoding.UTF8.GetBytes(text), problems);

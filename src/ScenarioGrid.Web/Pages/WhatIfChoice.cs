@@ -26,6 +26,15 @@ public sealed record WhatIfChoice(string Book, string Lender, string Subject, st
     /// <summary>Further changes as text, separated by semicolons. They can create an asset or a mode.</summary>
     public string More { get; private init; } = "";
 
+    /// <summary>The accepted failure losses as ASSET=AMOUNT, separated by semicolons.</summary>
+    public string Accept { get; private init; } = "";
+
+    /// <summary>The oracles as FACTOR=TYPE, separated by semicolons.</summary>
+    public string Oracles { get; private init; } = "";
+
+    /// <summary>The limit on the VaR 95 of bad debt.</summary>
+    public string MaxBadDebt { get; private init; } = "";
+
     /// <summary>The id of the chosen run, or null.</summary>
     public string? Run => Book.StartsWith(RunPrefix, StringComparison.Ordinal) ? Book[RunPrefix.Length..] : null;
 
@@ -57,10 +66,13 @@ public sealed record WhatIfChoice(string Book, string Lender, string Subject, st
             Protocol = protocol,
             Changes = [.. ReadAll("change"), .. moved],
             More = Get("more"),
+            Accept = Get("accept"),
+            Oracles = Get("oracles"),
+            MaxBadDebt = Get("maxBadDebt"),
         };
     }
 
-    /// <summary>Returns the changes in <see cref="More"/>.</summary>
-    internal string[] SplitMore() =>
-        More.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+    /// <summary>Returns the entries of a field that lists several.</summary>
+    internal static string[] Split(string field) =>
+        field.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 }

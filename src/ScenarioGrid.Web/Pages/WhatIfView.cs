@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -22,6 +23,10 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         (nameof(LendingProtocol.Compound), "Compound"), (nameof(LendingProtocol.Maker), "Maker"),
     ];
 
+    /// <summary>The policy of the sample lender, as in the tutorial. It applies unless the user types another.</summary>
+    private static readonly LendingPolicy SamplePolicy =
+        new() { MaxBadDebt = 3e6, Accepted = new Dictionary<string, double> { ["wstETH"] = 140e6 } };
+
     public PageFrame Frame => new("What if", PageUrls.WhatIf, "what-if") { Scripts = ["what-if.js"] };
 
     /// <summary>The reason why the book or the change was rejected, or null.</summary>
@@ -32,6 +37,9 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
 
     /// <summary>The files of a book that has positions but no campaign, or null.</summary>
     public StarterFiles? Files { get; init; }
+
+    /// <summary>True if the files are those of the sample lender.</summary>
+    public bool IsSample { get; init; }
 
     /// <summary>The lender, if the book belongs to a campaign.</summary>
     public CampaignLender? Lender { get; private init; }
@@ -59,7 +67,10 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     {
         _ when Proposal is null => "",
         _ when HasAccounts && Obstacle is { } obstacle => $"This change cannot be simulated: {obstacle}.",
-        ({ } lender, _) => $"The simulation keeps the scenario and the limits of {lender.Campaign.Name}.",
+        ({ } lender, _) => $"The simulation keeps the scenario and the limits of {lender.Campaign.Name}, and limits "
+            + "the affected loans and collaterals if it does not.",
+        (_, not null) when IsSample => "The simulation is a draft, with assumed markets and price moves. By default, "
+            + "the sample lender limits bad debt to 3M USD and accepts wstETH=140M.",
         (_, not null) => "The simulation is a draft, with assumed markets, price moves and limits.",
         _ => "A simulation also needs a file of positions.",
     };
@@ -89,6 +100,27 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
 
     private IReadOnlyList<BookSetting> Settings { get; init; } = [];
 
+    /// <summary>Returns the proposal with the oracles and the amounts in the fields.</summary>
+    /// <exception cref="FormatException">A field is invalid.</exception>
+    internal StarterQuestion CreateQuestion(BookComparison proposal)
+    {
+        var question = new StarterQuestion(Choice.Protocol, proposal);
+        var defaults = IsSample ? SamplePolicy : new LendingPolicy();
+        var proposed = question.ApplyRules(proposal.Proposed.Book);
+        var accepted = LendingPolicy.ParseAccepted(WhatIfChoice.Split(Choice.Accept), proposed);
+        var subjects = Lender is null ? question.FindOracleSubjects(proposal.Current.Book) : [];
+        var limit = Choice.MaxBadDebt;
+        return question with
+        {
+            Oracles = ParseOracles(subjects),
+            Policy = new LendingPolicy
+            {
+                Accepted = accepted.UnionBy(defaults.Accepted, entry => entry.Key).ToDictionary(),
+                MaxBadDebt = limit.Length == 0 ? defaults.MaxBadDebt : LendingPolicy.ParseDollars(limit),
+            },
+        };
+    }
+
     /// <summary>Returns the form for the chosen lender of a campaign, or else for its first.</summary>
     internal WhatIfView WithLenders(IReadOnlyList<CampaignLender> lenders) =>
         lenders.OrderBy(lender => lender.Instance.Name != Choice.Lender).FirstOrDefault() is { } chosen
@@ -113,7 +145,7 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         }
 
         string[] typed = choice.Value.Length > 0 ? [$"{choice.Subject}.{choice.Term}={choice.Value}"] : [];
-        string[] changes = [.. choice.Changes, .. typed, .. choice.SplitMore()];
+        string[] changes = [.. choice.Changes, .. typed, .. WhatIfChoice.Split(choice.More)];
         try
         {
             return changes.Length > 0 ? view with { Proposal = ChangeParser.Parse(book, changes) } : view;
@@ -122,6 +154,25 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         {
             return view with { Error = e.Message };
         }
+    }
+
+    private Dictionary<string, AssetOracle> ParseOracles(IReadOnlyList<string> subjects)
+    {
+        var oracles = new Dictionary<string, AssetOracle>();
+        foreach (var entry in WhatIfChoice.Split(Choice.Oracles))
+        {
+            var parts = entry.Split('=', 2, StringSplitOptions.TrimEntries);
+            var subject = subjects.FirstOrDefault(name => name.Equals(parts[0], StringComparison.OrdinalIgnoreCase));
+            if (subject is null || OracleText.Parse(parts[^1]) is not { } oracle || !oracles.TryAdd(subject, oracle))
+            {
+                throw new FormatException(subjects.Count == 0
+                    ? "a campaign states its own oracles; change them in the editor"
+                    : $"write each oracle once, as NAME=TYPE. The names are {string.Join(", ", subjects)}, and the "
+                        + $"type is {OracleText.Choices}");
+            }
+        }
+
+        return oracles;
     }
 
     private static string GetSubject(BookSetting setting) =>

@@ -22,6 +22,7 @@ internal sealed class InitCommand
 {
     private readonly PositionInput _book = new();
     private readonly FactorOptions _factors = new();
+    private readonly PolicyOptions _policy = new();
     private readonly SystemInput _system = new();
 
     private readonly Argument<string?> _template = new("template")
@@ -113,7 +114,7 @@ internal sealed class InitCommand
             + "Example: scenariogrid init aave-v3 --positions positions.csv --assets assets.csv "
             + "--change wstETH.supplyCap=450000")
         {
-            _template, _folder, _markets, _factors.Depth, _factors.Oracle,
+            _template, _folder, _markets, _factors.Depth, _factors.Oracle, _policy.Accept, _policy.MaxBadDebt,
         };
         _book.AddAsOptionsTo(command);
         _system.AddTo(command);
@@ -144,7 +145,8 @@ internal sealed class InitCommand
                 ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}"));
         }
 
-        foreach (var option in new Option[] { _markets, _factors.Depth, _factors.Oracle })
+        Option[] bookOptions = [_markets, _factors.Depth, _factors.Oracle, _policy.Accept, _policy.MaxBadDebt];
+        foreach (var option in bookOptions)
         {
             CommonOptions.Require(
                 parsed.GetResult(option) is null, $"{option.Name} needs --positions FILE and --assets FILE, or --from");
@@ -176,8 +178,13 @@ internal sealed class InitCommand
         var paths = given.OfType<string>().ToList();
         var proposal = _book.ReadProposal(parsed, book);
         var question = new StarterQuestion(protocol, proposal);
-        var factors = question.FindFactors(book);
-        var depths = _factors.ReadDepths(parsed, factors);
+        book = proposal?.Current.Book ?? book;
+        question = question with
+        {
+            Oracles = _factors.ReadOracles(parsed, question.FindOracleSubjects(book)),
+            Policy = _policy.Read(parsed, question.ApplyRules(proposal?.Proposed.Book ?? book)),
+        };
+        var depths = _factors.ReadDepths(parsed, question.FindFactors(book));
         paths.AddRange(ListFiles(depths));
         var names = GetLocalNames(paths, folder);
         var files = new StarterFiles(names[0], names[1], markets is null ? null : names[2])
@@ -187,16 +194,17 @@ internal sealed class InitCommand
         question = question with
         {
             Depths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder)),
-            Oracles = _factors.ReadOracles(parsed, factors),
         };
-        var text = StarterCampaign.Create(book, files, markets, problems, question)
+        var missing = new MissingOptions();
+        var text = StarterCampaign.Create(book, files, markets, problems, question, missing)
             ?? throw new CommandException(problems);
+        CommonOptions.Require(!missing.LacksOracles, missing.Describe() ?? "");
         if (protocol != LendingProtocol.Unknown || proposal is not null || depths.Count + question.Oracles.Count > 0)
         {
             await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         }
 
-        return WriteStarter(parsed, text, paths);
+        return WriteStarter(parsed, text, missing, paths);
     }
 
     private async Task<int> WriteForSystemAsync(ParseResult parsed, CancellationToken stop)
@@ -216,9 +224,16 @@ internal sealed class InitCommand
         {
             Depths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder)),
             Oracles = _factors.ReadOracles(parsed, system.Markets),
+            Policy = _policy.Read(parsed, system.Books),
         };
-        var text = SystemCampaign.Create(system, question, markets is null ? null : (markets, names[0]), errors)
-            ?? throw Fail();
+        var missing = new MissingOptions();
+        (string, string)? fitted = markets is null ? null : (markets, names[0]);
+        var text = SystemCampaign.Create(system, question, fitted, errors, missing);
+        errors.AddRange(missing.LacksOracles ? [missing.Describe()!] : []);
+        if (text is null || errors.Count > 0)
+        {
+            throw Fail();
+        }
 
         var trial = Directory.CreateTempSubdirectory("scenariogrid-init-");
         try
@@ -234,7 +249,7 @@ internal sealed class InitCommand
         }
 
         string[] added = snapshots.FormatImported() is null ? [] : [SystemCampaign.InstancesFile];
-        var exitCode = WriteStarter(parsed, text, paths, added);
+        var exitCode = WriteStarter(parsed, text, missing, paths, added);
         WriteImported(snapshots, folder);
         return exitCode;
     }
@@ -247,13 +262,19 @@ internal sealed class InitCommand
     }
 
     /// <summary>Writes a generated campaign, and copies those of its input files that are outside its folder.</summary>
-    private int WriteStarter(ParseResult parsed, string text, List<string> paths, params string[] addedByCaller)
+    private int WriteStarter(
+        ParseResult parsed, string text, MissingOptions missing, List<string> paths, params string[] addedByCaller)
     {
         var folder = parsed.GetValue(_folder)!;
         var copies = paths.Zip(GetLocalNames(paths, folder), (Path, Name) => (Path, Name))
             .Where(file => Path.GetFullPath(file.Path) != Path.GetFullPath(Path.Combine(folder, file.Name))).ToList();
         var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(f => f.Name).Concat(addedByCaller));
         copies.ForEach(file => File.Copy(file.Path, Path.Combine(folder, file.Name)));
+        if (missing.Describe() is { } advice)
+        {
+            Terminal.WriteError(advice);
+        }
+
         Terminal.WriteError($"next: replace the values marked ASSUMED, then: {ShellCommand.Format(["run", campaign])}");
         return ExitCode.Ok;
     }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Engine.MarketData;
 
 namespace ScenarioGrid.Cli.Commands.Importing;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Lenders;
 
@@ -41,12 +42,21 @@ internal sealed class LenderImports
         HelpName = "asset=pool",
     };
 
+    private readonly Option<string[]> _oracles = new("--oracle")
+    {
+        Description = "Oracle of a price factor or an asset: market, fixed, exchange-rate or floor:PRICE, such as "
+            + "STETH=exchange-rate; repeatable [default: inferred from its description]",
+        HelpName = "factor=type",
+    };
+
+    private readonly Option<string[]> _accept = new PolicyOptions().Accept;
     private readonly AmountOption _quotePrice;
 
     private LenderImports(string priceDescription) =>
         _quotePrice = new AmountOption("--quote-price", "usd", priceDescription, 1e-9, MaxPrice);
 
-    private Option[] Options => [_venues, _follows, _quotePrice.Option, _fromBlock, _borrowers, _logRange];
+    private Option[] Options =>
+        [_venues, _follows, _oracles, _accept, _quotePrice.Option, _fromBlock, _borrowers, _logRange];
 
     public static Command CreateAave()
     {
@@ -107,6 +117,9 @@ internal sealed class LenderImports
             Borrowers = borrowers is null ? null : BorrowerFile.Read(borrowers),
             QuotePrice = _quotePrice.Read(parsed),
             Follows = CommonOptions.ParsePairs(parsed, _follows),
+            Accepted = parsed.GetValue(_accept) ?? [],
+            Oracles = CommonOptions.ParsePairs(parsed, _oracles)
+                .ToDictionary(pair => pair.Key, pair => FactorOptions.ParseOracle(pair.Value)),
             EarlierFactors = ImportSubcommand.ReadEarlierFactors(parsed),
             Venues = CommonOptions.ParsePairs(parsed, _venues).ToDictionary(
                 pair => pair.Key, pair => ImportSubcommand.ParseAddress(pair.Value, $"the pool of --venue {pair.Key}")),

@@ -22,8 +22,8 @@ internal sealed partial class FactorOptions
 
     public Option<string[]> Oracle { get; } = new("--oracle")
     {
-        Description = "Oracle of a price factor: market, fixed, exchange-rate or floor:PRICE, such as USDE=fixed; "
-            + "repeatable",
+        Description = "Oracle of a price factor or an asset: market, fixed, exchange-rate or floor:PRICE, such as "
+            + "USDE=fixed. It overrides the column 'oracle'; repeatable",
         HelpName = "factor=type",
     };
 
@@ -85,8 +85,9 @@ internal sealed partial class FactorOptions
         return depth with { NeedsPrice = needsPrice };
     }
 
-    private static AssetOracle ParseOracle(string text) => OracleText.Parse(text)
-        ?? throw new CommandException(ExitCode.Usage, $"--oracle: {Diagnostic.Quote(text)} must be {OracleText.Choices}");
+    internal static AssetOracle ParseOracle(string text) => OracleText.Parse(text)
+        ?? throw new CommandException(
+            ExitCode.Usage, $"--oracle: {Diagnostic.Quote(text)} must be {OracleText.Choices}");
 
     [GeneratedRegex(@"^(?<file>.{2,}):(?<sell>[^:/\\]+)/(?<buy>[^:/\\]+)$")]
     private static partial Regex FileWithPair();

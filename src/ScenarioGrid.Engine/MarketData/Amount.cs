@@ -1,9 +1,9 @@
 using System.Globalization;
 
-namespace ScenarioGrid.Cli.Arguments;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The parser of amounts on the command line.</summary>
-internal static class Amount
+public static class Amount
 {
     /// <summary>Parses a number such as 2.5, 25e6 or 25M. Returns null for any other text.</summary>
     public static double? Parse(string text)

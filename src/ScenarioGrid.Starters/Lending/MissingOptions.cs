@@ -1,0 +1,71 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Starters.Lending;
+
+/// <summary>The collector of the options that a starter lacks in order to pass.</summary>
+public sealed class MissingOptions
+{
+    /// <summary>The factor by which a suggested amount exceeds today's figure, as room for prices to move.</summary>
+    private const double Headroom = 1.05;
+
+    private const int SignificantDigits = 3;
+
+    private readonly List<string> _oracles = [];
+    private readonly OrderedDictionary<string, double> _losses = [];
+
+    /// <summary>True if the oracle of a material pegged collateral is unknown. It is never guessed.</summary>
+    public bool LacksOracles => _oracles.Count > 0;
+
+    /// <summary>The oracles as the section <c>missing</c> of a campaign, or nothing.</summary>
+    internal IEnumerable<string> Section => LacksOracles
+        ?
+        [
+            "missing:  # A market feed stands in. State the real oracle, then delete its line.",
+            .. _oracles.Select(factor => $"  - {StarterYaml.Quote($"the oracle of {factor}")}"),
+        ]
+        : [];
+
+    /// <summary>Returns the reasons, and then all options on one line. It is null if nothing is missing.</summary>
+    public string? Describe()
+    {
+        List<string> lines = [];
+        if (LacksOracles)
+        {
+            lines.Add($"The oracle of a pegged collateral is unknown: {string.Join(", ", _oracles)}. Replace TYPE by "
+                + "market, fixed, exchange-rate or floor:PRICE, or fill the column 'oracle' of the assets.");
+        }
+
+        foreach (var asset in _losses.Where(loss => loss.Value is Quantity.None).Select(loss => loss.Key))
+        {
+            lines.Add($"Nothing bounds the loss if {asset} fails. Set a cap, or state the lent asset's cash and, for "
+                + "Morpho, the column 'reallocatable'.");
+        }
+
+        var bounded = _losses.Where(loss => loss.Value < Quantity.None).ToList();
+        if (bounded.Count > 0)
+        {
+            lines.Add("The failure of a collateral would cost more than its limit: "
+                + $"{string.Join(", ", bounded.Select(loss => loss.Key))}. The run fails unless you accept that loss.");
+        }
+
+        var options = _oracles.Select(factor => $"--oracle {QuoteArgument($"{factor}=TYPE")}")
+            .Concat(bounded.Select(loss => $"--accept {QuoteArgument($"{loss.Key}={SuggestAmount(loss.Value)}")}"));
+        lines.AddRange(options.Any() ? [$"Add: {string.Join(' ', options)}"] : []);
+        return lines.Count == 0 ? null : string.Join('\n', lines);
+    }
+
+    /// <summary>Returns an amount that is about 5 % above a loss, such as 142M.</summary>
+    internal static string SuggestAmount(double loss) =>
+        QuantityFormat.Text(QuantityFormat.Rounded(Headroom * loss, SignificantDigits), Count.Info);
+
+    internal void AddOracle(string factor) => _oracles.Add(factor);
+
+    /// <summary>Adds a collateral whose failure costs more than its limit. The largest of several losses counts.
+    /// </summary>
+    internal void AddLoss(string asset, double loss) =>
+        _losses[asset] = Math.Max(loss, _losses.GetValueOrDefault(asset));
+
+    private static string QuoteArgument(string text) =>
+        text.All(c => char.IsLetterOrDigit(c) || c is '=' or '.' or '-' or '_' or '+') ? text : $"'{text}'";
+}
