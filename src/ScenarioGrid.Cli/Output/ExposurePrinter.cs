@@ -50,11 +50,12 @@ internal static class ExposurePrinter
     }
 
     /// <summary>Prints the exact figures of a proposal.</summary>
-    public static void Print(ChangeSummary change, Terminal terminal)
+    public static void Print(ChangeSummary change, bool changesPrice, Terminal terminal)
     {
         Print(change.Title, change.Sentences, change.Blocks, terminal);
-        terminal.WriteParagraph(StyledText.Faint(
-            "To simulate the losses, give the same options to 'scenariogrid init --positions FILE'."));
+        terminal.WriteParagraph(StyledText.Faint(changesPrice
+            ? "A new price has exact figures only, and cannot be simulated."
+            : "To simulate the losses, give the same options to 'scenariogrid init --positions FILE'."));
     }
 
     /// <summary>Prints the attack routes and the exact figures of a campaign.</summary>

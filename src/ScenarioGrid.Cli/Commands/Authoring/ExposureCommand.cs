@@ -143,7 +143,10 @@ internal sealed class ExposureCommand
         {
             var change = ChangeSummary.Create(proposal);
             WritePage(parsed, version => new(change, warnings) { Name = change.Title, EngineVersion = version });
-            Print(parsed, () => ExposureJson.Serialise(proposal, warnings), to => ExposurePrinter.Print(change, to));
+            var changesPrice = proposal.Changes.Any(term => term.Setting.Term == BookTerm.Price);
+            Print(
+                parsed, () => ExposureJson.Serialise(proposal, warnings),
+                to => ExposurePrinter.Print(change, changesPrice, to));
         }
         else if (describesAccounts)
         {

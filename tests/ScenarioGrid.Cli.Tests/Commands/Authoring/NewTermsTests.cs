@@ -37,6 +37,8 @@ public sealed class NewTermsTests : IDisposable
             a,USDC,0,1050000,
             b,sUSDe,10000000,0,e2
             b,USDC,0,9000000,e2
+            c,MKR,1000,0,
+            c,USDe,0,500000,
             """);
         File.WriteAllLines(
             _folder["modes.csv"], ["mode,collateral,borrowable,ltv,threshold,bonus", "e2,sUSDe,USDC,0.9,0.92,0.04"]);
