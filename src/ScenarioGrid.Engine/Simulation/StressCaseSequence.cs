@@ -352,6 +352,12 @@ public sealed class StressCaseSequence
         }
     }
 
-    private LimitVerdict[] EvaluateLimits(Estimate[] estimates) =>
-        StressCaseVerdict.Evaluate(_plan.Campaign, estimates);
+    /// <summary>Returns the verdicts that can end the evaluation of the cell.</summary>
+    /// <remarks>A large cap often exceeds an exact limit, but its simulated losses are part of the answer.</remarks>
+    private LimitVerdict[] EvaluateLimits(Estimate[] estimates)
+    {
+        var verdicts = StressCaseVerdict.Evaluate(_plan.Campaign, estimates);
+        var simulated = Array.FindAll(verdicts, verdict => !verdict.IsExact);
+        return _plan.Campaign.SweptCap is not null && simulated.Length > 0 ? simulated : verdicts;
+    }
 }

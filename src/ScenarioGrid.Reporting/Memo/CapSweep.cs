@@ -95,8 +95,8 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
 
     private static IReadOnlyList<Criterion> RankCriteria(MemoContext context, List<EvaluatedCell> cells)
     {
-        int CountMisses(Criterion limit) => cells.Count(cell => cell.StressCases.Select(result => result.Limits)
-            .Append(cell.Limits).Any(limits => limits.Length > 0 && limits[limit.Position].Verdict != Verdict.Pass));
+        int Count(Criterion limit, Verdict verdict) => cells.Count(cell => cell.StressCases.Select(c => c.Limits)
+            .Append(cell.Limits).Any(limits => limits.Length > 0 && limits[limit.Position].Verdict == verdict));
 
         if (context.Limits.Count == 0)
         {
@@ -104,7 +104,8 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
         }
 
         // Large caps often exceed an exact limit too, which must not hide their simulated losses.
-        var ranked = context.Limits.OrderByDescending(CountMisses).ToList();
+        var ranked = context.Limits.OrderByDescending(limit => Count(limit, Verdict.Fail))
+            .ThenByDescending(limit => Count(limit, Verdict.Undecided)).ToList();
         var simulated = ranked.Where(limit => !limit.IsExact).Take(1);
         return [.. simulated.Union(ranked)];
     }

@@ -314,6 +314,11 @@ internal sealed class MemoVerdict(MemoContext context)
             return $"{context.DescribeTightestLimit(limits)} under attack by {Prose.Quote(attack.Attack)}.";
         }
 
+        if (cell.Index == Proposal?.Cell.Index && cell.Passes && DescribeWorstStress(cell) is { } stressed)
+        {
+            return stressed;
+        }
+
         var passesBaseCase = cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
         var worst = cell.StressCases
             .Where(result => result.Fails || (!result.IsAccepted && passesBaseCase && !cell.Passes))
@@ -322,6 +327,18 @@ internal sealed class MemoVerdict(MemoContext context)
         return worst is null || failsBaseCase
             ? $"{context.DescribeTightestLimit(cell.Limits)}{place}."
             : $"{context.DescribeTightestLimit(worst.Limits)} in {context.NameCase(worst.Name)}.";
+    }
+
+    /// <summary>States the limit with the least headroom in any stress case, or null if the base case has less.
+    /// </summary>
+    private string? DescribeWorstStress(EvaluatedCell cell)
+    {
+        double GetMargin(LimitVerdict[] limits) => limits[context.FindTightestLimit(limits).Position].Margin;
+        var worst = cell.StressCases.Where(result => result is { IsAccepted: true, UsesMedians: false })
+            .MinBy(result => GetMargin(result.Limits));
+        return worst is not null && GetMargin(worst.Limits) < GetMargin(cell.Limits)
+            ? $"{context.DescribeTightestLimit(worst.Limits)} in the worst stress case."
+            : null;
     }
 
     /// <summary>Returns true if a case worsens everything at once, so that it does not show the cause.</summary>
