@@ -1,45 +1,71 @@
 # yaml-language-server: $schema=../scenariogrid.schema.json
+# The starter campaign of docs/tutorial.md, with its stress unedited.
 version: 1
 campaign: cap-increase
 description: >-
   The supply cap of wstETH is nearly full. Can the lender raise it, and how far? The book is synthetic, and the
-  liquidity, the crash and the limits are assumed.
+  liquidity and the crash are assumed. The limit of 3M USD on bad debt is the sample lender's own policy.
 seed: 1
 paths: 384
 scenario:
   horizon: 24h
   tick: 6m
   instances:
-    eth: {kind: merton-jump-market, spot: 2000 USD, volatility: 80 %/yr}
+    chain: {kind: proof-of-stake-chain, market: eth}  # ASSUMED
+
+    # STETH: 100M USD of deposits and debt follow this price.
+    # ASSUMED to be pegged to ETH, because its name and its price agree.
+    # Sales of 170k tokens lower the price by 1 %, as on Curve in May and June 2022.
     steth: {kind: peg-market, underlying: eth, spot: 2300 USD, par: 2300 USD, runSpeed: 0 /yr,
-            impactDepth: 390M USD}  # 170k tokens, as on Curve in 2022
-    ethereum: {kind: proof-of-stake-chain, market: eth}
-    eth-feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
-    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed, maxRateGrowth: 9.68 %/yr}
-    eth-venue: {kind: aggregator-venue, chain: ethereum, market: eth, depthAt2Percent: 26M USD}
-    steth-venue: {kind: aggregator-venue, chain: ethereum, market: steth, depthAt2Percent: 5M USD}
+            assetClass: pegged, impactDepth: 390M USD}  # ASSUMED
+    steth-feed: {kind: exchange-rate-oracle, market: steth, underlying: eth-feed}
+    steth-venue: {kind: aggregator-venue, chain: chain, market: steth,
+                  depthAt2Percent: 5000000 USD}  # that of wstETH in the file of assets
+
+    # ETH: 84M USD of deposits and debt follow this price.
+    eth: {kind: merton-jump-market, spot: 2000 USD, volatility: 80 %/yr, assetClass: major}  # ASSUMED
+    eth-feed: {kind: push-feed, chain: chain, market: eth, heartbeat: 1h, deviation: 0.5 %}  # ASSUMED
+    eth-venue: {kind: aggregator-venue, chain: chain, market: eth,
+                depthAt2Percent: 26000000 USD}  # that of WETH in the file of assets
+
     lending:
       kind: cdp-lending
-      chain: ethereum
-      positions: {file: data/sample-positions.csv, assets: data/sample-assets.csv, modes: data/sample-modes.csv}
-      oracles: {ETH: eth-feed, STETH: steth-feed}
-      routers: {ETH: eth-venue, STETH: steth-venue}
-      policy: passive
-  stress:
-    - {at: 6h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 6h, shock: liquidity-flight, venue: steth-venue, fraction: 50 %, halfLife: 2h}
-    - {at: 12h, name: depeg, shock: price-jump, market: steth, size: -3 %, fall: 2h, recovery: 0s}
-
-# In each configuration, the accounts that pledge wstETH grow until its cap is full.
+      rules: aave-3.6  # ASSUMED: older deployments follow aave-3.0
+      chain: chain
+      oracles: {STETH: steth-feed, ETH: eth-feed}
+      routers: {STETH: steth-venue, ETH: eth-venue}  # where liquidators sell the collateral
+      policy: passive  # ASSUMED: borrowers do not defend their positions
+      positions:
+        file: "data/sample-positions.csv"
+        assets: "data/sample-assets.csv"
+        modes: "data/sample-modes.csv"
+  stress:  # ASSUMED
+    - {at: 12h, name: steth-depeg, shock: price-jump, market: steth, size: -7 %, fall: 2h, recovery: 0s}
+    - {at: 6h, name: steth-flight, shock: liquidity-flight, venue: steth-venue, halfLife: 2h}  # half the depth leaves
+    - {at: 6h, name: eth-crash, shock: price-jump, market: eth, size: -30 %, fall: 12h, recovery: 0s}
+    - {at: 6h, name: eth-flight, shock: liquidity-flight, venue: eth-venue, halfLife: 2h}  # half the depth leaves
+uncertainties:  # ASSUMED: stress cases, in which the limits must hold too
+  steth-venue.depthScale: [0.5]
+  steth-depeg.severity: [1.2]
+  eth-crash.severity: [1.2]
+  cases:
+    # The largest borrowers of each price factor draw to the maximum LTV, within caps and cash.
+    - {lending.largestBorrowerDraw: 100 %, judgedBy: median}
+assumptions:  # other plausible moves
+  steth-depeg.size: [-8.3 %]
+labels:
+  lending.assets.wstETH.supplyCap: "wstETH supply cap"
+  lending.largestBorrowerDraw: Largest borrower's credit drawn
 current: {lending.assets.wstETH.supplyCap: 50000}
 presets:
   proposal: {lending.assets.wstETH.supplyCap: 65000}
-sweep:
-  lending.assets.wstETH.supplyCap: [50000, 65000, 100000, 200000, 400000]
-uncertainties:
-  steth-venue.depthScale: [0.5]
+sweep:  # Larger caps show where the limit breaks.
+  lending.assets.wstETH.supplyCap: [50000, 65000, 130000, 260000, 520000]
 objectives:
-  room: maximise lending.supplyRoom.wstETH
-  loss: {report: lending.badDebt.es99}
+  loss: minimise lending.badDebt.es95
+  liquidations: {report: lending.liquidated.mean}
+  penalties: {report: lending.bonusPaid.mean}
 limits:
-  - lending.badDebt.p99 < 2M USD
+  - lending.badDebt.p95 < 3M USD  # the sample lender's own policy; the default is 1 % of the debt, 900k USD
+  - lending.lossRate.wstETH.p95 < 10 %  # ASSUMED: the share of these loans that is lost
+  - lending.failureLoss.wstETH <= 140M USD  # the loss that the lender accepts if it fails

@@ -56,13 +56,14 @@ presets:
 sweep:                                # REPLACE: larger caps, to show where the limit breaks
   lending.borrowCap: [300M USD, 600M USD]
 labels: {lending.borrowCap: Debt ceiling}
-uncertainties:                        # stress cases, in which the limit must hold too
+uncertainties:                        # stress cases, in which the limits must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
 assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
-  loss: minimise lending.badDebt.es99
+  loss: minimise lending.badDebt.es95
   liquidations: {report: lending.liquidated.mean}
 limits:
-  - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt
+  - lending.badDebt.p95 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt
+  - lending.shortfallShare.p95 < 10 %  # the share of these loans that may be lost

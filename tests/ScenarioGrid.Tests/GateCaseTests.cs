@@ -1,8 +1,10 @@
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
+using ScenarioGrid.Testing.Relations;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests;
@@ -69,13 +71,27 @@ public class GateCaseTests
         Assert.True(assessment.Status == RunStatus.Pass, Describe(assessment));
     }
 
+    [Theory]
+    [InlineData("hold-outlasts-horizon.twin", "long-hold-unprofitable")]
+    [InlineData("purchase-outlasts-horizon.twin", "slow-purchase-unprofitable")]
+    public async Task No_shorter_horizon_hides_a_slow_attack(string unsound, string control)
+    {
+        var checker = new RelationChecker(Load(Folder, unsound), Load(ControlFolder, control));
+
+        var result = await checker.CheckAsync(Relation.EndBeforeLoss);
+
+        Assert.True(result.Outcome != RelationOutcome.Violated, result.Details);
+    }
+
+    private static Campaign Load(string folder, string name) =>
+        CampaignLoader.Load(Path.Combine(folder, name + ".yaml"), BuiltInComponents.Catalog);
+
     private static TheoryData<string> ListCampaigns(string folder) =>
         [.. Directory.GetFiles(folder, "*.yaml").Select(file => Path.GetFileNameWithoutExtension(file))];
 
     private static async Task<RunAssessment> AssessAsync(string folder, string name)
     {
-        var campaign = CampaignLoader.Load(Path.Combine(folder, name + ".yaml"), BuiltInComponents.Catalog);
-        var result = await CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 1 });
+        var result = await CampaignRunner.RunAsync(Load(folder, name), new CampaignRunOptions { Workers = 1 });
         return result.Assessment;
     }
 

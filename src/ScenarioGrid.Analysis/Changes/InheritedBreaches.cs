@@ -52,11 +52,12 @@ internal static class InheritedBreaches
 
         var today = RequiredCase.FindAll(campaign, current, state.GetResult(current.Index));
         var proposed = RequiredCase.FindAll(campaign, proposal, state.GetResult(proposal.Index));
-        bool IsCandidate(int limit) => IsUpperAmount(campaign, campaign.Limits[limit])
-            && today.Exists(required => required.Limits[limit].Margin < 0)
-            && proposed.Exists(required => required.Limits[limit].Verdict != Verdict.Pass)
-            && proposed.TrueForAll(after => FindTwin(today, after) is not { } before
-                || AddsLittle(campaign, limit, before.Criteria, after.Criteria));
+        bool IsBreachedByBoth(int limit) => today.Exists(required => required.Limits[limit].Margin < 0)
+            && proposed.Exists(required => required.Limits[limit].Verdict != Verdict.Pass);
+        bool IsWorsened(int limit) => proposed.Exists(after =>
+            FindTwin(today, after) is { } before && !AddsLittle(campaign, limit, before.Criteria, after.Criteria));
+        bool IsCandidate(int limit) =>
+            IsUpperAmount(campaign, campaign.Limits[limit]) && IsBreachedByBoth(limit) && !IsWorsened(limit);
         return [.. Enumerable.Range(0, campaign.Limits.Count).Where(IsCandidate)];
     }
 

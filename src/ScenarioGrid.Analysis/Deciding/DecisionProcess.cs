@@ -74,7 +74,7 @@ public static class DecisionProcess
     }
 
     /// <summary>Tests a proposal again without the breaches that it inherits, or returns null if it has none.</summary>
-    /// <remarks>A cell that breaches a limit has faced no checks, and searches for tactics have stopped early.</remarks>
+    /// <remarks>A cell that breaches a limit has faced no checks, and its tactic searches stopped early.</remarks>
     private static DecisionEvidence? TestOtherLimits(DecisionState state, ICaseRunner runner, CancellationToken stop)
     {
         var named = new StepRunner("inherited breaches", runner);

@@ -68,7 +68,8 @@ public sealed partial record StatedTerm(string Name, string Value, string Text)
         var parameter = CreateParameter(setting.TermName, unit, low, high);
         if (setting.IsCap)
         {
-            return Value == Closed ? 0 : ReadCap(parameter, setting.Mode is null ? "tokens" : "dollars");
+            var unitName = setting.Mode is null ? "tokens" : "dollars";
+            return Value == Closed ? 0 : ReadCap(parameter, unitName);
         }
 
         if (setting.Term == BookTerm.Price)

@@ -35,9 +35,8 @@ internal static class MorphoOracle
     {
         // Any other second feed may follow the market of a token that loses its peg together with the collateral.
         var ofToken = descriptions.Where(text => !IsMajorFeed(text)).ToArray();
-        return (ofToken.Length > 0 ? ofToken : descriptions) is [var only]
-            ? OracleDescription.Classify(symbol, only)
-            : null;
+        var deciding = ofToken.Length > 0 ? ofToken : descriptions;
+        return deciding is [var only] ? OracleDescription.Classify(symbol, only) : null;
     }
 
     private static bool IsMajorFeed(string description) => description is "ETH / USD" or "BTC / USD";

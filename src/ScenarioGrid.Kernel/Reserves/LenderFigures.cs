@@ -57,7 +57,7 @@ public static class LenderFigures
         };
     }
 
-    /// <summary>Returns true if an asset is collateral in the files, or if the campaign sets any of its terms.</summary>
+    /// <summary>Returns true if an asset is collateral in the files, or the campaign sets one of its terms.</summary>
     private static bool MayBackLoans(PositionBook book, BookAsset asset) =>
         book.IsCollateral(book.IndexOfAsset(asset.Name))
         || book.NamedKeys.Any(key => $"{key}.".Contains($".{asset.Name}.", StringComparison.Ordinal));

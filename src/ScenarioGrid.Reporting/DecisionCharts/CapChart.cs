@@ -17,7 +17,7 @@ internal static class CapChart
         double GetBaseValue(EvaluatedCell cell) => context.GetEstimate(cell, figure).Value;
         Curve Trace(string name, Paint paint, Func<EvaluatedCell, double> getValue)
         {
-            var values = cells.Select(getValue).Select(value => value < Criterion.MinUnlimited ? value : double.NaN);
+            var values = cells.Select(getValue).Select(value => value < Figures.MinUnlimited ? value : double.NaN);
             return new(name, paint, [.. values.Select((y, row) => (GetPosition(row), y))]) { HasMarkers = true };
         }
 

@@ -9,6 +9,9 @@ namespace ScenarioGrid.Reporting.Formatting;
 /// <summary>The formatting of results, with three significant digits unless a limit requires more.</summary>
 public static class Figures
 {
+    /// <summary>The size from which a stored exact figure stands for one that nothing bounds.</summary>
+    internal const double MinUnlimited = 1e29;
+
     private const int Digits = 3;
     private const int PreciseDigits = 4;
     private const int MaxDigits = 17;

@@ -16,9 +16,6 @@ internal sealed class Criterion
     /// <summary>The relative standard error of a mean that rests on about six equal losses.</summary>
     private const double RoughError = 0.4;
 
-    /// <summary>The size from which a stored exact figure stands for one that nothing bounds.</summary>
-    public const double MinUnlimited = 1e29;
-
     private readonly double[] _limitValues;
     private readonly bool _isApproximate;
     private readonly bool _isLoss;
@@ -104,8 +101,8 @@ internal sealed class Criterion
     public string Format(double value) => value switch
     {
         double.PositiveInfinity when Unit.Symbol == "s" => "beyond horizon",
-        <= -MinUnlimited when IsExact => "unknown",
-        >= MinUnlimited when IsExact => BookFigures.Format(Quantity.None, Unit),
+        <= -Figures.MinUnlimited when IsExact => "unknown",
+        >= Figures.MinUnlimited when IsExact => BookFigures.Format(Quantity.None, Unit),
         _ when BookFigures.IsAssetUnit(Unit) && double.IsFinite(value) => BookFigures.Format(value, Unit),
         _ => Figures.Format(value, Unit, _limitValues),
     };

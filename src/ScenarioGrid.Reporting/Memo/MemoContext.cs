@@ -119,9 +119,12 @@ internal sealed class MemoContext
     public Criterion FindTightestLimit(IReadOnlyList<LimitVerdict> verdicts) => Limits
         .OrderBy(limit => Rank(verdicts[limit.Position].Verdict))
         .ThenByDescending(limit => limit.Unit == Usd.Info && verdicts[limit.Position].Verdict == Verdict.Fail)
-        .ThenBy(limit => Campaign.Measures[limit.Measure].Figure?.Lead is not null)
+        .ThenBy(HasOwnSentence)
         .ThenBy(limit => verdicts[limit.Position].Margin)
         .First();
+
+    /// <summary>Returns true for a limit on a figure that a verdict states in a sentence of its own.</summary>
+    public bool HasOwnSentence(Criterion limit) => Campaign.Measures[limit.Measure].Figure?.Lead is not null;
 
     /// <summary>Describes the tightest limit, as in "Bad debt, VaR 99: 12.3M USD (limit &lt; 12M USD)".</summary>
     public string DescribeTightestLimit(IReadOnlyList<LimitVerdict> verdicts)

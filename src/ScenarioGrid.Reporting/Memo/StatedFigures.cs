@@ -13,7 +13,7 @@ internal sealed class StatedFigures(MemoContext context, EvaluatedCell cell)
 {
     /// <summary>The limits on figures that have a sentence, the largest figure first.</summary>
     private readonly List<Criterion> _limits = [.. context.Limits
-        .Where(limit => context.Campaign.Measures[limit.Measure].Figure?.Lead is not null && limit.Limit!.IsUpper)
+        .Where(limit => context.HasOwnSentence(limit) && limit.Limit!.IsUpper)
         .OrderByDescending(limit => context.GetEstimate(cell, limit).Value)];
 
     /// <summary>Returns the sentence on the largest breach that is not inherited, or null.</summary>
@@ -21,7 +21,7 @@ internal sealed class StatedFigures(MemoContext context, EvaluatedCell cell)
     {
         var breached = _limits.FindAll(limit =>
             cell.Limits[limit.Position].Verdict == Verdict.Fail && !cell.InheritedLimits.Contains(limit.Position));
-        return breached is [var largest, ..] && GetValue(cell, largest) < Criterion.MinUnlimited
+        return breached is [var largest, ..] && GetValue(cell, largest) < Figures.MinUnlimited
             ? Describe(largest)
             : null;
     }

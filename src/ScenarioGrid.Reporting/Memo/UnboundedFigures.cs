@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -15,7 +16,7 @@ internal static class UnboundedFigures
 
         var unbounded = context.Limits.Zip(cell.Limits, (limit, result) => (Limit: limit, Result: result))
             .Where(pair => pair.Result.Verdict == Verdict.Fail)
-            .Where(pair => pair.Limit.GetValue(pair.Result) >= Criterion.MinUnlimited);
+            .Where(pair => pair.Limit.GetValue(pair.Result) >= Figures.MinUnlimited);
         var figure = unbounded.Select(pair => context.Campaign.Measures[pair.Limit.Measure].Figure)
             .FirstOrDefault(candidate => candidate?.UnboundedRemedy is not null);
         if (figure is null)

@@ -36,6 +36,11 @@ public static class PreliminaryText
         var limits = Figures.GetLimits(campaign, measure, statistic);
         string Format(Estimate estimate)
         {
+            if (campaign.Measures[measure].IsExact && estimate.Value >= Figures.MinUnlimited)
+            {
+                return "unlimited";
+            }
+
             var interval = Figures.FormatInterval(estimate, unit, limits);
             return estimate.HasData ? $"{Figures.Format(estimate.Value, unit, limits)} ({interval})" : interval;
         }

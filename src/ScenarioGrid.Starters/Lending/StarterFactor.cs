@@ -85,7 +85,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
     }
 
-    /// <summary>Returns true if the factor is pegged and its oracle is unknown, so that it must not be guessed.</summary>
+    /// <summary>Returns true if the factor is pegged and its oracle is unknown.</summary>
     /// <remarks>An asset that was separated from the dollar or a volatile factor keeps that market feed.</remarks>
     public bool LacksOracle(IEnumerable<StarterFactor> factors) => StatedOracle is null && AppearsPegged
         && factors.Any(inFile => inFile.Name == FileFactor && inFile.AppearsPegged);

@@ -23,7 +23,7 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         (nameof(LendingProtocol.Compound), "Compound"), (nameof(LendingProtocol.Maker), "Maker"),
     ];
 
-    /// <summary>The policy of the sample lender, as in the tutorial. It applies unless the user types another.</summary>
+    /// <summary>The sample lender's policy, as in the tutorial. It applies unless the user types another.</summary>
     private static readonly LendingPolicy SamplePolicy =
         new() { MaxBadDebt = 3e6, Accepted = new Dictionary<string, double> { ["wstETH"] = 140e6 } };
 
