@@ -32,7 +32,7 @@ scenario:
       kind: security-council          # also for a plain Safe. Add largestOrganisation if one operator has several keys.
       signers: 7                      # REPLACE: the keys of the proxy's admin, which must not be the signers' keys
       upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
-      missProbability: 100 %          # REPLACE, if there is a delay: the chance that nobody stops a hostile upgrade
+      missProbability: 100 %          # With a delay, lower this chance that nobody stops an upgrade only on evidence.
   stress:                             # honest withdrawals; the limits on losses need no simulated theft
     - {name: rush, at: 10d, shock: bridge-run, bridge: bridge, multiple: 6, for: 1d}
 current:

@@ -17,7 +17,10 @@ echo "== Starting anvil, deploying Aave and a pool, and opening accounts"
 start_demo_chain 40
 
 echo "== Importing Aave, with the pool as the venue for WETH"
-"$root/scenariogrid" import aave-v3 "$aave" --venue "WETH=$pool" --dir "$folder/aave" --no-cache
+# The local tokens are not those of a public chain, so even WETH has to be accepted.
+accepted=()
+for asset in WETH WBTC USDC DAI LINK wstETH; do accepted+=(--accept "$asset=100B"); done
+"$root/scenariogrid" import aave-v3 "$aave" --venue "WETH=$pool" "${accepted[@]}" --dir "$folder/aave" --no-cache
 
 echo "== Running the starter campaign without the node"
 input=${DEMO_CHAIN[1]}

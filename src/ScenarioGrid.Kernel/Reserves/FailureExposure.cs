@@ -10,11 +10,12 @@ namespace ScenarioGrid.Kernel.Reserves;
 /// room        = room under the caps of the other assets, and of the modes, in which the collateral can borrow
 /// failureLoss = max(debtBacked, min(capacity, debtBacked + room))
 /// </code>
-/// <para>Cash can rise later, so it takes the place of the room only if no cap bounds the figure.</para>
+/// <para>Cash can rise later, so it takes the place of the room only if no cap bounds the figure. Without
+/// totals, it is the cash that the accounts show.</para>
 /// </remarks>
 internal static class FailureExposure
 {
-    /// <summary>Returns the amount in dollars. It is infinite if neither a cap nor the cash bounds it.</summary>
+    /// <summary>Returns the amount in dollars. It is infinite if no cap bounds what vaults can move in.</summary>
     public static double Compute(BookReserves reserves, Reserve collateral, double debtBacked)
     {
         var modes = reserves.GetOpenModes(collateral.Index).ToList();
@@ -28,12 +29,18 @@ internal static class FailureExposure
         var withinCaps = Math.Min(capacity, debtBacked + SumRoom(reserves, collateral, modes, GetRoomUnderCaps));
         return withinCaps < Quantity.None
             ? Math.Max(debtBacked, withinCaps)
-            : debtBacked + SumRoom(reserves, collateral, modes, debt => reserves.GetLendable(debt.Index));
+            : debtBacked + SumRoom(reserves, collateral, modes, GetRoomInCash);
     }
 
     /// <summary>Returns the tokens that can be lent before the loans reach the borrow cap or the supply cap.</summary>
     private static double GetRoomUnderCaps(Reserve debt) =>
         Math.Clamp(debt.Supplied + debt.SupplyRoom - debt.Borrowed, 0, debt.BorrowRoom);
+
+    private static double GetRoomInCash(Reserve debt)
+    {
+        var cash = debt.Cash < Quantity.None ? debt.Cash : debt.Supplied - debt.Borrowed;
+        return Math.Min(cash + (debt.Asset.Reallocatable ?? 0), debt.BorrowRoom);
+    }
 
     /// <summary>Returns the dollars that all modes can lend together.</summary>
     /// <remarks>It is an upper bound if several modes with debt caps lend the same asset.</remarks>

@@ -41,6 +41,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
         if (Cell is not { } cell)
         {
             var draft = IsAdjusted ? "a campaign that was adjusted to its snapshot" : "this draft's placeholder values";
+            draft = Missing.Count > 0 ? "a campaign that lacks an input" : draft;
             return _reason.Code == FindingCode.Draft
                 ? $"{Subject} for {draft}"
                 : $"{Subject} in only some of the {context.Data.Assessment.Counts.Total} circumstances";

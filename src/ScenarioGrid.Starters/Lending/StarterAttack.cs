@@ -4,8 +4,8 @@ using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
 
-/// <summary>An attack that borrows against a collateral whose oracle stops at a floor.</summary>
-/// <remarks>The limit on the failure loss covers the oracles that ignore the market altogether.</remarks>
+/// <summary>An attack that borrows against a collateral whose oracle can stay above the market in a crash.</summary>
+/// <remarks>A pegged token whose oracle ignores the market needs none if its failure loss is limited.</remarks>
 /// <param name="Factor">The factor of the collateral.</param>
 /// <param name="Asset">The collateral.</param>
 /// <param name="LoanShare">The loan per token at the oracle's lowest price, as a share of today's price.</param>
@@ -51,8 +51,13 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
 
     private static IEnumerable<StarterAttack> Find(StarterFactor factor, Func<BookAsset, double> getLtv)
     {
-        var lowestShare = factor.Oracle.Type == OracleType.Floor ? factor.Oracle.MinPrice / factor.Price : 0;
+        double GetLowestShare(BookAsset asset) => factor.Oracle.Type switch
+        {
+            OracleType.Market => 0,
+            OracleType.Floor => factor.Oracle.MinPrice / factor.Price,
+            _ => factor.AppearsPegged && !MajorAssets.Contains(asset) ? 0 : 1,
+        };
         return factor.Assets.Select(total => total.Asset)
-            .Select(asset => new StarterAttack(factor, asset, lowestShare * getLtv(asset)));
+            .Select(asset => new StarterAttack(factor, asset, GetLowestShare(asset) * getLtv(asset)));
     }
 }

@@ -115,9 +115,10 @@ public sealed class StarterCampaign
     {
         { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
             $"an exchange rate needs an underlying asset, but no name, mode or price ties {factor.Name} to the dollar "
-            + "or another factor; rename it in 'follows', or choose another oracle",
+            + "or another factor; rename it in 'follows', or choose another --oracle",
         { Type: OracleType.Floor } oracle when oracle.MinPrice > factor.Price =>
-            $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower the floor",
+            $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower it in --oracle "
+            + "or in the column 'oracle'",
         _ => null,
     };
 

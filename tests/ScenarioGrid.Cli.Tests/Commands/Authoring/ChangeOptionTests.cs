@@ -78,7 +78,7 @@ public sealed class ChangeOptionTests : IDisposable
 
     [Theory]
     [InlineData("rsETH.supplyCap=2000", "rseth-venue: .* 300000 USD", "name: rseth-depeg", "1100, 2000, 4000, 8000")]
-    [InlineData("NEW.supplyCap=1M", "name: new-crash.* -50 %", "# - lending.openCredit.NEW")]
+    [InlineData("NEW.supplyCap=1M", "name: new-crash.* -50 %", "- lending.failureLoss.NEW")]
     [InlineData("IDLE.ltv=50% IDLE.threshold=60%", "name: idle-crash", "IDLE: .fillSupplyCap: true")]
     [InlineData("modes.eth.ltv=70% modes.eth.threshold=75%", "\n  - lending.liquidatableAtOnce < ")]
     [InlineData("GHO.ltv=82%", "gho: .kind: peg-market", "name: gho-depeg")]

@@ -81,8 +81,9 @@ public sealed class LendingRuleTests : IDisposable
     {
         (await InitAsync("unrelated-breach", HarmlessCap)).Expect(ExitCode.Ok);
 
-        // The crash of ETH at the stated size costs nothing, but one of the listed sizes does.
+        // Without liquidity, the crash of ETH costs nothing at the stated size, but much at the listed one.
         var ended = await RunAsync(
+            "--set", "eth-venue.depthAt2Percent=100 USD",
             "--set", "uncertainties={}", "--set", "labels={}", "--set", "assumptions={eth-crash.size: [-95 %]}");
 
         Assert.Contains("is breached today", Flatten(ended.Expect(ExitCode.Undecided).Out), StringComparison.Ordinal);

@@ -10,13 +10,13 @@ public sealed class StarterCampaignTests : IDisposable
     public StarterCampaignTests()
     {
         File.WriteAllText(_folder["my assets.csv"], """
-            asset,price,threshold,bonus,follows
-            WETH,2000,0.8,0.05,ETH
-            wstETH,2300,0.8,0.05,STETH
-            BTC.b,40000,0.7,0.05,BTC
-            1INCH,0.00001,0.5,0.1,1INCH
-            unheld,1,0.5,0.1,OTHER
-            DAI,1,0,0,USD
+            asset,price,threshold,bonus,follows,oracle
+            WETH,2000,0.8,0.05,ETH,
+            wstETH,2300,0.8,0.05,STETH,market
+            BTC.b,40000,0.7,0.05,BTC,market
+            1INCH,0.00001,0.5,0.1,1INCH,
+            unheld,1,0.5,0.1,OTHER,
+            DAI,1,0,0,USD,
             """);
         File.WriteAllText(_folder["p.csv"], """
             owner id,asset,supplied,borrowed,note
@@ -89,7 +89,7 @@ public sealed class StarterCampaignTests : IDisposable
         var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"]]);
 
         var text = await File.ReadAllTextAsync(ended.Expect(ExitCode.Ok).OutLines[0]);
-        Assert.Contains("lending.badDebt.p99 < 20k USD", text, StringComparison.Ordinal);
+        Assert.Contains("lending.badDebt.p95 < 20k USD", text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -176,11 +176,12 @@ public sealed class StarterCampaignTests : IDisposable
 
     [Theory]
     [InlineData("STETH=market", "steth-feed: {kind: push-feed", false)]
-    [InlineData("STETH=fixed", "fixed-price-oracle, market: steth.*attackAsset: wstETH", true)]
-    [InlineData("STETH=exchange-rate", "exchange-rate-oracle, market: steth, underlying: eth-feed", true)]
+    [InlineData("STETH=fixed", "fixed-price-oracle, market: steth", false)]
+    [InlineData("STETH=exchange-rate", "exchange-rate-oracle, market: steth, underlying: eth-feed", false)]
+    [InlineData("BTC=fixed", "fixed-price-oracle, market: btc.*attackAsset: BTC.b", true)]
     [InlineData("BTC=floor:30k", "minAnswer: 30000 USD.*attackAsset: BTC.b", true)]
-    [InlineData("BTC=floor:1 STETH=fixed", "attackAsset: wstETH.*NOT TESTED.*btc-venue", true)]
-    public async Task An_oracle_that_can_stay_above_the_market_is_attacked(string oracles, string pattern, bool attacks)
+    [InlineData("BTC=floor:1 STETH=floor:2000", "attackAsset: wstETH.*NOT TESTED.*btc-venue", true)]
+    public async Task An_oracle_that_stays_high_in_a_crash_is_attacked(string oracles, string pattern, bool attacks)
     {
         var text = await InitAsync([.. oracles.Split(' ').SelectMany(oracle => new[] { "--oracle", oracle })]);
 

@@ -6,6 +6,8 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 [Trait("Length", "Long")]
 public sealed class StarterHistoryTests : IDisposable
 {
+    private const string CompoundCollaterals = "AAVE BAT COMP DAI LINK SUSHI UNI WBTC-old YFI ZRX";
+
     private static readonly string[] WithoutSweep = ["sweep={}", "current=", "change={}"];
 
     private readonly TempFolder _folder = new();
@@ -31,37 +33,39 @@ public sealed class StarterHistoryTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("aave-crv-short-2022-11/before", "380k USD", "CRV.borrowCap=9M USD")]
-    [InlineData("aave-crv-founder-2023-08", "370k USD", "CRV.ltv=0%")]
+    [InlineData("aave-crv-short-2022-11/before", "380k USD", "CRV.borrowCap=9M USD", "USDC=100M")]
+    [InlineData("aave-crv-founder-2023-08", "370k USD", "CRV.ltv=0%", "CRV=100M")]
     public async Task A_large_CRV_borrower_fails_the_limit_unless_the_terms_stop_further_loans(
-        string episode, string depth, string remedy)
+        string episode, string depth, string remedy, string accepted)
     {
-        await InitAsync("aave-v3", $"episodes/{episode}", "--depth", $"CRV={depth}");
+        await InitAsync("aave-v3", $"episodes/{episode}", "--depth", $"CRV={depth}", "--accept", accepted);
 
         (await RunAsync(WithoutSweep)).Expect(ExitCode.LimitViolated);
         (await RunAsync([.. WithoutSweep, $"lending.assets.{remedy}"])).Expect(ExitCode.Ok);
     }
 
     [SkippableTheory]
-    [InlineData("aave-v3", "aave-v3-wsteth-2023-06", "STETH", "wstETH")]
-    [InlineData("compound", "compound-v2-2023-05-09", "BTC", "WBTC")]
-    public async Task A_sound_book_passes_with_real_quotes(string template, string book, string factor, string token)
+    [InlineData("aave-v3", "aave-v3-wsteth-2023-06", "STETH", "wstETH", "wstETH")]
+    [InlineData("compound", "compound-v2-2023-05-09", "BTC", "WBTC", CompoundCollaterals)]
+    public async Task A_sound_book_passes_with_real_quotes(
+        string template, string book, string factor, string token, string accepted)
     {
         var quotes = Path.Combine(Data, "depth-2023-11-20.csv");
-        await InitAsync(
-            template, book, "--depth", $"ETH={quotes}:WETH/USDC", "--depth", $"{factor}={quotes}:{token}/USDC");
+        string[] depths = ["--depth", $"ETH={quotes}:WETH/USDC", "--depth", $"{factor}={quotes}:{token}/USDC"];
+        var amounts = accepted.Split(' ').SelectMany(asset => new[] { "--accept", $"{asset}=1B" });
+        await InitAsync(template, book, [.. depths, "--oracle", $"{factor}=market", .. amounts]);
 
         (await RunAsync(WithoutSweep)).Expect(ExitCode.Ok);
     }
 
     [SkippableFact]
-    public async Task The_sdeUSD_market_with_its_fixed_oracle_is_conditional()
+    public async Task The_sdeUSD_market_fails_unless_its_collateral_is_accepted()
     {
         await InitAsync("morpho", "episodes/morpho-sdeusd-2025-11", "--oracle", "SDEUSD=fixed");
 
         var run = await RunAsync([.. WithoutSweep, "assumptions={}"]);
 
-        Assert.Contains("Conditional", run.Expect(ExitCode.Undecided).Out, StringComparison.Ordinal);
+        Assert.Contains("sdeUSD fails", run.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
     }
 
     [SkippableTheory]
