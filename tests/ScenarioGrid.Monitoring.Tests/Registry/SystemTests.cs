@@ -253,7 +253,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
-    public async Task An_oracle_that_ignores_the_market_is_attacked_or_its_credit_is_limited()
+    public async Task An_oracle_that_ignores_the_market_leaves_the_failure_of_its_token_to_a_limit()
     {
         await AddSmallSystemAsync();
         await _system.AddLenderAsync("aave", "ethereum", second: "cbETH");
@@ -262,10 +262,11 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         _system.Oracles["CBETH"] = new AssetOracle(OracleType.ExchangeRate);
         var text = await _system.WriteAsync();
 
-        Assert.Contains("{cbeth-depeg.size: -30 %, kelp-breach.severity: 0}", text);
-        Assert.Contains("aave.openCredit.cbETH <", text);
-        Assert.Contains("rseth-depeg.size: [-30 %]", text);
-        Assert.InRange(GetMean(await BindBaseAsync(text, "cbeth-depeg.size=-30%"), "odd.attackBorrowed"), 1e6, 8e6);
+        var limited = (await _system.BindAsync(text)).Limits.Select(limit => limit.Text.Split(' ')[0]).ToList();
+        Assert.Contains("aave.failureLoss.cbETH", limited);
+        Assert.Contains("odd.failureLoss.cbETH", limited);
+        Assert.Contains("cbeth-depeg.size: [-8.3 %]", text);
+        Assert.DoesNotContain("stale-price-borrow", text);
     }
 
     [Theory]
@@ -402,6 +403,19 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
+    public async Task A_collateral_that_a_later_snapshot_lists_gets_the_default_limit_on_its_failure()
+    {
+        await AddSmallSystemAsync();
+        var text = await _system.WriteAsync();
+        await _system.AddLenderAsync("aave", "ethereum", second: "cbETH");
+
+        var campaign = await _system.BindAsync(text);
+
+        var limit = Assert.Single(campaign.Limits, other => other.Text.Split(' ')[0] == "aave.failureLoss.cbETH");
+        Assert.Equal(44_000, limit.Limit);
+    }
+
+    [Fact]
     public async Task A_monitor_accepts_ten_lenders_and_twenty_five_venues_on_five_chains()
     {
         for (var index = 0; index < 25; index++)
@@ -418,7 +432,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var (campaign, inputs) = await campaigns.BindAsync(text, TableSet.Empty, [], _system.Owner);
 
         Assert.Equal(36, inputs.Length);
-        Assert.Equal(35, campaign.Limits.Count);
+        Assert.Equal(45, campaign.Limits.Count);
     }
 
     [Fact]
@@ -429,11 +443,13 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var monitors = silos.Cluster.Services.GetRequiredService<IMonitorService>();
         await _system.AddAllAsync();
 
-        // With an oracle that ignores the market, a failed peg would make the pass conditional.
+        // With an oracle that ignores the market, a deeper discount would make the pass conditional.
         _system.Oracles["RSETH"] = new AssetOracle(OracleType.Market);
+        _system.Accepted["rsETH"] = 30e6;
+        _system.Accepted["wrsETH"] = 30e6;
 
         // A lower quantile needs fewer paths.
-        var text = (await _system.WriteAsync())!.Replace(".p99", ".p50").Replace("paths: 384", "paths: 16");
+        var text = (await _system.WriteAsync())!.Replace(".p95", ".p50").Replace("paths: 384", "paths: 16");
         var submission = await CampaignResolver.ResolveAsync(
             new CampaignSubmission(text, 16), Registry, campaigns, MonitoringCluster.Catalog, owner);
         var id = (await campaigns.SubmitAsync(submission, owner)).Campaign;

@@ -23,6 +23,8 @@ internal sealed class TestSystem(MonitoringCluster cluster)
 
     public Dictionary<string, AssetOracle> Oracles { get; } = [];
 
+    public Dictionary<string, double> Accepted { get; } = [];
+
     private IRegistryService Registry => cluster.Registry;
 
     /// <summary>Registers three lenders of rsETH on two chains, their venues and a bridge.</summary>
@@ -96,7 +98,7 @@ internal sealed class TestSystem(MonitoringCluster cluster)
         }
 
         var system = snapshots.Couple(Follows, Errors);
-        var question = new StarterQuestion { Oracles = Oracles };
+        var question = new StarterQuestion { Oracles = Oracles, Policy = new LendingPolicy { Accepted = Accepted } };
         var text = system is null ? null : SystemCampaign.Create(system, question, null, Errors);
         return text?.Replace("draft: true", "", StringComparison.Ordinal);
     }

@@ -36,6 +36,23 @@ public class LimitExtrapolationTests
         Assert.InRange(changes, Trials * 95 / 100, Trials);
     }
 
+    [Theory]
+    [InlineData(1.1, true)]
+    [InlineData(1.3, false)]
+    public void Enough_paths_on_the_finer_grid_settle_a_doubt_about_a_percentile(double growth, bool passes)
+    {
+        var random = new Random(5);
+        var run = StatisticCatalog.Find("p95")!.Evaluate(new Sample(DrawLosses(random, 384)));
+        var limit = new LimitSpec(0, "p95", Comparison.Less, 1.01 * run.High, "limit");
+        var scale = 0.8 * limit.Limit / -Math.Log(0.05);
+        double[] coarse = [.. DrawLosses(random, 4096).Select(loss => scale * loss)];
+        var values = new PairedValues(coarse, [.. coarse.Select(loss => growth * loss)]);
+        var extrapolation = new LimitExtrapolation(limit, run, values);
+
+        Assert.NotEqual(Verdict.Pass, extrapolation.Compare().FineVerdict);
+        Assert.Equal(passes, extrapolation.CompareDirectly().FineVerdict == Verdict.Pass);
+    }
+
     [Fact]
     public void A_small_change_far_from_the_limit_keeps_a_pass() =>
         Assert.Equal(0, CountChangedPasses("p99", headroom: 2, (loss, _) => 1.1 * loss));
