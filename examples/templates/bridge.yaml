@@ -31,6 +31,7 @@ scenario:
     owner:
       kind: security-council          # also for a plain Safe. Add largestOrganisation if one operator has several keys.
       signers: 7                      # REPLACE: the keys of the proxy's admin, which must not be the signers' keys
+      keyCompromise: 0.1 /yr          # thefts of each key. The annual loss depends strongly on this rate.
       upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
       missProbability: 100 %          # With a delay, lower this chance that nobody stops an upgrade only on evidence.
   stress:                             # honest withdrawals; the limits on losses need no simulated theft

@@ -22,7 +22,7 @@ scenario:
       tvl: 1500M USD                  # REPLACE: the canonically bridged value, from the rollup's page on l2beat.com
       bond: 7M USD                    # REPLACE: the bond for a state root, under "State validation" on that page
       airgap: 12h                     # REPLACE: the execution delay after a dispute, from the same section
-      availability: 90 %              # the share of time that a watcher is online
+      availability: 90 %              # REPLACE: the share of time that a watcher is online, from your monitoring
       detectionTime: 6h
       stallTime: 10m
       council: owner
@@ -43,7 +43,7 @@ scenario:
 current:
   rollup.window: 7d                   # REPLACE: the challenge period, under "State validation"
   rollup.watchers: 1                  # REPLACE: the independent operators that run a funded challenger
-sweep:                                # REPLACE: the alternatives to compare
+sweep:                                # the alternatives to compare
   rollup.window: [3.5d, 7d]
   rollup.watchers: [1, 3, 5]
 uncertainties:                        # stress cases, in which the limits must hold too

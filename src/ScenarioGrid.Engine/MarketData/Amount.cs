@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ScenarioGrid.Engine.MarketData;
 
-/// <summary>The parser of amounts on the command line.</summary>
+/// <summary>The parser of amounts in options and cells.</summary>
 public static class Amount
 {
     /// <summary>Parses a number such as 2.5, 25e6 or 25M. Returns null for any other text.</summary>

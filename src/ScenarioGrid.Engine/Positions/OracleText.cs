@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Positions;
@@ -32,7 +33,6 @@ public static class OracleText
     private static double? ParsePrice(string text)
     {
         var number = text.EndsWith("USD", StringComparison.Ordinal) ? text[..^"USD".Length] : text;
-        var isNumber = double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var price);
-        return isNumber && price is > 0 and <= BookSetting.MaxCapValue ? price : null;
+        return Amount.Parse(number) is > 0 and <= BookSetting.MaxCapValue and var price ? price : null;
     }
 }

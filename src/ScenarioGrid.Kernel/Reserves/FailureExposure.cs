@@ -10,8 +10,8 @@ namespace ScenarioGrid.Kernel.Reserves;
 /// room        = room under the caps of the other assets, and of the modes, in which the collateral can borrow
 /// failureLoss = max(debtBacked, min(capacity, debtBacked + room))
 /// </code>
-/// <para>Cash can rise later, so it takes the place of the room only if no cap bounds the figure. Without
-/// totals, it is the cash that the accounts show.</para>
+/// <para>Cash can rise later, so it stands in only for reserves without a cap, and only if the capacity has none.
+/// Without totals, it is the cash that the accounts show.</para>
 /// </remarks>
 internal static class FailureExposure
 {
@@ -29,17 +29,23 @@ internal static class FailureExposure
         var withinCaps = Math.Min(capacity, debtBacked + SumRoom(reserves, collateral, modes, GetRoomUnderCaps));
         return withinCaps < Quantity.None
             ? Math.Max(debtBacked, withinCaps)
-            : debtBacked + SumRoom(reserves, collateral, modes, GetRoomInCash);
+            : debtBacked + SumRoom(reserves, collateral, modes, GetRoomUnderCapsOrCash);
     }
 
     /// <summary>Returns the tokens that can be lent before the loans reach the borrow cap or the supply cap.</summary>
     private static double GetRoomUnderCaps(Reserve debt) =>
         Math.Clamp(debt.Supplied + debt.SupplyRoom - debt.Borrowed, 0, debt.BorrowRoom);
 
-    private static double GetRoomInCash(Reserve debt)
+    /// <remarks>A reserve with a cap keeps its room, so that another without one cannot lower the figure.</remarks>
+    private static double GetRoomUnderCapsOrCash(Reserve debt)
     {
+        if (GetRoomUnderCaps(debt) is < Quantity.None and var room)
+        {
+            return room;
+        }
+
         var cash = debt.Cash < Quantity.None ? debt.Cash : debt.Supplied - debt.Borrowed;
-        return Math.Min(cash + (debt.Asset.Reallocatable ?? 0), debt.BorrowRoom);
+        return cash + (debt.Asset.Reallocatable ?? 0);
     }
 
     /// <summary>Returns the dollars that all modes can lend together.</summary>

@@ -21,7 +21,13 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
     /// <summary>Returns the first cap for which the run has enough values, or null.</summary>
     public static CapSweep? Find(MemoContext context)
     {
+        // Only the proposal is tested for an inherited breach, so every other cap would seem to cause that breach.
         var data = context.Data;
+        if (data.Reported?.WithoutInherited is not null)
+        {
+            return null;
+        }
+
         var marked = ProposalSummary.AppendToCells(context).Reverse().ToList();
         foreach (var (index, axis) in data.Axes.Index().Where(entry => IsCap(entry.Item)))
         {

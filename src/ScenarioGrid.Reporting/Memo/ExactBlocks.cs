@@ -32,6 +32,12 @@ internal static class ExactBlocks
         table.AddText(assets is [var only] ? only.Name : "Figure", row => row.Label);
         AddValues(table);
         MemoNote[] notes = assets.Any(asset => asset is { ChangesRates: true, IsListing: false }) ? [RunNotTested] : [];
+        if (assets.Any(asset => ShowsCredit(asset) && asset.Compare(ReserveFigure.FailureLoss).Proposed > 0))
+        {
+            const string Definition = "All that can be owed against it, with its cap full and at its highest LTV.";
+            notes = [new MemoNote(Prose.Capitalise(ReserveFigure.FailureLoss.Label), Definition), .. notes];
+        }
+
         return new MemoBlock("exact", "Exact figures", table.Build(), notes);
     }
 

@@ -100,7 +100,9 @@ internal sealed class MemoVerdict(MemoContext context)
     {
         var cell = proposal.Cell;
         var figures = new StatedFigures(context, cell);
-        var caps = context.Status == RunStatus.NotTested ? null : CapSweep?.Describe();
+        var caps = context.Status == RunStatus.NotTested || cell.WithoutInherited is not null
+            ? null
+            : CapSweep?.Describe();
         var reasons = cell.WithoutInherited is { } rest ? JudgeByOtherLimits(cell, rest) : Judge(cell);
         if (proposal.LeavesLimitsUnchanged && cell.WithoutInherited is null
             && context.Status is RunStatus.Fail or RunStatus.Conditional)
@@ -133,11 +135,25 @@ internal sealed class MemoVerdict(MemoContext context)
         const string Inherited = "A limit is breached today, and the proposal adds little or nothing to that breach.";
         if (context.Status != RunStatus.Pass)
         {
-            return [.. Judge(rest).Take(2), Inherited, figure, .. Judge(rest).Skip(2)];
+            var reasons = Judge(rest);
+            return [.. reasons.Take(2), Inherited, figure, DescribeSource(proposal, limit), .. reasons.Skip(2)];
         }
 
         var hasOthers = context.Limits.Count > proposal.InheritedLimits.Count;
-        return [Inherited, figure, hasOthers ? "The proposal meets the other limits." : null];
+        var others = hasOthers ? "The proposal meets the other limits." : null;
+        return [Inherited, figure, others, DescribeSource(proposal, limit)];
+    }
+
+    /// <summary>Names the part of an inherited loss, such as a price factor, that accounts for most of it.</summary>
+    private string DescribeSource(EvaluatedCell cell, Criterion limit)
+    {
+        double GetMean(int measure) => context.Data.GetEstimate(cell.Index, measure, "mean")?.Value ?? 0;
+        var total = context.Campaign.Measures[limit.Measure].Name;
+        var parts = context.Campaign.Measures.Index().Where(part => part.Item.Name == $"{total}.{part.Item.Port.Key}");
+        var main = parts.Where(part => GetMean(part.Index) > GetMean(limit.Measure) / 2).ToList();
+        return main is [var source]
+            ? $"That breach comes mostly from {source.Item.Port.Key}, and needs a remedy of its own."
+            : "That breach needs a remedy of its own.";
     }
 
     /// <summary>Returns the reasons for the status of a proposal, with the most important first.</summary>

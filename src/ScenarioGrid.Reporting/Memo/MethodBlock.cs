@@ -66,7 +66,10 @@ internal static class MethodBlock
 
         if (context.Data.Recommendation.IsProposal)
         {
-            return "A proposal is adopted if each change is tested, and it meets the limits or only tightens terms.";
+            return context.Data.Recommendation.Cell.WithoutInherited is null
+                ? "A proposal is adopted if each change is tested, and it meets the limits or only tightens terms."
+                : "A limit that is breached today does not count against a proposal that adds at most 2 % of that "
+                    + "limit in every case. The proposal must meet the other limits.";
         }
 
         var limits = context.Limits.Count == 0 ? "" : "Limits come first. ";

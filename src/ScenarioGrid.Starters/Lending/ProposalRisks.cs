@@ -26,8 +26,8 @@ internal sealed class ProposalRisks
 
         // A debt cap is filled by itself.
         var unpledged = loosened.Where(change => change.Setting.Term != BookTerm.DebtCap).SelectMany(FindCollaterals)
-            .Where(asset => !BacksDebt(asset)).Select(asset => GetCap(BookTerm.SupplyCap, asset));
-        var unborrowed = loosened.SelectMany(FindDebts).Where(asset => proposal.Proposed.All[asset].ListedDebt == 0)
+            .Where(IsHardlyPledged).Select(asset => GetCap(BookTerm.SupplyCap, asset));
+        var unborrowed = loosened.SelectMany(change => FindDebts(change).Where(a => IsHardlyBorrowed(a, change)))
             .Select(asset => GetCap(BookTerm.BorrowCap, asset));
         UnusedCaps = [.. unpledged.Union(unborrowed)];
     }
@@ -44,7 +44,7 @@ internal sealed class ProposalRisks
     /// <summary>The assets that must rise, because the terms of loans in them change.</summary>
     public IReadOnlyList<int> Debts { get; }
 
-    /// <summary>The caps that new accounts must fill, because no account uses the terms that are loosened.</summary>
+    /// <summary>The caps that new accounts must fill, because few accounts use the terms that are loosened.</summary>
     public IReadOnlyList<BookSetting> UnusedCaps { get; }
 
     /// <summary>The assets that accounts hold today or after the caps are filled.</summary>
@@ -130,6 +130,24 @@ internal sealed class ProposalRisks
         change.Setting.Term == BookTerm.DebtCap ? GetAssets(change.Setting) : FindCollaterals(change);
 
     private BookSetting GetCap(BookTerm term, int asset) => new(term, _book.Assets[asset].Name);
+
+    /// <summary>Returns true if an asset backs no debt, or less than its cap still admits.</summary>
+    /// <remarks>Otherwise one small, safe loan would stand for all the loans that the new terms allow.</remarks>
+    private bool IsHardlyPledged(int asset)
+    {
+        var reserve = _proposal.Proposed.All[asset];
+        var backed = Pledge.Find(_proposal.Current.Book, asset).Sum(pledge => pledge.DebtBacked);
+        var admitted = ReserveFigure.OpenCredit.Compute(_proposal.Proposed, reserve);
+        return backed == 0 || (reserve.Asset.SupplyCap is not null && admitted > backed);
+    }
+
+    /// <summary>Returns true if an asset is not borrowed, or a switch opens more under its cap than is.</summary>
+    private bool IsHardlyBorrowed(int asset, BookChange change)
+    {
+        var reserve = _proposal.Proposed.All[asset];
+        var opensCap = !change.Setting.IsCap && reserve.Asset.BorrowCap is not null;
+        return reserve.ListedDebt == 0 || (opensCap && _proposal.Proposed.GetLendable(asset) > reserve.ListedDebt);
+    }
 
     private bool BacksDebt(int asset) =>
         Pledge.Find(_proposal.Current.Book, asset).Any(pledge => pledge.DebtBacked > 0);

@@ -150,7 +150,9 @@ public sealed class StarterCampaign
     /// <summary>Returns the reason why the proposal cannot be simulated under the protocol's rules, or null.</summary>
     private string? FindObstacle()
     {
-        var addsDebt = _proposal?.Risks.UnusedCaps.Any(cap => cap.Term == BookTerm.BorrowCap) == true;
+        bool IsNewDebt(BookSetting cap) =>
+            cap.Term == BookTerm.BorrowCap && _question.Proposal!.Current[cap.Asset!].ListedDebt == 0;
+        var addsDebt = _proposal?.Risks.UnusedCaps.Any(IsNewDebt) == true;
         string? Check(BookChange change) => (_question.Protocol, change.Setting.Term) switch
         {
             (LendingProtocol.Compound, _) when addsDebt && !IsCompoundV2 =>
@@ -375,7 +377,7 @@ public sealed class StarterCampaign
         if (caps is { Count: > 0 })
         {
             var assets = FlowMap(caps.Select(switches => $"{Quote(switches.Key)}: {FlowMap(switches)}"));
-            lender += $"\n      assets: {assets}  # No loan uses the changed terms yet, so new ones are added.";
+            lender += $"\n      assets: {assets}  # Few loans use the changed terms yet, so new ones are added.";
         }
 
         if (attacks.Length > 0 && !IsMaker)

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <summary>Routes of the form that shows the exact figures of a change to a book, and simulates it.</summary>
 internal static class WhatIfRoutes
 {
-    private const string SampleBook = "sample-assets.csv";
+    private const string SampleBook = "data/sample-assets.csv";
     private const int MaxListedRuns = 20;
     private const int MaxDefaultBooks = 4;
 

@@ -42,6 +42,15 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Fact]
+    public async Task The_sample_book_has_the_policy_of_the_tutorial()
+    {
+        const string Query = "/what-if?book=data/sample-assets.csv&subject=wstETH&term=supplyCap&value=65000";
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+
+        Assert.Contains("accepts wstETH=140M", await site.Client.GetStringAsync(Query), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_form_creates_a_mode_and_shows_a_cap_of_zero_as_closed()
     {
         const string Terms = "modes.m.ltv=80%25;modes.m.threshold=85%25;modes.m.bonus=2%25";

@@ -67,7 +67,11 @@ public sealed class PegFailureTests : IDisposable
     public void The_memo_describes_every_peg_and_fits_on_one_screen(int count, string figures)
     {
         string[] factors = [.. Enumerable.Range(0, count).Select(index => $"USD{index}")];
-        var outcome = CampaignRuns.RunAllCells(LoadStarter(factors, "paths=8", "uncertainties={}"));
+
+        // A limit on the failure loss would take the place of these caveats.
+        var limit = LoadStarter(factors).Limits[0].Text;
+        var campaign = LoadStarter(factors, "paths=8", "uncertainties={}", $"limits=[{limit}]", "missing=[]");
+        var outcome = CampaignRuns.RunAllCells(campaign);
 
         var memo = DecisionMemo.Create(new ReportData(outcome));
 
