@@ -149,10 +149,10 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
 
     [Theory]
     [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Loose, "^Adopt")]
-    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Tight, "^Do not adopt")]
+    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Tight, "^Adopt(?!.*lowers the risk).* breached today")]
     [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", Loose, "^Not tested.* within a month")]
-    [InlineData("USDC.rateSlope: 8 %/yr", Tight, "^Do not adopt.* same under the current terms")]
-    public async Task A_cap_cut_does_not_carry_a_change_of_rates(string changes, string limits, string pattern)
+    [InlineData("USDC.rateSlope: 8 %/yr", "lending.badDebt.prob < 1 %", "^Do not adopt.* same under the current terms")]
+    public async Task A_change_of_rates_never_lowers_the_risk(string changes, string limits, string pattern)
     {
         var assets = $"""
             {Columns},rateKink,rateSlope,rateSlopeHigh

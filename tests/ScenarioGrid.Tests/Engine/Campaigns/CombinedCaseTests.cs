@@ -15,7 +15,9 @@ public class CombinedCaseTests
     [InlineData(100_000, 1)]
     public void A_harsher_crash_is_left_out_only_if_its_loss_is_clearly_lower(double loss, double severity)
     {
-        var campaign = CampaignLoader.Load(ExampleFiles.Paths["aave-v3"], BuiltInComponents.Catalog);
+        string[] overrides =
+            ["uncertainties={venue.depthScale: [0.5], crash.severity: [1.2]}", "limits=[lending.badDebt.p99 < 1M USD]"];
+        var campaign = CampaignLoader.Load(ExampleFiles.Paths["aave-v3"], BuiltInComponents.Catalog, overrides);
 
         var settings = Combine(campaign, loss);
 
