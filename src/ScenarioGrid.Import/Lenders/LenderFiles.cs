@@ -139,10 +139,7 @@ internal sealed class LenderFiles
         var missing = new MissingOptions();
         _result.Campaign = StarterCampaign.Create(_book, files, null, problems, CreateQuestion(), missing)
             ?? throw new ImportException(ImportFailure.InvalidInput, DescribeFailure(problems));
-        if (missing.Describe() is { } advice)
-        {
-            _result.Warn(advice.ReplaceLineEndings(" "));
-        }
+        _result.Advice = missing.Describe();
     }
 
     private string DescribeFailure(DiagnosticBag problems) =>

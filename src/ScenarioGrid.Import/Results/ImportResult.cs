@@ -41,6 +41,10 @@ public sealed class ImportResult(string kind, Address address, PinnedBlock block
     /// <summary>The text of a campaign that includes <see cref="ImportFiles.Instances"/>.</summary>
     public string Campaign { get; internal set; } = "";
 
+    /// <summary>The options that the campaign lacks in order to pass, or null.</summary>
+    /// <remarks>Unlike a warning, it is in no file, because it no longer applies once the campaign is edited.</remarks>
+    public string? Advice { get; internal set; }
+
     /// <summary>The number of requests that the import needed. It depends on the provider, so no file has it.</summary>
     public int RequestCount { get; internal set; }
 

@@ -196,7 +196,10 @@ public sealed class LenderImportTests
         var result = await aave.ImportAsync();
 
         Assert.EndsWith("2M USD in WETH, 1000 USD in USDC.", result.Summary, StringComparison.Ordinal);
-        Assert.Matches(@"badDebt.p99 < 2\.?0010[1-9]", result.Campaign);
+        Assert.Matches(@"badDebt.p95 < 2\.?0010[1-9]", result.Campaign);
+
+        // The fake node's WETH is not at the known address.
+        Assert.Contains("--accept WETH=", result.Advice, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -120,6 +120,11 @@ internal sealed class ImportSubcommand
         {
             terminal.WriteItem("Warning: ", warning);
         }
+
+        foreach (var line in result.Advice?.Split('\n') ?? [])
+        {
+            terminal.WriteItem("Starter: ", line);
+        }
     }
 
     private async Task<int> RunAsync(
