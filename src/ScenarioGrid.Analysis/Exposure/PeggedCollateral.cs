@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
@@ -14,6 +15,9 @@ namespace ScenarioGrid.Analysis.Exposure;
 /// schedule does not determine one, as when the shocks are swept.</param>
 public sealed record PeggedCollateral(string Lender, PegFailure Failure, double? TestedDiscount)
 {
+    /// <summary>True if the campaign limits the failure loss of every collateral that follows the factor.</summary>
+    public bool HasFailureLimit { get; init; }
+
     /// <summary>Returns the pegged collateral of all lenders, with the smallest breaching discount first.</summary>
     public static IReadOnlyList<PeggedCollateral> Find(Campaign campaign) =>
         [.. campaign.Instances.SelectMany(lender => Find(campaign, lender)).OrderBy(peg => peg.Failure.Rank)];
@@ -34,9 +38,20 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
                 var dependants = (book.Pricing?.Factors ?? [])
                     .Where(other => GetSlot(GetMarket(other), Slots.Underlying).Contains(market.Name));
                 var failure = PegFailure.Compute(book, factor, dependants, FindLimit(campaign, lender));
-                yield return new PeggedCollateral(lender.Name, failure, FindTestedDiscount(campaign, market));
+                yield return new PeggedCollateral(lender.Name, failure, FindTestedDiscount(campaign, market))
+                {
+                    HasFailureLimit = LimitsFailure(campaign, lender, book, factor),
+                };
             }
         }
+    }
+
+    private static bool LimitsFailure(Campaign campaign, InstanceSpec lender, PositionBook book, string factor)
+    {
+        var limited = campaign.Limits.Select(limit => campaign.Measures[limit.Measure].Name).ToHashSet();
+        var collaterals = book.Assets.Where((asset, index) => asset.Factor == factor && book.IsCollateral(index));
+        return collaterals.All(
+            asset => limited.Contains($"{lender.Name}.{ReserveFigure.FailureLoss.Name}.{asset.Name}"));
     }
 
     private static IReadOnlyList<string> GetSlot(InstanceSpec? instance, string slot) =>

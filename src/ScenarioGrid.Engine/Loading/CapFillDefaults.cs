@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -23,7 +24,7 @@ internal static class CapFillDefaults
             var caps = instance.WrittenParameters.Where(name => FillSwitches.Find(instance.Kind, name) is not null);
             foreach (var cap in caps)
             {
-                FillGovernedCaps(instance, cap, reachesZero: false);
+                FillGovernedCaps(instance, cap, range: null);
             }
 
             if (FindBook(instance) is { Pricing: not null } book)
@@ -45,7 +46,7 @@ internal static class CapFillDefaults
                 continue;
             }
 
-            FillGovernedCaps(instance, axis.Field, reachesZero: axis.Bounds.Low == 0);
+            FillGovernedCaps(instance, axis.Field, (axis.Bounds.Low, axis.Bounds.High));
             if (FindBook(instance) is { Pricing: not null } book
                 && ListRequested(book, instance.Kind, name => name == axis.Field) is [var example, ..])
             {
@@ -80,7 +81,7 @@ internal static class CapFillDefaults
         return (cap.Term == BookTerm.SupplyCap ? reserve.ListedSupply : reserve.ListedDebt) > 0;
     }
 
-    private static void FillGovernedCaps(InstanceSpec instance, string parameter, bool reachesZero)
+    private static void FillGovernedCaps(InstanceSpec instance, string parameter, (double Low, double High)? range)
     {
         if (FindBook(instance) is not { } book
             || BookSetting.List(book).FirstOrDefault(candidate => candidate.Key == parameter) is not { } setting)
@@ -89,7 +90,7 @@ internal static class CapFillDefaults
             return;
         }
 
-        foreach (var cap in FindCaps(setting, reachesZero, book))
+        foreach (var cap in FindCaps(setting, range, book))
         {
             var common = FillSwitches.FindCommon(instance.Kind, cap.Term);
             if (!IsSetTo(instance, common, 0))
@@ -113,12 +114,21 @@ internal static class CapFillDefaults
         }
     }
 
-    private static IEnumerable<BookSetting> FindCaps(BookSetting setting, bool reachesZero, PositionBook book)
+    private static IEnumerable<BookSetting> FindCaps(
+        BookSetting setting, (double Low, double High)? range, PositionBook book)
     {
         var supplyCap = new BookSetting(BookTerm.SupplyCap, setting.Asset);
         var borrowCap = new BookSetting(BookTerm.BorrowCap, setting.Asset);
         IEnumerable<BookSetting> OfCollateral() => book.Modes.First(mode => mode.Name == setting.Mode).Collateral
             .Select(asset => supplyCap with { Asset = book.Assets[asset].Name });
+        IEnumerable<BookSetting> OfSubject() => setting.Mode is null ? [supplyCap] : OfCollateral();
+
+        bool FreesCredit(string asset, double ltv)
+        {
+            var today = BookReserves.Get(book.Unmerge());
+            var mode = setting.Mode ?? BookReserves.OwnTerms;
+            return FreedCredit.GetUnrepresented(today, book.IndexOfAsset(asset), mode, Math.Min(ltv, 1)) > 0;
+        }
 
         return setting.Term switch
         {
@@ -127,7 +137,8 @@ internal static class CapFillDefaults
                 [supplyCap, borrowCap],
             BookTerm.Borrowable => setting.Mode is null ? [borrowCap] : OfCollateral(),
             BookTerm.Collateral => [supplyCap],
-            BookTerm.Ltv when reachesZero => setting.Mode is null ? [supplyCap] : OfCollateral(),
+            BookTerm.Ltv when range is { Low: 0 } => OfSubject(),
+            BookTerm.Ltv when range is { High: var ltv } => OfSubject().Where(cap => FreesCredit(cap.Asset!, ltv)),
             _ => setting.IsCap ? [setting] : [],
         };
     }

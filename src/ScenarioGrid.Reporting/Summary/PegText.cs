@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -13,7 +12,7 @@ internal static class PegText
     /// <summary>Returns a paragraph for each pegged collateral of a campaign, most fragile first.</summary>
     public static IReadOnlyList<(string Factor, string Text)> Describe(Campaign campaign)
     {
-        var pegs = PeggedCollateral.Find(campaign).Where(peg => !LimitsFailureLoss(campaign, peg.Lender)).ToList();
+        var pegs = PeggedCollateral.Find(campaign).Where(peg => !peg.HasFailureLimit).ToList();
         var namesLender = pegs.Any(peg => peg.Lender != pegs[0].Lender);
         return [.. pegs.Select(peg => (peg.Failure.Factor, Describe(peg, namesLender)))];
     }
@@ -28,11 +27,6 @@ internal static class PegText
             ? []
             : [new MemoTable(caption, headings, exposure.PegFailures.Select(FormatRow))];
     }
-
-    /// <summary>Returns true if the verdict already rests on the loss if a collateral of a lender fails.</summary>
-    private static bool LimitsFailureLoss(Campaign campaign, string lender) => campaign.Limits
-        .Select(limit => campaign.Measures[limit.Measure].Name)
-        .Any(name => name.StartsWith($"{lender}.{ReserveFigure.FailureLoss.Name}.", StringComparison.Ordinal));
 
     private static string[] FormatRow(PegFailure peg) =>
         [peg.Factor, peg.BreachingDiscount is { } discount ? Percent(discount) : "none", Dollars(peg.LossIfWorthless)];

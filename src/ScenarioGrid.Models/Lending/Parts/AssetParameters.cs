@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
@@ -200,7 +201,7 @@ internal static class AssetParameters
             yield return (ltv, Describe(ltv, ownThreshold));
         }
 
-        if (terms.Ltv < Quantity.None && terms.Ltv > original.Ltv)
+        if (terms.Ltv < Quantity.None && terms.Ltv > original.Ltv && !LendsFreedCredit(loans, asset, terms))
         {
             yield return WarnOfRaisedLimit(asset);
         }
@@ -210,6 +211,13 @@ internal static class AssetParameters
         {
             yield return (bonus, Describe(bonus, ownBonus));
         }
+    }
+
+    private static bool LendsFreedCredit(Loans.Parameters loans, BookAsset asset, AssetTerms terms)
+    {
+        var today = BookReserves.Get(loans.PricedBook!.Unmerge());
+        var index = today[asset.Name].Index;
+        return terms.FillSupplyCap && FreedCredit.GetUnrepresented(today, index, BookReserves.OwnTerms, terms.Ltv) > 0;
     }
 
     private static (string Parameter, string Message) WarnOfRaisedLimit(BookAsset asset)

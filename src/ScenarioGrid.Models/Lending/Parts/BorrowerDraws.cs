@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </code>
 /// <para>
 /// Only cash that is stated is a limit. Other loans are funded by new deposits, because a file of positions often omits
-/// depositors. Amounts are in dollars, after the book is scaled to the lender's debt.
+/// depositors. The smallest loan is served first, so that a large borrower cannot hide the risk of another factor by
+/// taking all the cash. Amounts are in dollars, after the book is scaled to the lender's debt.
 /// </para>
 /// </remarks>
 internal sealed class BorrowerDraws
@@ -61,7 +62,7 @@ internal sealed class BorrowerDraws
     private Loans.Parameters DrawAll()
     {
         BookAccount[] accounts = [.. _book.Accounts];
-        foreach (var row in FindBorrowers())
+        foreach (var row in FindBorrowers().OrderBy(row => GetWanted(accounts[row])).ToList())
         {
             accounts[row] = Draw(accounts[row]);
         }
@@ -100,11 +101,16 @@ internal sealed class BorrowerDraws
         return book.FindLargestBorrowers(_book.Pricing?.Factors ?? [_loans.Pair!.Collateral.Name]);
     }
 
+    private double GetDebt(BookAccount account) =>
+        account.Holdings.Sum(holding => holding.Borrowed * GetPrice(holding.Asset));
+
+    private double GetWanted(BookAccount account) =>
+        _loans.Borrowers.LargestBorrowerDraw * (UsableShare * GetBorrowLimit(account) - GetDebt(account));
+
     private BookAccount Draw(BookAccount account)
     {
-        var debt = account.Holdings.Sum(holding => holding.Borrowed * GetPrice(holding.Asset));
-        var wanted = _loans.Borrowers.LargestBorrowerDraw * (UsableShare * GetBorrowLimit(account) - debt);
-        var allowed = Math.Min(wanted, _loans.Caps.BorrowCap - _loans.Borrowers.Debt - Drawn);
+        var debt = GetDebt(account);
+        var allowed = Math.Min(GetWanted(account), _loans.Caps.BorrowCap - _loans.Borrowers.Debt - Drawn);
         var holdings = new List<Holding>();
         foreach (var holding in account.Holdings)
         {

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
@@ -13,7 +14,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </code>
 /// <para>
 /// All balances of an account grow alike, which keeps its health factor. With several caps, its largest scale applies.
-/// A cap that is hardly used yet, as after a listing, is filled by ten new accounts at the maximum LTV.
+/// A cap that is hardly used yet, as after a listing, is filled by ten new accounts at the maximum LTV. Ten more take
+/// the <see cref="FreedCredit"/> of a higher LTV if it exceeds today's loans.
 /// Loans that the terms no longer offer do not grow, and accounts enter a mode that has been opened to them.
 /// </para>
 /// </remarks>
@@ -82,6 +84,7 @@ internal sealed class CapFill
         else if (cap.Term == BookTerm.SupplyCap)
         {
             FillSupply(_reserves[cap.Asset]);
+            LendFreedCredit(_reserves[cap.Asset].Index);
         }
         else
         {
@@ -107,6 +110,15 @@ internal sealed class CapFill
 
         // Each mode gets a share, because the highest LTV is often that of the safest loans.
         Add([.. loans.DistinctBy(loan => loan.Mode.Name)], loan => GetDebt(loan, tokens));
+    }
+
+    private void LendFreedCredit(int asset)
+    {
+        NewLoan[] riskiestOfEachMode = [.. FindLoans([asset]).DistinctBy(loan => loan.Mode.Name)];
+        var freed = riskiestOfEachMode.ToDictionary(
+            loan => loan.Mode.Name,
+            loan => FreedCredit.GetUnrepresented(_today, asset, loan.Mode.Name, loan.Mode.LoanToValue));
+        Add(riskiestOfEachMode, loan => freed[loan.Mode.Name]);
     }
 
     private bool IsOfferedToday(NewLoan loan) => _today.GetOpenModes(loan.Collateral)

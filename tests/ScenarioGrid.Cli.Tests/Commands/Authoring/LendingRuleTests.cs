@@ -38,6 +38,8 @@ public sealed class LendingRuleTests : IDisposable
     [InlineData("small-asset", "aave-v3 --change THIN.threshold=85% --change THIN.ltv=80%", "Loss rate (THIN)")]
     [InlineData("whale-at-the-edge", "aave-v3 --depth GOV=400k --accept GOV=100M", "Bad debt")]
     [InlineData("one-small-loan", "aave-v3 --units tokens --change THIN.ltv=88%", "Loss rate (THIN)")]
+    [InlineData("idle-deposits", "aave-v3 --units tokens --change THIN.ltv=88%", "Loss rate (THIN)")]
+    [InlineData("unused-credit", "aave-v3 --units tokens --change THIN.ltv=88%", "Loss rate (THIN)")]
     [InlineData("uncapped-reserve", "aave-v3 --change USDC.borrowCap=20M --oracle USRUSD=fixed", "If wstUSR fails")]
     [InlineData("look-alike", "morpho --oracle USRUSD=fixed", "If WBTC fails")]
     public async Task A_dangerous_lender_or_change_fails_for_its_own_reason(string book, string options, string reason)
@@ -54,6 +56,7 @@ public sealed class LendingRuleTests : IDisposable
     [InlineData("staked-loop", "morpho --oracle STETH=exchange-rate --accept wstETH=26M", "If wstETH fails")]
     [InlineData("restaked-cap", $"{RestakedCap} --accept rsETH=1.3B", "code, keys and oracles are not covered")]
     [InlineData("rate-on-breached-book", "aave-v3 --depth GOV=470k --change USDC.slope1=5%", "is breached today")]
+    [InlineData("idle-deposits", "aave-v3 --units tokens --change THIN.ltv=35%", "If THIN fails")]
     [InlineData("unrelated-breach", HarmlessCap, "That breach comes mostly from CRV")]
     public async Task A_sound_lender_or_change_passes_and_states_its_risk(string book, string options, string risk)
     {

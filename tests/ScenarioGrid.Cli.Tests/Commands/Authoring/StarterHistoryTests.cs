@@ -12,6 +12,10 @@ public sealed class StarterHistoryTests : IDisposable
 
     private readonly TempFolder _folder = new();
 
+    public static TheoryData<string> MakerBooks { get; } = new(
+        "01-10", "01-21", "02-20", "02-25", "04-16", "05-12", "05-19", "05-27", "06-04", "06-18", "09-06", "09-17",
+        "12-01", "12-09");
+
     private static string Data
     {
         get
@@ -30,6 +34,15 @@ public sealed class StarterHistoryTests : IDisposable
         await InitAsync("maker", "episodes/maker-ethb-2021-05");
 
         (await RunAsync()).Expect(ExitCode.Ok);
+    }
+
+    [SkippableTheory]
+    [MemberData(nameof(MakerBooks))]
+    public async Task The_Maker_vaults_meet_the_default_limits_before_each_fall_of_2021(string day)
+    {
+        await InitAsync("maker", $"maker-ethb/2021-{day}");
+
+        (await RunAsync([.. WithoutSweep, "paths=128", "assumptions={}"])).Expect(ExitCode.Ok);
     }
 
     [SkippableTheory]

@@ -45,6 +45,17 @@ public sealed class PegFailureTests : IDisposable
         Assert.Equal(expected, inCampaign.Select(peg => (peg.Factor, peg.LossIfWorthless)));
     }
 
+    [Fact]
+    public void A_limit_on_the_failure_of_one_collateral_does_not_cover_another()
+    {
+        var asset = CreateBook("AUSD", "BUSD").Assets.First(asset => asset.Factor == "AUSD").Name;
+        var campaign = LoadStarter(["AUSD", "BUSD"], $"limits=[lending.failureLoss.{asset} < 9M USD]");
+
+        var pegs = PeggedCollateral.Find(campaign);
+
+        Assert.Equal("AUSD", Assert.Single(pegs, peg => peg.HasFailureLimit).Failure.Factor);
+    }
+
     [Theory]
     [InlineData("seed=2", 0.07, 0.1)]
     [InlineData("xusd-depeg.severity=2", 0.135, 0.1)]

@@ -41,6 +41,19 @@ public class BorrowerDrawTests
     }
 
     [Fact]
+    public void A_large_borrower_does_not_take_the_cash_that_the_borrower_of_another_factor_would_draw()
+    {
+        var thin = new BookAsset("THIN", 1, 0.6, 0.1, "THIN") { LoanToValue = 0.5 };
+        BookAccount small = new("small", [new(0, 0, 100, null, null), new(2, 2e6, 0, null, null)]);
+        var book = new PositionBook([Dollar with { Cash = 5e6 }, Ether, thin], [Accounts[0], small]);
+
+        var rig = new MultiAssetRig(book, ticks: 1, (Draw, 1));
+
+        var row = rig.Loans.Book.Rows.Single(row => row.Assets.Any(leg => leg.Asset == 2));
+        Assert.Equal(1e6, row.Assets.Sum(leg => leg.Borrowed), 1.0);
+    }
+
+    [Fact]
     public void A_larger_debt_with_little_room_does_not_hide_a_large_borrowing_power()
     {
         BookAccount full = new("full", [new(0, 2.5e6, 0, null, null), new(2, 0, 4e6, null, null)]);
