@@ -17,11 +17,12 @@ public sealed class BalanceChecker
     /// <param name="component">A component whose lanes a <see cref="Harness"/> has allocated.</param>
     /// <param name="asset">The name of the asset in the component's <c>[Balance]</c> attributes.</param>
     /// <param name="paths">The value of <see cref="Harness.Paths"/>.</param>
+    /// <param name="kind">The kind with the component's data, if that data selects another class.</param>
     /// <exception cref="ArgumentException">The component has no balance of the asset.</exception>
-    public BalanceChecker(Component component, string asset, int paths)
+    public BalanceChecker(Component component, string asset, int paths, ComponentKind? kind = null)
     {
         ArgumentNullException.ThrowIfNull(component);
-        var ports = KindLookup.Find(component).Ports;
+        var ports = (kind ?? KindLookup.Find(component)).Ports;
         _balances = LanesOf(p => p.BalanceAsset);
         _inflows = LanesOf(p => p.InflowAsset);
         _outflows = LanesOf(p => p.OutflowAsset);

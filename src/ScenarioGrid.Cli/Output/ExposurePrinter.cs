@@ -58,12 +58,13 @@ internal static class ExposurePrinter
             : "To simulate the losses, give the same options to 'scenariogrid init --positions FILE'."));
     }
 
-    /// <summary>Prints the attack routes and the exact figures of a campaign.</summary>
-    public static void Print(ExposureSummary summary, Terminal terminal)
+    /// <summary>Prints a summary, followed by advice on the next step, which by default is that for a campaign.
+    /// </summary>
+    public static void Print(ExposureSummary summary, Terminal terminal, string? advice = null)
     {
         Print(summary.Title, summary.Sentences, summary.Blocks, terminal);
         terminal.WriteParagraph(StyledText.Faint(
-            "Compare a change with --change instance.parameter=value. For a verdict, use 'scenariogrid run'."));
+            advice ?? "Compare a change with --change instance.parameter=value. For a verdict, use 'scenariogrid run'."));
     }
 
     /// <summary>Prints the title, the tables and the notes of a block, unless it is empty.</summary>

@@ -20,6 +20,13 @@ internal static class FillSwitches
         return hasSeveralAssets && IsTermOfBook(parameter) && !IsTermOfBook(name) ? null : name;
     }
 
+    /// <summary>Returns the switch of the cap that a parameter moves without being a cap itself, or null.</summary>
+    public static string? FindRequired(ComponentKind kind, string parameter)
+    {
+        var term = kind.IndexOf(parameter) is >= 0 and var index ? kind.Parameters[index].RiskTerm : null;
+        return term is { IsBound: false, UsedIf: { } name } && List(kind).Contains(name) ? name : null;
+    }
+
     /// <summary>Returns true if a key of an instance belongs to an asset or a mode of its book.</summary>
     public static bool IsTermOfBook(string key) => key.Split('.')[0] is "assets" or "modes";
 

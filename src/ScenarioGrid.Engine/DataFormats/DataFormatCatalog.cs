@@ -7,7 +7,7 @@ internal static class DataFormatCatalog
 {
     private static readonly IDataFormat[] All =
     [
-        new PerpetualBookFormat(),
+        new MarginBookFormat(),
         new PositionBookFormat(),
         new PoolTicksFormat(),
         new MarketDepthFormat(),

@@ -46,6 +46,7 @@ internal static class CapFillDefaults
                 continue;
             }
 
+            TurnOn(instance, FillSwitches.FindRequired(instance.Kind, axis.Field));
             FillGovernedCaps(instance, axis.Field, (axis.Bounds.Low, axis.Bounds.High));
             if (FindBook(instance) is { Pricing: not null } book
                 && ListRequested(book, instance.Kind, name => name == axis.Field) is [var example, ..])

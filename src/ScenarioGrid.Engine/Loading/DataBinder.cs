@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -26,8 +27,12 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         {
             if (instance.TryGet(input.Name, out var node))
             {
-                var decoded = Decode(input, node);
-                data[index] = decoded is PositionBook book ? AddNamedKeys(book, instance, kind, variedKeys) : decoded;
+                data[index] = Decode(input, node) switch
+                {
+                    PositionBook book => AddNamedKeys(book, instance, kind, variedKeys),
+                    MarginBook book => book with { NamedKeys = [.. ListNamedKeys(instance, variedKeys)] },
+                    var other => other,
+                };
                 isValid &= data[index] is not null;
             }
         }
@@ -68,10 +73,12 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         // The binder of the parameters reports a switch that is invalid.
         var reader = new KeyReader(new DiagnosticBag());
         var filled = CapFillDefaults.ListRequested(book, kind, name => reader.Switch(instance, name));
-        var keys = InstanceDefinition.Flatten(instance).Keys.Union(variedKeys ?? [])
-            .Union(filled.Select(cap => cap.FillKey)).Where(FillSwitches.IsTermOfBook).ToList();
+        var keys = ListNamedKeys(instance, variedKeys).Union(filled.Select(cap => cap.FillKey)).ToList();
         return keys.Count > 0 ? book with { NamedKeys = keys } : book;
     }
+
+    private static IEnumerable<string> ListNamedKeys(SpecMap instance, IEnumerable<string>? variedKeys) =>
+        InstanceDefinition.Flatten(instance).Keys.Union(variedKeys ?? []).Where(FillSwitches.IsTermOfBook);
 
     private IInputData? Decode(DataInputInfo input, SpecNode node)
     {

@@ -1,12 +1,15 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Perpetuals;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The binder of the keys that connect the price factors of a lender's book to oracles and venues.</summary>
+/// <summary>The binder of the keys that connect the price factors of a book to oracles and venues.</summary>
 /// <param name="keys">The reader of keys, with the collector of errors.</param>
 internal sealed class FactorBinder(KeyReader keys)
 {
@@ -23,7 +26,12 @@ internal sealed class FactorBinder(KeyReader keys)
 
     /// <summary>Returns the keys of an instance that this binder reads, if its kind has factor pricing.</summary>
     public static IReadOnlyList<string> GetKeys(ComponentKind kind) =>
-        FindBook(kind)?.Pricing is null ? [] : [Oracles, Routers, AttackAsset];
+        kind.Data.FirstOrDefault(data => data is PositionBook or MarginBook) switch
+        {
+            PositionBook { Pricing: not null } => [Oracles, Routers, AttackAsset],
+            MarginBook { Pricing: not null } => [Oracles, Routers],
+            _ => [],
+        };
 
     /// <summary>Returns the slots of a lender with those added that refer to the factor of its attack asset.</summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<string>> AddAttackSlots(
@@ -64,10 +72,10 @@ internal sealed class FactorBinder(KeyReader keys)
             return kind;
         }
 
-        if (FindBook(kind) is not { } book)
+        if ((FindBook(kind) ?? DescribeMarkets(kind)) is not { } book)
         {
             Problems.Add(at, "MISSING_KEY", $"{Oracles} and {Routers} refer to the price factors of a book; "
-                + "add positions, or write oracle and router for synthetic borrowers");
+                + "add positions with assets, or write oracle and router for one market");
             return null;
         }
 
@@ -96,7 +104,33 @@ internal sealed class FactorBinder(KeyReader keys)
         }
 
         var priced = book with { Pricing = pricing };
-        return kind.WithData([.. kind.Data.Select(data => data is PositionBook ? priced : data)]);
+        return kind.WithData([.. kind.Data.Select(data => ApplyPricing(data, priced))]);
+    }
+
+    private static IInputData? ApplyPricing(IInputData? data, PositionBook priced)
+    {
+        if (data is not MarginBook exchange)
+        {
+            return data is PositionBook ? priced : data;
+        }
+
+        var markets = exchange.Markets.Zip(priced.Assets, (market, asset) => market with { Factor = asset.Factor });
+        var result = exchange with { Markets = [.. markets], Pricing = priced.Pricing };
+
+        // Accounts that only a separated market tells apart must not share a row.
+        return result.Markets.SequenceEqual(exchange.Markets) ? result : MarginReduction.Apply(result).Book;
+    }
+
+    /// <summary>Returns an exchange's markets as assets, with one account that holds those which need a price.</summary>
+    private static PositionBook? DescribeMarkets(ComponentKind kind)
+    {
+        if (kind.Data.OfType<MarginBook>().FirstOrDefault() is not { HasTiers: true } exchange)
+        {
+            return null;
+        }
+
+        var holdings = exchange.FindActiveMarkets().Select(market => new Holding(market, 1, 0, null, null));
+        return new PositionBook(exchange.ListAssets(), [new BookAccount("", [.. holdings])]);
     }
 
     private static PositionBook? FindBook(ComponentKind kind) => kind.Data.OfType<PositionBook>().FirstOrDefault();

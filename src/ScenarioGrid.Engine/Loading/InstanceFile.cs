@@ -83,7 +83,7 @@ public sealed record InstanceFile(
     private static SpecNode AcceptUnderwater(DataInputInfo input, SpecNode value)
     {
         const string Key = "acceptUnderwater";
-        var isBook = DataFormatCatalog.Find(input) is PositionBookFormat or PerpetualBookFormat;
+        var isBook = DataFormatCatalog.Find(input) is PositionBookFormat or MarginBookFormat;
         if (!isBook || value is not SpecMap map || map.TryGet(Key, out _))
         {
             return value;

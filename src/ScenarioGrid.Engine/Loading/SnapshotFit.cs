@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 
@@ -47,9 +48,9 @@ internal sealed class SnapshotFit
     public SpecMap Apply(DiagnosticBag problems)
     {
         // Where snapshots share a market, the one that tolerates the least difference sets its price.
-        foreach (var (name, _, book) in FindData<PerpetualBook>())
+        foreach (var (name, _, book) in FindData<MarginBook>())
         {
-            _prices.Move(book.MarkPrice, $"{name}.oracle", name);
+            MoveMarkPrices(name, book);
         }
 
         foreach (var (name, key, book) in FindData<PositionBook>().OrderBy(input => GetOracles(input.Instance).Count))
@@ -84,6 +85,21 @@ internal sealed class SnapshotFit
 
     private List<string> GetOracles(string lender) =>
         [.. ((_tree.Find($"{lender}.{FactorPricing.OraclesKey}") as SpecMap)?.Entries ?? []).Select(e => e.Key)];
+
+    /// <summary>Starts each oracle of an exchange at the mark price of the market after which it is named.</summary>
+    private void MoveMarkPrices(string name, MarginBook book)
+    {
+        if (GetOracles(name) is [] && book.Markets is [var only])
+        {
+            _prices.Move(only.MarkPrice, $"{name}.oracle", name);
+        }
+
+        var traded = book.Markets.Zip(book.GetOpenInterests()).Where(pair => pair.Second.Total > 0);
+        foreach (var (market, _) in traded.IntersectBy(GetOracles(name), pair => pair.First.Name))
+        {
+            _prices.Move(market.MarkPrice, $"{name}.{FactorPricing.OraclesKey}.{market.Name}", name);
+        }
+    }
 
     private void FitLender(string name, string key, PositionBook book)
     {

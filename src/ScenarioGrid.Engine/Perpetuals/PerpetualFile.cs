@@ -1,14 +1,14 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Perpetuals;
 
-/// <summary>The book of one market in a file of perpetual positions, with the checks that span several rows.</summary>
+/// <summary>The accounts in a file of perpetual positions, with the checks that span several rows.</summary>
 /// <remarks>All limits are assumed. A mistake in units multiplies an amount by at least a million, so they can be far
 /// from any real position.</remarks>
-internal sealed class PerpetualFile
+public sealed class PerpetualFile
 {
     private const double MaxPlausibleValue = 2e10;
     private const double MaxPlausiblePrice = 1e9;
@@ -21,7 +21,9 @@ internal sealed class PerpetualFile
     private readonly string _name;
     private readonly PerpetualFileOptions _options;
     private readonly DiagnosticBag _problems;
-    private readonly Dictionary<string, CrossAccount> _crossAccounts = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>True once an account with positions inside and outside the selected market was reported.</summary>
+    private bool _hasSplitAccount;
 
     private PerpetualFile(string name, PerpetualFileOptions options, DiagnosticBag problems)
     {
@@ -35,43 +37,74 @@ internal sealed class PerpetualFile
     /// <param name="name">The file's name in messages.</param>
     /// <param name="options">The user's options.</param>
     /// <param name="problems">The collector of errors and warnings.</param>
-    public static LoadedPerpetualBook? Read(
-        string path, string name, PerpetualFileOptions options, DiagnosticBag problems) =>
-        PerpetualReader.Read(path, name, options, problems) is { } rows
-            ? new PerpetualFile(name, options, problems).CreateBook(rows)
+    public static LoadedMarginBook? Read(string path, string name, PerpetualFileOptions options, DiagnosticBag problems)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        var markets = options.Markets is { } file
+            ? MarketFile.Read(file.Path, file.Name, options.MarketColumns, problems)
+            : [];
+        return PerpetualReader.Read(path, name, options, problems) is { } rows && markets is not null
+            ? new PerpetualFile(name, options, problems).CreateBook(rows, markets)
             : null;
+    }
 
     private static string Dollars(double value) => QuantityFormat.Text(value, Usd.Info);
 
     private static string Percent(double share) => $"{QuantityFormat.Number(100 * share)} %";
 
-    private LoadedPerpetualBook? CreateBook(List<PerpetualFileRow> all)
+    /// <summary>Returns the rows that share their margin: those of an owner in cross mode, and each other alone.
+    /// </summary>
+    private static List<PerpetualFileRow[]> GroupAccounts(List<PerpetualFileRow> rows)
+    {
+        static (string Owner, int Line) GetKey(PerpetualFileRow row) =>
+            (row.Account.ToUpperInvariant(), row.Backing == Backing.AccountValue ? 0 : row.Line);
+        return [.. rows.GroupBy(GetKey).Select(account => account.ToArray())];
+    }
+
+    private static MarginAccount CreateAccount(
+        PerpetualFileRow[] rows, List<MarginMarket> markets, Dictionary<string, int> indices)
+    {
+        var equity = rows[0].GetEquity(markets[indices[rows[0].Market]]);
+        var positions = new List<MarginPosition>();
+        foreach (var row in rows.OrderBy(row => indices[row.Market]).ThenBy(row => row.Size))
+        {
+            var market = indices[row.Market];
+            equity += row.Size * (markets[market].MarkPrice - row.MarkPrice);
+            positions.Add(new MarginPosition(market, row.Size, row.EntryPrice));
+        }
+
+        return new MarginAccount(rows[0].Account, equity, positions);
+    }
+
+    private LoadedMarginBook? CreateBook(List<PerpetualFileRow> all, List<MarginMarket> listed)
     {
         var errorsBefore = _problems.Count;
-        if (SelectMarket(all) is not { } rows || !CheckUnits(all, rows))
+        if (SelectMarket(all) is not { } rows || !CheckUnits(rows) || !CheckMarkets(rows, listed))
         {
             return null;
         }
 
-        var markPrice = FindMarkPrice(rows);
-        all.FindAll(row => row.Backing == Backing.AccountValue).ForEach(AddToCrossAccount);
-        var shared = rows.FindAll(
-            row => row.Backing == Backing.AccountValue && _crossAccounts[row.Account].Positions > 1);
-        if (shared.Count > 0 && _options.MarkPrice is not null && rows.Count < all.Count)
-        {
-            Error(shared[0], "MISSING_PRICE", $"{Diagnostic.Quote(shared[0].Account)} has several cross-margined "
-                + "positions, which needs the prices of all markets; replace the key markPrice by a column");
-        }
-
+        var markets = PriceMarkets(rows, listed);
+        var accounts = GroupAccounts(all).FindAll(CheckAccount);
         if (_problems.Count > errorsBefore)
         {
             return null;
         }
 
-        var book = new PerpetualBook(markPrice, [.. rows.Select(row => CreatePosition(row, markPrice))]);
-        CheckSolvency(book, rows);
-        var sharedShare = Math.Min(shared.Sum(row => row.Value) / rows.Sum(row => row.Value), 1);
-        return _problems.Count > errorsBefore ? null : new(book, all.Count - rows.Count, sharedShare);
+        // Sorting by content makes the result independent of the order of the files.
+        var indices = markets.Index().ToDictionary(market => market.Item.Name, market => market.Index);
+        var sorted = accounts.ConvertAll(account => (Rows: account, Account: CreateAccount(account, markets, indices)))
+            .OrderByDescending(entry => entry.Rows.Max(row => row.Value)).ThenBy(entry => entry.Account.Equity)
+            .ThenBy(entry => entry.Account.Owner, StringComparer.Ordinal)
+            .ThenBy(entry => (entry.Account.Positions[0].Market, entry.Account.Positions[0].Size)).ToList();
+        var book = new MarginBook(markets, sorted.ConvertAll(entry => entry.Account));
+        var reconciliation = book.HasTiers ? Reconcile(accounts, markets) : default;
+        if (_problems.Count == errorsBefore)
+        {
+            CheckSolvency(rows, [.. sorted.Where(entry => entry.Account.Equity < 0).SelectMany(entry => entry.Rows)]);
+        }
+
+        return _problems.Count > errorsBefore ? null : new(book, all.Count - rows.Count, reconciliation);
     }
 
     private List<PerpetualFileRow>? SelectMarket(List<PerpetualFileRow> rows)
@@ -85,10 +118,15 @@ internal sealed class PerpetualFile
         var markets = rows.Select(row => row.Market).Distinct().ToList();
         var listed = string.Join(", ", markets.Take(MaxListedMarkets).Select(name => Diagnostic.Quote(name)))
             + (markets.Count > MaxListedMarkets ? " and others" : "");
+        if (_options is { Market: null, Markets: not null })
+        {
+            return rows;
+        }
+
         if (_options.Market is null && markets.Count > 1)
         {
-            Error(rows.First(row => row.Market != markets[0]), "SEVERAL_MARKETS", $"the file has the markets {listed}, "
-                + "but an instance simulates one; select it with the key market, and add an instance for each other");
+            Error(rows.First(row => row.Market != markets[0]), "SEVERAL_MARKETS", $"the file has the markets {listed}; "
+                + "name a file of their margin tiers with the key assets, or select one with the key market");
             return null;
         }
 
@@ -112,10 +150,10 @@ internal sealed class PerpetualFile
     }
 
     /// <summary>Reports the first sign of wrong units. It would also cause most other errors.</summary>
-    private bool CheckUnits(List<PerpetualFileRow> all, List<PerpetualFileRow> selected)
+    private bool CheckUnits(List<PerpetualFileRow> rows)
     {
         const string Advice = "; give sizes in whole tokens and all other amounts in dollars, not in base units";
-        foreach (var row in _options.MarkPrice is null ? all : selected)
+        foreach (var row in rows)
         {
             var problem = row switch
             {
@@ -133,16 +171,50 @@ internal sealed class PerpetualFile
             }
         }
 
-        var median = selected.OrderBy(row => Math.Abs(row.Amount) / row.Value).ElementAt(selected.Count / 2);
-        var marginRatio = Math.Abs(median.Amount) / median.Value;
-        if (marginRatio is > MaxMedianLeverage or < 1 / MaxMedianLeverage)
+        static double GetValue(PerpetualFileRow[] account) => account.Sum(row => row.Value);
+        static double GetMarginRatio(PerpetualFileRow[] account) => Math.Abs(account[0].Amount) / GetValue(account);
+        var accounts = GroupAccounts(rows).FindAll(account => account[0].Backing != Backing.LiquidationPrice);
+        if (accounts.OrderBy(GetMarginRatio).ElementAtOrDefault(accounts.Count / 2) is { } median
+            && GetMarginRatio(median) is > MaxMedianLeverage or < 1 / MaxMedianLeverage)
         {
-            Error(median, "BASE_UNITS", "this position has the median leverage, with a value of "
-                + $"{Dollars(median.Value)} and a margin of {Dollars(median.Amount)}{Advice}");
+            Error(median[0], "BASE_UNITS", "this account has the median leverage, with a value of "
+                + $"{Dollars(GetValue(median))} and a margin of {Dollars(median[0].Amount)}{Advice}");
             return false;
         }
 
         return true;
+    }
+
+    /// <summary>Reports the first position in each market that the file of markets lacks.</summary>
+    private bool CheckMarkets(List<PerpetualFileRow> rows, List<MarginMarket> listed)
+    {
+        if (_options.Markets is not { } file)
+        {
+            return true;
+        }
+
+        var names = listed.ConvertAll(market => market.Name);
+        var unknown = rows.ExceptBy(names, row => row.Market).ToList();
+        foreach (var row in unknown.Take(MaxListedMarkets))
+        {
+            Error(row, "UNKNOWN_MARKET", $"unknown market {Diagnostic.Quote(row.Market)}"
+                + $"{Suggestion.Text(row.Market, names)}; list its margin tiers in {file.Name}");
+        }
+
+        return unknown.Count == 0;
+    }
+
+    /// <summary>Returns the markets with their mark prices, sorted by name.</summary>
+    private List<MarginMarket> PriceMarkets(List<PerpetualFileRow> rows, List<MarginMarket> listed)
+    {
+        var byMarket = rows.ToLookup(row => row.Market);
+        MarginMarket Price(MarginMarket market) =>
+            byMarket.Contains(market.Name) ? market with { MarkPrice = FindMarkPrice([.. byMarket[market.Name]]) } : market;
+
+        var only = rows[0].Market;
+        var markets = _options.Markets is null ? [new MarginMarket(only, MarkPrice: 1, Factor: $"{only}-PERP")] : listed;
+        var selected = markets.Where(market => _options.Market is null || market.Name == _options.Market);
+        return [.. selected.Select(Price).OrderBy(market => market.Name, StringComparer.Ordinal)];
     }
 
     /// <summary>Returns the median mark price. An export takes time, so its prices may differ slightly.</summary>
@@ -159,34 +231,50 @@ internal sealed class PerpetualFile
         return median;
     }
 
-    private void AddToCrossAccount(PerpetualFileRow row)
+    /// <summary>Checks the rows that share one margin, and returns true if they are in the selected markets.</summary>
+    private bool CheckAccount(PerpetualFileRow[] rows)
     {
-        var account = _crossAccounts.GetValueOrDefault(row.Account, new CrossAccount(row, 0, 0));
-        _crossAccounts[row.Account] = new CrossAccount(account.First, account.Value + row.Value, account.Positions + 1);
-        if (row.Amount != account.First.Amount)
+        bool IsSelected(PerpetualFileRow row) => _options.Market is null || row.Market == _options.Market;
+        if (!Array.Exists(rows, IsSelected))
         {
-            Error(row, "INCONSISTENT_ACCOUNT", FormattableString.Invariant(
-                $"accountValue differs from that of {Diagnostic.Quote(row.Account)} in line {account.First.Line}; ")
+            return false;
+        }
+
+        var owner = Diagnostic.Quote(rows[0].Account);
+        if (Array.Find(rows, row => row.Amount != rows[0].Amount) is { } different)
+        {
+            Error(different, "INCONSISTENT_ACCOUNT", FormattableString.Invariant(
+                $"accountValue differs from that of {owner} in line {rows[0].Line}; ")
                 + "repeat the equity of the whole account in each of its cross-margined rows");
         }
-    }
 
-    /// <summary>Creates a position. An account's shared equity is divided in proportion to position value.</summary>
-    private PerpetualPosition CreatePosition(PerpetualFileRow row, double markPrice)
-    {
-        var profit = row.Size * (markPrice - row.EntryPrice);
-        var collateral = row.Backing switch
+        if (!_hasSplitAccount && Array.Find(rows, row => !IsSelected(row)) is { } other)
         {
-            Backing.Collateral => row.Amount,
-            Backing.Equity => row.Amount - profit,
-            _ => row.Amount * (row.Value / _crossAccounts[row.Account].Value) - profit,
-        };
-        return new PerpetualPosition(row.Size, row.EntryPrice, collateral);
+            _hasSplitAccount = true;
+            Error(other, "SHARED_MARGIN", $"{owner} shares its margin between {_options.Market} and {other.Market}, so "
+                + "one market cannot be simulated alone; replace the key market by assets, a file of margin tiers");
+        }
+
+        return true;
     }
 
-    private void CheckSolvency(PerpetualBook book, List<PerpetualFileRow> rows)
+    private Reconciliation Reconcile(List<PerpetualFileRow[]> accounts, List<MarginMarket> markets)
     {
-        var underwater = rows.Where((_, index) => book.Positions[index].GetEquity(book.MarkPrice) < 0).ToList();
+        static string Price(double? price) => price is { } known ? $"{QuantityFormat.Number(known)} USD" : "none";
+        var (totals, largest) = Reconciliation.Compute(accounts, markets.ToDictionary(market => market.Name));
+        if (totals.DifferingShare > Reconciliation.MaxDifferingShare && largest is { Row: var row })
+        {
+            Error(row, "MARGIN", $"for {Percent(totals.DifferingShare)} of the value, the liquidation price differs by "
+                + $"over {Percent(Reconciliation.Tolerance)} from the exchange's. Here it is {Price(largest.Computed)} "
+                + $"instead of {Price(row.LiquidationPrice)}. Check the margin tiers, that the file has all positions of "
+                + "each account, and whether 'collateral' already includes the unrealised profit; if so, call it 'equity'");
+        }
+
+        return totals;
+    }
+
+    private void CheckSolvency(List<PerpetualFileRow> rows, List<PerpetualFileRow> underwater)
+    {
         if (underwater.MaxBy(row => row.Value) is not { } largest)
         {
             return;
@@ -208,7 +296,4 @@ internal sealed class PerpetualFile
 
     private void Error(PerpetualFileRow row, string code, string message) =>
         _problems.Add(_name, row.Line, 1, code, message);
-
-    /// <summary>The first row, the total value and the number of an account's cross-margined positions.</summary>
-    private readonly record struct CrossAccount(PerpetualFileRow First, double Value, int Positions);
 }

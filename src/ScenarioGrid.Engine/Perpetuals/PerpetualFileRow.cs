@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Margin;
+
 namespace ScenarioGrid.Engine.Perpetuals;
 
 /// <summary>The meaning of the dollar amount that backs a position in a file.</summary>
@@ -11,6 +13,9 @@ internal enum Backing
 
     /// <summary>The equity that all cross-margined positions of the account share.</summary>
     AccountValue,
+
+    /// <summary>No amount. The equity of the isolated position follows from its liquidation price.</summary>
+    LiquidationPrice,
 }
 
 /// <summary>One open position in a file of perpetual positions.</summary>
@@ -36,4 +41,17 @@ internal sealed record PerpetualFileRow(int Line, string Account, string Market)
 
     /// <summary>The unsigned dollar value at the mark price.</summary>
     public double Value => Math.Abs(Size) * MarkPrice;
+
+    /// <summary>The liquidation price that the exchange reports, or null.</summary>
+    public double? LiquidationPrice { get; init; }
+
+    /// <summary>Returns the equity of the position's account at the mark prices of the file.</summary>
+    /// <param name="market">The terms of the position's market.</param>
+    public double GetEquity(MarginMarket market) => (Backing, LiquidationPrice) switch
+    {
+        (Backing.Collateral, _) => Amount + Size * (MarkPrice - EntryPrice),
+        (Backing.LiquidationPrice, { } price) =>
+            Size * (MarkPrice - price) + market.GetMaintenanceMargin(Math.Abs(Size) * price),
+        _ => Amount,
+    };
 }

@@ -19,9 +19,14 @@ internal sealed class PerpetualReader
     private static readonly FileColumn Equity = new("equity", "marginUsed") { IsOptional = true };
     private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true };
     private static readonly FileColumn MarginMode = new("marginMode", "leverageType") { IsOptional = true };
+    private static readonly FileColumn Notional = new("notional", "positionValue") { IsOptional = true };
+    private static readonly FileColumn Liquidation = new("liquidationPrice", "liquidationPx") { IsOptional = true };
 
     private static readonly FileColumn[] Columns =
-        [Account, Market, Size, Side, EntryPrice, MarkPrice, Collateral, Equity, AccountValue, MarginMode];
+    [
+        Account, Market, Size, Side, EntryPrice, MarkPrice, Notional, Collateral, Equity, AccountValue, MarginMode,
+        Liquidation,
+    ];
 
     private readonly ColumnFile _file;
     private readonly PerpetualFileOptions _options;
@@ -36,6 +41,9 @@ internal sealed class PerpetualReader
 
     /// <summary>The standard names of the columns.</summary>
     public static IReadOnlyList<string> ColumnNames { get; } = [.. Columns.Select(column => column.Name)];
+
+    /// <summary>True if tiers and a liquidation price can give the equity of an isolated position.</summary>
+    private bool DerivesEquity => _options.Markets is not null && _file.Has(Liquidation) && _file.Has(MarginMode);
 
     /// <summary>Returns the open positions of all markets, or null after reporting at least one error.</summary>
     public static List<PerpetualFileRow>? Read(
@@ -74,16 +82,16 @@ internal sealed class PerpetualReader
 
     private void CheckHeader()
     {
-        if (!_file.Has(Collateral) && !_file.Has(Equity) && !_file.Has(AccountValue))
+        if (!_file.Has(Collateral) && !_file.Has(Equity) && !_file.Has(AccountValue) && !DerivesEquity)
         {
             _file.Error(null, "MISSING_COLUMN", "the header lacks 'collateral' (before unrealised profit), 'equity' "
                 + "(after it) or 'accountValue' (cross margin). " + _options.Columns.Advice);
         }
 
-        if (!_file.Has(MarkPrice) && _options.MarkPrice is null)
+        if (!_file.Has(MarkPrice) && !_file.Has(Notional) && _options.MarkPrice is null)
         {
-            _file.Error(null, "MISSING_PRICE", "the header lacks 'markPrice'; add that column, or give the price at "
-                + "the time of the file under positions, as in markPrice: 2000 USD");
+            _file.Error(null, "MISSING_PRICE", "the header lacks 'markPrice' or 'notional'; add one, or give the price "
+                + "at the time of the file under positions, as in markPrice: 2000 USD");
         }
 
         if (_file.Has(MarkPrice) && _options.MarkPrice is not null)
@@ -91,7 +99,12 @@ internal sealed class PerpetualReader
             _file.Error(MarkPrice, "DUPLICATE", "both the file and the campaign give markPrice; remove one of them");
         }
 
-        if (!_file.Has(Market) && _options.Market is not null)
+        if (!_file.Has(Market) && _options.Markets is not null)
+        {
+            _file.Error(null, "MISSING_COLUMN", "the header lacks 'market', which connects a position to its tiers. "
+                + _options.Columns.Advice);
+        }
+        else if (!_file.Has(Market) && _options.Market is not null)
         {
             _file.Error(null, "MISSING_COLUMN", "the campaign selects a market, but the header lacks 'market'; remove "
                 + "the key market if the file has only one");
@@ -110,8 +123,11 @@ internal sealed class PerpetualReader
         }
 
         var entryPrice = ReadPrice(EntryPrice);
-        var markPrice = _options.MarkPrice ?? ReadPrice(MarkPrice);
-        var (backing, amount) = ReadBacking();
+        var markPrice = _options.MarkPrice ?? ReadMarkPrice(size);
+
+        // Exchanges write 0, or nothing, if no price liquidates the position.
+        var liquidationPrice = _file.IsEmpty(Liquidation) ? 0 : _file.Number(Liquidation);
+        var (backing, amount) = ReadBacking(hasLiquidationPrice: liquidationPrice > 0);
         if (account is null || market is null || size is null || entryPrice is null || markPrice is null
             || amount is null)
         {
@@ -133,7 +149,19 @@ internal sealed class PerpetualReader
             MarkPrice = markPrice.Value,
             Backing = backing,
             Amount = amount.Value,
+            LiquidationPrice = liquidationPrice > 0 ? liquidationPrice : null,
         };
+    }
+
+    private double? ReadMarkPrice(double? size)
+    {
+        if (!_file.IsEmpty(MarkPrice) || !_file.Has(Notional))
+        {
+            return ReadPrice(MarkPrice);
+        }
+
+        var price = _file.Number(Notional) / size is { } signed ? Math.Abs(signed) : (double?)null;
+        return price < MinAmount ? _file.Invalid(Notional, "OUT_OF_RANGE", "give the position's value in USD") : price;
     }
 
     private double? ReadPrice(FileColumn column)
@@ -170,7 +198,7 @@ internal sealed class PerpetualReader
     }
 
     /// <summary>Reads the amount that backs the position. Without a margin mode, exactly one must be given.</summary>
-    private (Backing Backing, double? Amount) ReadBacking()
+    private (Backing Backing, double? Amount) ReadBacking(bool hasLiquidationPrice)
     {
         var mode = _file.Text(MarginMode).ToUpperInvariant();
         if (_file.Has(MarginMode) && mode is not ("CROSS" or "ISOLATED"))
@@ -189,6 +217,8 @@ internal sealed class PerpetualReader
                 return (Backing.Equity, _file.Number(Equity));
             case (false, false, true):
                 return (Backing.AccountValue, _file.Number(AccountValue));
+            case (false, false, false) when mode == "ISOLATED" && DerivesEquity && hasLiquidationPrice:
+                return (Backing.LiquidationPrice, 0);
             default:
                 _file.Error(null, "MARGIN", "a position needs exactly one of collateral or equity (isolated margin) "
                     + "and accountValue (cross margin); if every row has several, add a column marginMode");

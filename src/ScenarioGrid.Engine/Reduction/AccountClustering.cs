@@ -36,10 +36,10 @@ internal sealed class AccountClustering
     private readonly Holding[] _holdings;
     private readonly int[] _firstHolding;
 
-    private AccountClustering(PositionBook book)
+    private AccountClustering(PositionBook book, JointShocks shocks)
     {
         _book = book;
-        _shocks = JointShocks.CreateForGrouping(book.Assets);
+        _shocks = shocks;
         _debts = new double[book.Accounts.Count];
         _strata = new Stratum[book.Accounts.Count];
         _outcomes = new ShockOutcomes[book.Accounts.Count];
@@ -58,12 +58,14 @@ internal sealed class AccountClustering
         }
     }
 
-    /// <summary>Merges borrowers into rows.</summary>
+    /// <summary>Merges borrowers into rows, and returns each with the indices of its accounts.</summary>
     /// <param name="borrowers">The accounts, in descending order of debt.</param>
     /// <param name="rows">The maximum number of rows, at least <see cref="MaxStrata"/>.</param>
-    public static IEnumerable<BookAccount> Merge(PositionBook borrowers, int rows)
+    /// <param name="shocks">The shocks under which the accounts of a row should agree.</param>
+    public static IEnumerable<(BookAccount Row, int[] Members)> Merge(
+        PositionBook borrowers, int rows, JointShocks shocks)
     {
-        var clustering = new AccountClustering(borrowers);
+        var clustering = new AccountClustering(borrowers, shocks);
         var groups = clustering.Bisect(rows);
         var isAffordable = (long)borrowers.Accounts.Count * groups.Count <= MaxComparisons;
         for (var pass = 0; pass < RefinementPasses && isAffordable; pass++)
@@ -71,7 +73,8 @@ internal sealed class AccountClustering
             groups = clustering.Reassign(groups);
         }
 
-        return groups.Select(group => group.Row with { EffectiveCount = clustering.ComputeEffectiveCount(group) });
+        return groups.Select(group =>
+            (group.Row with { EffectiveCount = clustering.ComputeEffectiveCount(group) }, group.Members));
     }
 
     /// <summary>Returns the inverse of the Herfindahl index of a group's debts.</summary>

@@ -33,6 +33,8 @@ internal sealed class JointShocks
     private const double FrequentDepegProbability = 0.4;
     private const double MeanDepeg = 0.05;
     private const double CollapseProbability = 0.4;
+    private const double IsolatedMoveProbability = 0.25;
+    private const double MaxIsolatedReturn = 0.916;
 
     private readonly IReadOnlyList<BookAsset> _assets;
     private readonly Vector256<double>[] _prices;
@@ -83,6 +85,12 @@ internal sealed class JointShocks
 
         /// <summary>A common fall of up to 25 %, with the thresholds of half of the assets lowered.</summary>
         ThresholdCuts,
+
+        /// <summary>A common move of up to 50 % in either direction, without depegs.</summary>
+        CommonMove,
+
+        /// <summary>Moves in either direction, from -60 % to +150 %, in some factors while the others stay.</summary>
+        IsolatedMoves,
     }
 
     /// <summary>Creates the sample by which accounts are grouped.</summary>
@@ -93,6 +101,13 @@ internal sealed class JointShocks
     /// <remarks>It has no collapses. Their large losses are easy to reproduce and would hide other errors.</remarks>
     public static JointShocks CreateForTesting(IReadOnlyList<BookAsset> assets) =>
         new(assets, seed: 2, CreateCycle(ShockType.Fall));
+
+    /// <summary>Creates the samples for grouping and for testing of a book that is as often short as long.</summary>
+    public static (JointShocks Grouping, JointShocks Testing) CreateTwoSided(IReadOnlyList<BookAsset> assets)
+    {
+        ShockType[] cycle = [ShockType.CommonMove, ShockType.IsolatedMoves];
+        return (new JointShocks(assets, seed: 1, cycle), new JointShocks(assets, seed: 2, cycle));
+    }
 
     /// <summary>Values an account under every shock, in dollars.</summary>
     public void Evaluate(BookAccount account, ShockedValues values)
@@ -145,9 +160,15 @@ internal sealed class JointShocks
             return ToUniform(factor.W1) < CollapseProbability ? LaneMath.Log1p(-0.95 * ToUniform(factor.W2)) : 0;
         }
 
+        if (type == ShockType.IsolatedMoves)
+        {
+            return ToUniform(factor.W1) < IsolatedMoveProbability ? MaxIsolatedReturn * (2 * ToUniform(factor.W2) - 1) : 0;
+        }
+
         var size = ToUniform(market.W0);
         var commonMove = type switch
         {
+            ShockType.CommonMove => size - 0.5,
             ShockType.Fall => -0.05 - 0.45 * size,
             ShockType.Collapse => -0.95 * size,
             ShockType.Rise => 1.5 * size * size,
@@ -159,7 +180,12 @@ internal sealed class JointShocks
 
     private static double ComputeDepeg(ShockType type, PhiloxBlock draw)
     {
-        var probability = type == ShockType.Depegs ? FrequentDepegProbability : DepegProbability;
+        var probability = type switch
+        {
+            ShockType.Depegs => FrequentDepegProbability,
+            ShockType.CommonMove or ShockType.IsolatedMoves => 0,
+            _ => DepegProbability,
+        };
         return ToUniform(draw.W0) < probability ? -MeanDepeg * LaneMath.Log(ToUniform(draw.W1)) : 0;
     }
 

@@ -46,14 +46,10 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
         var error = default(ReductionError);
         if (borrowers.Length > rows)
         {
-            var kept = CountIndividualRows(borrowers, debt, rows);
-            var individual = FindPotentialWhales(full, debt).Take(kept / 2)
-                .Union(Enumerable.Range(0, kept)).Take(kept).ToHashSet();
-            var byKept = full.Accounts.Index().ToLookup(row => individual.Contains(row.Index), row => row.Item);
-            var merged = AccountClustering.Merge(full with { Accounts = [.. byKept[false]] }, rows - kept);
-            var sorted = SortByDebt(book, byKept[true].Concat(merged));
+            var groups = Group(full, borrowers, rows, JointShocks.CreateForGrouping(book.Assets));
+            var sorted = SortByDebt(book, groups.Select(group => group.Row));
             reduced = book with { Accounts = [.. sorted.Select(row => row.Account)] };
-            error = ReductionError.Measure(full, reduced, debt);
+            error = ReductionError.Measure(full, reduced, debt, JointShocks.CreateForTesting(book.Assets));
         }
 
         var depositors = book.Accounts.Where(account => !account.HasDebt)
@@ -66,6 +62,44 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
         }
 
         return new ReducedBook(complete, GetShare(1), GetShare(10), error);
+    }
+
+    /// <summary>Returns the row of each account of a book that is both long and short, and the error.</summary>
+    /// <param name="book">A book with more accounts than rows, all of which have debt.</param>
+    /// <param name="rows">The maximum number of rows, at least <see cref="MinRows"/>.</param>
+    internal static (int[] RowOfAccount, ReductionError Error) AssignRows(PositionBook book, int rows)
+    {
+        var borrowers = SortByDebt(book, book.Accounts);
+        var full = book with { Accounts = [.. borrowers.Select(borrower => borrower.Account)] };
+        var shocks = JointShocks.CreateTwoSided(book.Assets);
+        var groups = Group(full, borrowers, rows, shocks.Grouping);
+        var rowOfAccount = new int[borrowers.Length];
+        foreach (var (row, group) in groups.Index())
+        {
+            Array.ForEach(group.Members, member => rowOfAccount[borrowers[member].Index] = row);
+        }
+
+        var reduced = book with { Accounts = groups.ConvertAll(group => group.Row) };
+        return (rowOfAccount, ReductionError.Measure(full, reduced, SumDebt(borrowers), shocks.Testing));
+    }
+
+    /// <summary>Returns the rows of a book that is sorted by debt, each with the indices of its accounts.</summary>
+    private static List<(BookAccount Row, int[] Members)> Group(
+        PositionBook full, Borrower[] borrowers, int rows, JointShocks shocks)
+    {
+        var debt = SumDebt(borrowers);
+        var kept = CountIndividualRows(borrowers, debt, rows);
+        var individual = FindPotentialWhales(full, debt).Take(kept / 2)
+            .Union(Enumerable.Range(0, kept)).Take(kept).Order().ToList();
+        var others = Enumerable.Range(0, borrowers.Length).Except(individual).ToList();
+        var otherBook = full with { Accounts = others.ConvertAll(index => full.Accounts[index]) };
+        var groups = individual.ConvertAll(index => (full.Accounts[index], new[] { index }));
+        foreach (var (row, members) in AccountClustering.Merge(otherBook, rows - kept, shocks))
+        {
+            groups.Add((row, Array.ConvertAll(members, member => others[member])));
+        }
+
+        return groups;
     }
 
     /// <summary>
@@ -108,12 +142,13 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
     private static Borrower[] SortByDebt(PositionBook book, IEnumerable<BookAccount> accounts)
     {
         var prices = book.GetPrices();
-        var borrowers = accounts.Select(account => new Borrower(account, book.Evaluate(account, prices).Debt));
+        var borrowers = accounts.Select(
+            (account, index) => new Borrower(account, index, book.Evaluate(account, prices).Debt));
         return [.. borrowers.OrderByDescending(row => row.Debt).ThenBy(row => row.Account.Id, StringComparer.Ordinal)];
     }
 
     private static double SumDebt(IEnumerable<Borrower> borrowers) =>
         borrowers.Aggregate(0.0, (sum, borrower) => sum + borrower.Debt);
 
-    private readonly record struct Borrower(BookAccount Account, double Debt);
+    private readonly record struct Borrower(BookAccount Account, int Index, double Debt);
 }

@@ -29,9 +29,9 @@ public readonly record struct ReductionError(double LiquidatableDebt, double Deb
     /// <param name="full">The original accounts.</param>
     /// <param name="reduced">The merged rows.</param>
     /// <param name="debt">The total debt in dollars.</param>
-    internal static ReductionError Measure(PositionBook full, PositionBook reduced, double debt)
+    /// <param name="shocks">Shocks that were not used to group the accounts.</param>
+    internal static ReductionError Measure(PositionBook full, PositionBook reduced, double debt, JointShocks shocks)
     {
-        var shocks = JointShocks.CreateForTesting(full.Assets);
         var exact = SumLosses(full, shocks);
         var merged = SumLosses(reduced, shocks);
         var floor = NegligibleDebtShare * debt;

@@ -266,9 +266,10 @@ public sealed partial class CampaignSchema
         return schema;
     }
 
-    /// <summary>Adds the keys of a lender whose book has an oracle and a venue for each price factor.</summary>
+    /// <summary>Adds the keys of a kind whose book has an oracle and a venue for each price factor.</summary>
     private void AddFactorKeys(JsonObject properties, ComponentKind multiAsset)
     {
+        const string FirstLaterTier = "tier2";
         static JsonObject MapOf(JsonObject value, string description) =>
             new() { ["type"] = "object", ["additionalProperties"] = value, ["description"] = description };
 
@@ -278,9 +279,23 @@ public sealed partial class CampaignSchema
                 from parameter in multiAsset.Parameters
                 let path = parameter.Name.Split('.')
                 where path[0] == section
-                select (path[2], path.Length > 3 ? MapOf(Parameter(parameter), "By asset.") : Term(parameter));
-            return MapOf(Map([.. terms]), $"The terms of {section} of the book, by name.");
+                group parameter by path[2] into term
+                select (term.Key, Describe([.. term]));
+            var map = Map([.. terms]);
+            if (map["properties"]![FirstLaterTier] is { } tier)
+            {
+                map["patternProperties"] = new JsonObject { ["^tier[0-9]+$"] = tier.DeepClone() };
+            }
+
+            return MapOf(map, $"The terms of {section} of the book, by name.");
         }
+
+        JsonObject Describe(ParameterInfo[] parameters) => parameters[0].Name.Split('.') switch
+        {
+            [_, _, _] => Term(parameters[0]),
+            [_, _, FirstLaterTier, _] => Map([.. parameters.Select(term => (term.Name.Split('.')[3], Term(term)))]),
+            _ => MapOf(Parameter(parameters[0]), "By asset."),
+        };
 
         // The unit and the range of an amount of tokens depend on the asset.
         JsonObject Term(ParameterInfo parameter) => parameter.Unit?.IsCompatibleWith(Token.Info) == true
@@ -288,13 +303,16 @@ public sealed partial class CampaignSchema
             : Parameter(parameter);
 
         properties["assets"] = TermsOf("assets");
-        properties["modes"] = TermsOf("modes");
         properties[FactorPricing.OraclesKey] =
             MapOf(Identifier(NameOrSlot), "The oracle of each price factor or single asset of the book.");
         properties[FactorPricing.RoutersKey] =
             MapOf(Identifier(NameOrSlot), "The venue or router of each key of oracles.");
-        properties[FactorPricing.AttackAssetKey] =
-            new JsonObject { ["type"] = "string", ["description"] = "The asset of the book that attackers pledge." };
+        if (multiAsset.Data.OfType<PositionBook>().Any())
+        {
+            const string AttackAsset = "The asset of the book that attackers pledge.";
+            properties["modes"] = TermsOf("modes");
+            properties[FactorPricing.AttackAssetKey] = new JsonObject { ["type"] = "string", ["description"] = AttackAsset };
+        }
     }
 
     private JsonObject Parameter(ParameterInfo parameter)

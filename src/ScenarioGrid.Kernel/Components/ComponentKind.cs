@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
@@ -196,7 +197,7 @@ public sealed class ComponentKind
         copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
             .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
         if (Type.GetCustomAttribute<MultiAssetAttribute>() is { } multiAsset
-            && data.Any(item => item is PositionBook { Pricing: not null }))
+            && data.Any(item => item is PositionBook { Pricing: not null } or MarginBook { Pricing: not null }))
         {
             copy.UseImplementation(multiAsset.Implementation);
         }
@@ -225,13 +226,15 @@ public sealed class ComponentKind
     }
 
     /// <summary>
-    /// Returns the kind with <see cref="FactorPricing.Placeholder"/> as its book, or null if it cannot price several
+    /// Returns the kind with a book such as <see cref="FactorPricing.Placeholder"/>, or null if it cannot price several
     /// factors.
     /// </summary>
-    public ComponentKind? WithPlaceholderBook() => AcceptsFactorPricing
-        ? WithData([.. DataInputs.Select(input =>
-            input.Property.PropertyType == typeof(PositionBook) ? FactorPricing.Placeholder : null)])
-        : null;
+    public ComponentKind? WithPlaceholderBook()
+    {
+        IInputData[] books = [FactorPricing.Placeholder, MarginBook.Placeholder];
+        IInputData? FindBook(DataInputInfo input) => Array.Find(books, input.Property.PropertyType.IsInstanceOfType);
+        return AcceptsFactorPricing ? WithData([.. DataInputs.Select(FindBook)]) : null;
+    }
 
     /// <summary>Replaces the class with one that has the same parameters, and whose ports depend on the data.</summary>
     private void UseImplementation(Type type)

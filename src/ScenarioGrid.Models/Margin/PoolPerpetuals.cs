@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
@@ -60,6 +60,7 @@ namespace ScenarioGrid.Models.Margin;
 [MainMeasures("providerLoss", "latencyArbitrageLoss", "fees", "liquidated")]
 public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPositionHolder
 {
+    private const string FillKey = "fillCaps";
     private const int DemandDraw = 0;
     private const int Long = 0;
     private const int Short = 1;
@@ -76,7 +77,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         /// <summary>
         /// File of real positions that are open at the start, as in <c>{file: positions.csv, market: ETH}</c>.
         /// </summary>
-        public PerpetualBook? Positions { get; init; }
+        public MarginBook? Positions { get; init; }
 
         /// <summary>
         /// Share of a position's value below which its equity is liquidated. The default of 0 liquidates when the
@@ -92,17 +93,18 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         /// Initial capital of the liquidity pool, before traders' unrealised profit. With a file of positions, the
         /// default is the smallest pool that the default reserveFactor allows for them.
         /// </summary>
+        [RiskTerm(Looser.Neither, UsedIf = nameof(FileTerms.FillCaps))]
         [Bounds(1e3, 1e12)] public Quantity<Usd> Pool { get; init; } = new(100e6);
 
         /// <summary>
         /// Maximum open interest on each side. Positions count at their entry value, as in GMX v2, so a change in the
         /// oracle price does not use up the cap. With none, only reserveFactor limits the positions.
         /// </summary>
-        [RiskTerm(Looser.Higher, IsBound = true)]
+        [RiskTerm(Looser.Higher, IsBound = true, UsedIf = nameof(FileTerms.FillCaps))]
         [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> OpenInterestCap { get; init; } = new(Quantity.None);
 
         /// <summary>Maximum value of each side as a share of the pool.</summary>
-        [RiskTerm(Looser.Higher, IsBound = true)]
+        [RiskTerm(Looser.Higher, IsBound = true, UsedIf = nameof(FileTerms.FillCaps))]
         [Bounds(0, 5)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.95);
 
         /// <summary>
@@ -144,28 +146,64 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         /// <summary>Borrowing fee that open positions pay to the pool.</summary>
         [Bounds(0, 10)] public Quantity<PerYear> BorrowFee { get; init; } = new(0.15);
 
+        /// <summary>The switch that a file of positions adds.</summary>
+        public AddedParameters FileSettings { get; init; } = AddedParameters.None;
+
         /// <summary>Net amount that the pool would pay if the positions from the file closed at the start.</summary>
-        internal double InitialProfit =>
-            Positions?.Positions.Sum(row => Math.Max(row.GetEquity(Positions.MarkPrice), 0) - row.Collateral) ?? 0;
+        internal double InitialProfit => FillPositions() is { } book ? PoolPositions.SumProfit(book) : 0;
+
+        private OpenInterest OpenInterestOfFile => Kernel.Margin.OpenInterest.Sum(Positions!.GetOpenInterests());
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
         {
             ArgumentNullException.ThrowIfNull(changes);
-            var largerSide = Math.Max(Positions!.GetOpenInterest(isLong: true), Positions.GetOpenInterest(false));
+            var largerSide = OpenInterestOfFile.LargerSide;
             changes.SetDefault("pool", Math.Clamp(largerSide / ReserveFactor, 1e3, 1e12));
             changes.SetDefault("volume", 0);
+            changes.Add(new ParameterInfo(
+                FillKey, Unit: null, Low: 0, High: 1, IsInteger: true, Choices: null, Default: 0,
+                typeof(FileTerms).GetProperty(nameof(FileTerms.FillCaps))!));
         }
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
-            if (InitialProfit >= Pool)
+            if (Positions is { } book && (book.HasTiers || book.Accounts.Any(account => account.Positions.Count > 1)))
+            {
+                yield return ("positions", "a pool has one market, no tiers and only isolated positions; remove the key "
+                    + "assets, and give each position its own collateral or equity");
+            }
+            else if (InitialProfit >= Pool)
             {
                 yield return ("pool", FormattableString.Invariant(
                     $"is {Pool.Value:N0} USD, but must exceed the positions' profit of {InitialProfit:N0} USD"));
             }
         }
+
+        /// <summary>Returns the positions from the file, grown to the limits if they are filled, or null.</summary>
+        internal MarginBook? FillPositions()
+        {
+            if (Positions is not { Markets.Count: 1 } book || FileSettings.Find(FillKey) is not > 0)
+            {
+                return Positions;
+            }
+
+            var sides = book.Accounts.SelectMany(account => account.Positions).GroupBy(position => position.IsLong);
+            var entryValue = sides.Max(side => side.Sum(position => Math.Abs(position.Size) * position.EntryPrice));
+            var multiple = Math.Min(OpenInterestCap / entryValue, ReserveFactor * Pool / OpenInterestOfFile.LargerSide);
+            return OpenInterestFill.Scale(book, multiple - 1);
+        }
+    }
+
+    /// <summary>The description of the parameter that a file of positions adds.</summary>
+    internal sealed record FileTerms
+    {
+        /// <summary>
+        /// True if the positions from the file and their margin grow until the larger side reaches openInterestCap or
+        /// reserveFactor. It is the default if the campaign writes one of them, or varies pool.
+        /// </summary>
+        public bool FillCaps { get; init; }
     }
 
     /// <summary>Oracle price at which positions open and close.</summary>
@@ -177,7 +215,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     public ForcedClosures ForcedClosures { get; } = new();
 
-    public PoolPositions PoolPositions { get; } = new(p.Positions, p.MaintenanceMargin, p.TradeFee);
+    public PoolPositions PoolPositions { get; } = new(p.FillPositions(), p.MaintenanceMargin, p.TradeFee);
 
     /// <summary>True while the chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);

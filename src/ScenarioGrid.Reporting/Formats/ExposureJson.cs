@@ -14,7 +14,7 @@ namespace ScenarioGrid.Reporting.Formats;
 public static class ExposureJson
 {
     /// <summary>The version of the format. It increases when a field changes or is removed.</summary>
-    private const int SchemaVersion = 1;
+    internal const int SchemaVersion = 1;
 
     private static readonly JsonSerializerOptions Options =
         new(ChartJson.Options) { WriteIndented = true, NewLine = "\n" };
@@ -123,14 +123,14 @@ public static class ExposureJson
         ["definition"] = value.Figure.Definition,
     };
 
-    private static string Complete(JsonObject document, IEnumerable<Diagnostic> warnings)
+    internal static string Complete(JsonObject document, IEnumerable<Diagnostic> warnings)
     {
         document["warnings"] = ToNode(warnings);
         return document.ToJsonString(Options);
     }
 
     /// <summary>Converts a figure. JSON has no infinity, and null means that the figure is not known.</summary>
-    private static JsonValue? ConvertFigure(double? value) =>
+    internal static JsonValue? ConvertFigure(double? value) =>
         value is double.PositiveInfinity ? JsonValue.Create("unbounded") : JsonValue.Create(value);
 
     private static JsonObject ConvertReserves(BookReserves book)
@@ -159,7 +159,7 @@ public static class ExposureJson
         ["bound"] = JsonNamingPolicy.CamelCase.ConvertName(loan.Bound.ToString()),
     };
 
-    private static JsonNode? ToNode(object value) => JsonSerializer.SerializeToNode(value, Options);
+    internal static JsonNode? ToNode(object value) => JsonSerializer.SerializeToNode(value, Options);
 
     private static double? FiniteOrNull(double value) => double.IsFinite(value) ? value : null;
 

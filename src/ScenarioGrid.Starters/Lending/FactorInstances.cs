@@ -184,11 +184,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
 
     private string FormatDepth(StarterDepth depth)
     {
-        var rows = depth.Pair is { } pair ? $", sell: {Quote(pair.Sell)}, buy: {Quote(pair.Buy)}" : "";
         var sold = factor.Assets.FirstOrDefault(total => total.Asset.Name == depth.Pair?.Sell) ?? factor.Assets[0];
-        var price = depth.NeedsPrice ? $", price: {ExactDollars(sold.Asset.Price)}" : "";
-        return depth.File is { } file
-            ? $"depth: {{file: {Quote(file)}{rows}{price}}}"
-            : $"depthAt2Percent: {ExactDollars(depth.At2Percent)}";
+        return depth.Format(sold.Asset.Price);
     }
 }

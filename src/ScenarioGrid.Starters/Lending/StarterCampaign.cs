@@ -427,18 +427,8 @@ public sealed class StarterCampaign
     private IEnumerable<string> FormatOptions()
     {
         var options = _files.Options;
-        var ignored = string.Join(", ", options.IgnoreColumns.Select(Quote));
-        string?[] lines =
-        [
-            options.Columns.Count > 0 ? $"columns: {FormatMap(options.Columns)}" : null,
-            options.AssetColumns.Count > 0 ? $"assetColumns: {FormatMap(options.AssetColumns)}" : null,
-            options.IgnoreColumns.Count > 0 ? $"ignoreColumns: [{ignored}]" : null,
-            options.Units == AmountUnits.Base ? "units: base" : null,
-            options.Units == AmountUnits.Tokens ? "units: tokens" : null,
-            options.AcceptUnderwater ? "acceptUnderwater: true" : null,
-        ];
         var modes = options.ModesName is { } name && _files.Imported is null ? $"modes: {Quote(name)}" : null;
-        return lines.Prepend(modes).OfType<string>().Concat(_proposal?.Additions ?? [])
+        return _files.FormatLayout().Prepend(modes).OfType<string>().Concat(_proposal?.Additions ?? [])
             .Select(line => $"        {line}");
     }
 

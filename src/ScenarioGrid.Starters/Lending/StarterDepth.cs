@@ -1,3 +1,5 @@
+using static ScenarioGrid.Starters.StarterYaml;
+
 namespace ScenarioGrid.Starters.Lending;
 
 /// <summary>The depth that the user gives for a price factor of a <see cref="StarterCampaign"/>.</summary>
@@ -14,4 +16,15 @@ public sealed record StarterDepth
 
     /// <summary>The tokens that select the rows of the file, or null for all rows.</summary>
     public (string Sell, string Buy)? Pair { get; init; }
+
+    /// <summary>Returns the key of a venue that states this depth.</summary>
+    /// <param name="tokenPrice">The dollar price of the token that is sold.</param>
+    internal string Format(double tokenPrice)
+    {
+        var rows = Pair is { } pair ? $", sell: {Quote(pair.Sell)}, buy: {Quote(pair.Buy)}" : "";
+        var price = NeedsPrice ? $", price: {ExactDollars(tokenPrice)}" : "";
+        return File is { } file
+            ? $"depth: {{file: {Quote(file)}{rows}{price}}}"
+            : $"depthAt2Percent: {ExactDollars(At2Percent)}";
+    }
 }

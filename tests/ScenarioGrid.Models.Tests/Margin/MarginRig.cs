@@ -1,9 +1,10 @@
 using ScenarioGrid.Models.Margin;
+using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 
 /// <summary>
-/// Test rig that connects a clearing house to a venue with a scripted price. Orders fill at the next tick's price, less
+/// Test rig that connects a clearing house to venues with scripted prices. Orders fill at the next tick's price, less
 /// slippage.
 /// </summary>
 internal sealed class MarginRig
@@ -21,29 +22,39 @@ internal sealed class MarginRig
 
     private readonly Harness _harness;
     private readonly double _slippage;
-    private readonly Queue<double[]> _sales = new();
-    private readonly Queue<double[]> _purchases = new();
+    private int _ticks;
 
     public MarginRig(
         PerpetualMargin.Parameters parameters, double price = 100, double depth = 1e12, double slippage = 0,
         int paths = 8, double seconds = 60, int count = 1_000_000)
     {
         _slippage = slippage;
-        ClearingHouse = new PerpetualMargin(parameters);
+        ClearingHouse = parameters.Positions?.Pricing is null
+            ? new PerpetualMargin(parameters)
+            : new MultiMarketPerpetualMargin(parameters);
         _harness = new Harness(ClearingHouse, paths, seconds, count);
-        _harness.Set(ClearingHouse.PriceCheck.OracleIsValid, 1);
-        _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1)
-            .Set(ClearingHouse.Sales.Latency, 1);
+        foreach (var market in Markets)
+        {
+            _harness.Set(market.PriceCheck.OracleIsValid, 1);
+            _harness.Set(market.Sales.IsUp, 1).Set(market.Purchases.IsUp, 1).Set(market.Sales.Latency, 1);
+        }
+
         _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1)
             .Set(ClearingHouse.Keepers.Blocks, 1);
         _harness.Set(ClearingHouse.Keepers.GasCost.NativePrice, 1);
         Depth = depth;
-        SetPrices(_ => price);
+        Array.ForEach(Markets, market => SetPrices(market, _ => price));
         _harness.Start();
-        Books = new BalanceChecker(ClearingHouse, "usd", _harness.Paths);
+        var kind = BuiltInComponents.Catalog.Components["perpetual-margin"].WithData([parameters.Positions]);
+        Books = new BalanceChecker(ClearingHouse, "usd", _harness.Paths, kind);
     }
 
-    public PerpetualMargin ClearingHouse { get; }
+    public ClearingHouse ClearingHouse { get; }
+
+    public PerpetualMarket[] Markets => ClearingHouse.Accounts.Markets;
+
+    /// <summary>The first market.</summary>
+    public PerpetualMarket Market => Markets[0];
 
     /// <summary>Conservation check for dollars, which runs after each tick.</summary>
     public BalanceChecker Books { get; }
@@ -60,17 +71,29 @@ internal sealed class MarginRig
     public void Set(Lane lane, double value) => _harness.Set(lane, value);
 
     /// <summary>Returns the net signed size of all participants on one path.</summary>
-    public double NetSize(int path) => ClearingHouse.Accounts.TakerSize.Span[path]
-        + ClearingHouse.Accounts.UnlistedSize.Span[path] + ClearingHouse.Backstop.Size.Span[path]
-        + Enumerable.Range(0, ClearingHouse.Accounts.CohortSize.Rows)
-        .Sum(row => ClearingHouse.Accounts.CohortSize.AllRows[row * _harness.Paths + path]);
+    public double NetSize(int path, int factor = 0)
+    {
+        var accounts = ClearingHouse.Accounts;
+        var legs = accounts.GetLegs(factor, isLong: true).Concat(accounts.GetLegs(factor, isLong: false));
+        var traders = legs.Sum(leg => accounts.CohortSize.AllRows[leg * _harness.Paths + path]);
+        var others = Markets[factor].TakerSize.Span[path] + Markets[factor].UnlistedSize.Span[path];
+        return traders + others + ClearingHouse.Backstop.Size.AllRows[factor * _harness.Paths + path];
+    }
 
     /// <summary>Returns the equity of a cohort at the mark price on one path.</summary>
     public double Equity(int row, int path = 0)
     {
         var index = row * _harness.Paths + path;
         return ClearingHouse.Accounts.CohortBalance.AllRows[index] + ClearingHouse.Accounts.CohortSize.AllRows[index]
-            * (ClearingHouse.Accounts.OraclePrice.Span[path] - ClearingHouse.Accounts.Funding.Span[path]);
+            * (Market.OraclePrice.Span[path] - Market.Funding.Span[path]);
+    }
+
+    /// <summary>Returns the equity of every row at the latest mark prices, on the first path.</summary>
+    public IEnumerable<double> ListEquities()
+    {
+        var accounts = ClearingHouse.Accounts;
+        accounts.ReadPrices(0);
+        return accounts.Rows.Select((_, row) => accounts.Evaluate(row, accounts.MarkPrices, 0).Equity[0]);
     }
 
     /// <summary>Runs ticks at the same price on all paths.</summary>
@@ -81,54 +104,59 @@ internal sealed class MarginRig
     {
         for (var tick = 0; tick < ticks; tick++)
         {
-            SetPrices(price);
-            Trade();
-            _harness.Step();
-            _sales.Enqueue(ClearingHouse.Sales.Order.Span.ToArray());
-            _purchases.Enqueue(ClearingHouse.Purchases.Order.Span.ToArray());
-            Books.Check();
-            Lane[] totalled = [ClearingHouse.Liquidated, ClearingHouse.Accounts.AdlNotional,
-                ClearingHouse.MarginCalls.MarginAdded, ClearingHouse.Backstop.Takeovers,
-                ClearingHouse.Backstop.Deleveraged];
-            foreach (var lane in totalled)
-            {
-                Totals[lane] = Totals.GetValueOrDefault(lane) + lane.Span[0];
-            }
+            SetPrices(Market, price);
+            Advance();
         }
 
         return this;
     }
 
-    /// <summary>Fills orders and reports the fills after the configured latency.</summary>
-    private void Trade()
+    /// <summary>Runs one tick with a price for each factor.</summary>
+    public MarginRig Step(double[] prices)
     {
-        var isRouter = ClearingHouse.Sales.Latency.Span[0] > 1.5;
-        if (_sales.Count < (isRouter ? 2 : 1))
+        foreach (var (market, price) in Markets.Zip(prices))
         {
-            return;
+            SetPrices(market, _ => price);
         }
 
-        _sales.Dequeue();
-        _purchases.Dequeue();
-        for (var path = 0; path < _harness.Paths; path++)
+        Advance();
+        return this;
+    }
+
+    private void Advance()
+    {
+        // A venue reports the first fills after one tick, and a router after two.
+        foreach (var market in Markets.Where(market => _ticks >= market.Sales.Latency.Span[0]))
         {
-            ClearingHouse.Sales.Fill.Span[path] = Filled;
-            ClearingHouse.Purchases.Fill.Span[path] = Filled;
+            _harness.Set(market.Sales.Fill, Filled).Set(market.Purchases.Fill, Filled);
+        }
+
+        _harness.Step();
+        _ticks++;
+        Books.Check();
+        Lane[] totalled =
+        [
+            ClearingHouse.Liquidations.Liquidated, ClearingHouse.LossAllocation.AdlNotional,
+            ClearingHouse.MarginCalls.MarginAdded, ClearingHouse.Backstop.Takeovers, ClearingHouse.Backstop.Deleveraged,
+        ];
+        foreach (var lane in totalled)
+        {
+            Totals[lane] = Totals.GetValueOrDefault(lane) + lane.Span[0];
         }
     }
 
-    private void SetPrices(Func<int, double> price)
+    private void SetPrices(PerpetualMarket market, Func<int, double> price)
     {
         for (var path = 0; path < _harness.Paths; path++)
         {
             var pathPrice = price(path);
-            ClearingHouse.Accounts.OraclePrice.Span[path] = pathPrice;
-            ClearingHouse.Sales.Spot.Span[path] = pathPrice;
-            ClearingHouse.Purchases.Spot.Span[path] = pathPrice;
-            ClearingHouse.Sales.AveragePrice.Span[path] = pathPrice * (1 - _slippage);
-            ClearingHouse.Purchases.AveragePrice.Span[path] = pathPrice * (1 + _slippage);
-            ClearingHouse.Sales.Reserve.Span[path] = Depth / pathPrice;
-            ClearingHouse.Purchases.Reserve.Span[path] = Depth;
+            market.OraclePrice.Span[path] = pathPrice;
+            market.Sales.Spot.Span[path] = pathPrice;
+            market.Purchases.Spot.Span[path] = pathPrice;
+            market.Sales.AveragePrice.Span[path] = pathPrice * (1 - _slippage);
+            market.Purchases.AveragePrice.Span[path] = pathPrice * (1 + _slippage);
+            market.Sales.Reserve.Span[path] = Depth / pathPrice;
+            market.Purchases.Reserve.Span[path] = Depth;
         }
     }
 }

@@ -35,10 +35,10 @@ public partial class PerpetualMarginTests
                     Assert.Equal(0, rig.NetSize(0), tolerance: 1e-9 * 5e6);
                 }
 
-                var accounts = rig.ClearingHouse.Accounts;
-                var allocated = accounts.Waterfall.InsuranceDraw.Span[0] + accounts.AdlLoss.Span[0]
-                    + accounts.SocialisedLoss.Span[0] + accounts.UnpaidLoss.Span[0];
-                Assert.Equal(accounts.Waterfall.BadDebt.Span[0], allocated, tolerance: 1e-3);
+                var losses = rig.ClearingHouse.LossAllocation;
+                var allocated = losses.Waterfall.InsuranceDraw.Span[0] + losses.AdlLoss.Span[0]
+                    + losses.SocialisedLoss.Span[0] + losses.UnpaidLoss.Span[0];
+                Assert.Equal(losses.Waterfall.BadDebt.Span[0], allocated, tolerance: 1e-3);
             }, iter: 200);
 
     [Theory]
@@ -50,11 +50,11 @@ public partial class PerpetualMarginTests
         // a long is liquidatable below 90 / 0.95 and a short above 110 / 1.05.
         var trigger = priceDirection < 0 ? 90 / 0.95 : 110 / 1.05;
         var rig = new MarginRig(Plain).Step(trigger * (1 - priceDirection * 1e-9), ticks: 5);
-        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated]);
         Assert.Equal(0, rig.ClearingHouse.Accounts.NearestLiquidation.Span[0], tolerance: 1e-8);
 
         rig.Step(trigger * (1 + priceDirection * 1e-3), ticks: 5);
-        Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidated], tolerance: 0.06 * 100e6);
+        Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated], tolerance: 0.06 * 100e6);
         var accounts = rig.ClearingHouse.Accounts;
         var losingSideClosed = priceDirection < 0 ? accounts.LongsClosed : accounts.ShortsClosed;
         var winningSideClosed = priceDirection < 0 ? accounts.ShortsClosed : accounts.LongsClosed;
@@ -67,10 +67,10 @@ public partial class PerpetualMarginTests
     {
         // The venue and the mark price are frozen at 100. At a market price of 50, longs with a margin of 10 owe 40.
         var rig = new MarginRig(Plain, count: 2);
-        rig.Set(rig.ClearingHouse.Sales.IsUp, 0);
-        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, 50);
+        rig.Set(rig.Market.Sales.IsUp, 0);
+        rig.Set(rig.Market.Valuation.NamedMarketPrice, 50);
         rig.Step(100, ticks: 2);
-        Assert.Equal(40e6, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
+        Assert.Equal(40e6, rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -78,14 +78,14 @@ public partial class PerpetualMarginTests
     {
         // At 112 a short has lost 12 on a margin of 10. It can be bought back at up to 1.5 * 5 % above the mark price.
         var rig = new MarginRig(Plain with { InitialInsuranceFund = new(1e9) }, depth: 10e6).Step(112);
-        var tokens = rig.ClearingHouse.InFlight.Span[0];
-        var quote = rig.ClearingHouse.Purchases.Order.Span[0];
+        var tokens = rig.ClearingHouse.Liquidations.InFlight.Span[0];
+        var quote = rig.Market.Purchases.Order.Span[0];
         var baseReserve = 10e6 / 112;
         var quoteReserve = 10e6;
         Assert.Equal(tokens, ConstantProduct.AmountOut(quote, quoteReserve, baseReserve, 1)[0], tolerance: 1e-6);
         Assert.Equal(112 * 1.075, (quoteReserve + quote) / (baseReserve - tokens), tolerance: 1e-6);
-        Assert.Equal(0, rig.ClearingHouse.Sales.Order.Span[0]);
-        Assert.Equal(112 * (1e6 - tokens), rig.ClearingHouse.LateLiquidations.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.Market.Sales.Order.Span[0]);
+        Assert.Equal(112 * (1e6 - tokens), rig.ClearingHouse.Liquidations.LateLiquidations.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public partial class PerpetualMarginTests
 
         // At 94, the cohort's 500,000 tokens have an equity of 2M, which must be 6 % of the remaining value.
         Assert.Equal(2e6 / (0.06 * 94), size, tolerance: 1);
-        Assert.Equal(0, rig.ClearingHouse.LateLiquidations.Span[0]);
+        Assert.Equal(0, rig.ClearingHouse.Liquidations.LateLiquidations.Span[0]);
     }
 
     [Fact]
@@ -105,9 +105,9 @@ public partial class PerpetualMarginTests
     {
         var rig = new MarginRig(new() { Leverage = new(6), ResponsiveShare = new(0) }, paths: 64);
         rig.Step(100).Step(path => 100 * Math.Exp(-0.01 * path), ticks: 10);
-        Assert.Equal(rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span.ToArray().Order(),
-            rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span.ToArray());
-        Assert.True(rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[63] > 0);
+        Assert.Equal(rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span.ToArray().Order(),
+            rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span.ToArray());
+        Assert.True(rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span[63] > 0);
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public partial class PerpetualMarginTests
         var responsive =
             Plain with { ResponsiveShare = new(1), FreeCollateralShare = new(1), ReactionDelay = new(0) };
         var rig = new MarginRig(responsive).Step(95.5).Step(92);
-        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated]);
 
         // At 95.5 the margin is 5.5 per token. Traders restore it to 10 % of the value, which is still enough at 92.
         Assert.Equal(1e6 * (0.1 * 95.5 - 3.5), rig.Equity(0) + rig.Equity(1), tolerance: 1);
@@ -129,11 +129,11 @@ public partial class PerpetualMarginTests
         // The margin is 15 per token instead of 10, so the trigger is 85 / 0.95 instead of 90 / 0.95.
         var cross = Plain with { MarginMode = PerpetualMargin.MarginMode.Cross, FreeCollateralShare = new(0.5) };
         var rig = new MarginRig(cross).Step(85 / 0.95 + 0.01, ticks: 5);
-        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated]);
         Assert.Equal(0.15, rig.ClearingHouse.MarginPerNotional.Span[0], tolerance: 1e-12);
 
         rig.Step(80, ticks: 10);
-        Assert.Equal(5e6, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
+        Assert.Equal(5e6, rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -155,10 +155,10 @@ public partial class PerpetualMarginTests
         rig.Set(rig.ClearingHouse.Keepers.ChainIsUp, 0);
         rig.Step(92, ticks: 3);
         rig.Set(rig.ClearingHouse.Keepers.ChainIsUp, 1);
-        rig.Set(rig.ClearingHouse.PriceCheck.OracleIsValid, 0);
+        rig.Set(rig.Market.PriceCheck.OracleIsValid, 0);
         rig.Step(92, ticks: 3);
-        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
-        Assert.Equal(92e6, rig.ClearingHouse.LateLiquidations.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated]);
+        Assert.Equal(92e6, rig.ClearingHouse.Liquidations.LateLiquidations.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -167,12 +167,12 @@ public partial class PerpetualMarginTests
         var rig = new MarginRig(Plain with { InitialInsuranceFund = new(8e6) });
         rig.Set(rig.ClearingHouse.ReserveLoss, 0.25);
         rig.Step(100, ticks: 3);
-        Assert.Equal(6e6, rig.ClearingHouse.InsuranceFund.Span[0], tolerance: 1e-3);
+        Assert.Equal(6e6, rig.ClearingHouse.LossAllocation.InsuranceFund.Span[0], tolerance: 1e-3);
 
         rig.Set(rig.ClearingHouse.ReserveLoss, 1);
         rig.Step(100).Step(85, ticks: 2);
-        Assert.Equal(0, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0]);
-        Assert.Equal(5e6, rig.ClearingHouse.Accounts.AdlLoss.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.ClearingHouse.LossAllocation.Waterfall.InsuranceDraw.Span[0]);
+        Assert.Equal(5e6, rig.ClearingHouse.LossAllocation.AdlLoss.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -182,10 +182,10 @@ public partial class PerpetualMarginTests
         var rig = new MarginRig(Plain with { Keepers = GasPayingKeepers });
         rig.Set(rig.ClearingHouse.Keepers.GasCost.NativePrice, 2000);
         rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 300);
-        Assert.Equal(0, rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(0, rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidations.Liquidated]);
 
         rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 100);
-        Assert.True(rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated] > 90e6);
+        Assert.True(rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidations.Liquidated] > 90e6);
     }
 
     [Fact]
@@ -212,7 +212,7 @@ public partial class PerpetualMarginTests
         var random = new Random(13);
         rig.Step(_ => Trigger * Math.Exp(deviation * Normal(random) - 0.5 * deviation * deviation));
 
-        var losses = rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span.ToArray();
+        var losses = rig.ClearingHouse.LossAllocation.Waterfall.InsuranceDraw.Span.ToArray();
         var mean = losses.Average();
         var share = losses.Count(l => l > 0) / (double)Paths;
         var error = Math.Sqrt(losses.Sum(l => (l - mean) * (l - mean))) / Paths;
@@ -232,8 +232,8 @@ public partial class PerpetualMarginTests
         }
 
         var house = rig.ClearingHouse;
-        Lane[] pinned = [house.Accounts.Waterfall.BadDebt, house.Accounts.AdlLoss, house.Accounts.LongsClosed];
-        Assert.Equal([3806736.1290669404, 2715586.0804761304, 0.8125], pinned.Select(lane => lane.Span[0]));
+        Lane[] pinned = [house.LossAllocation.Waterfall.BadDebt, house.LossAllocation.AdlLoss, house.Accounts.LongsClosed];
+        Assert.Equal([3806736.1290669413, 2715586.0804761318, 0.8125], pinned.Select(lane => lane.Span[0]));
     }
 
     private static double Normal(Random random) =>

@@ -57,6 +57,8 @@ internal sealed class ExposureCommand
             + "liquidatable after price moves, depegs and threshold cuts. All --shock moves apply together, and an "
             + "asset's own move takes precedence over that of its factor. "
             + "With --change, it compares cap usage, open credit, liquidatable debt and rates before and after.\n\n"
+            + "For perpetuals, --assets names a file of markets and margin tiers. It reconciles the accounts with the "
+            + "exchange's liquidation prices, and shows what a --shock or a --change of margin, tier or cap liquidates.\n\n"
             + "Example: scenariogrid exposure campaign.yaml --change bridge.threshold=13\n\n"
             + "Example: scenariogrid exposure positions.csv --assets assets.csv --shock ETH=-30%\n\n"
             + "Example: scenariogrid exposure --assets assets.csv --modes modes.csv --change rsETH.supplyCap=530000");
@@ -127,6 +129,12 @@ internal sealed class ExposureCommand
     {
         var top = parsed.GetValue(_top);
         CommonOptions.Require(top is >= 1 and <= MaxListedAccounts, $"--top must be between 1 and {MaxListedAccounts}");
+        if (new ExchangeInput(_input, parsed) is { IsGiven: true } exchange)
+        {
+            ShowExchange(parsed, exchange, top);
+            return;
+        }
+
         var problems = new DiagnosticBag();
         var book = _input.Read(parsed, problems);
         var proposal = _input.ReadProposal(parsed, book);
@@ -150,7 +158,7 @@ internal sealed class ExposureCommand
         }
         else if (describesAccounts)
         {
-            var exposure = new BookExposure(book, ParseShock(parsed, book), top);
+            var exposure = new BookExposure(book, ParseShock(parsed, book.Assets), top);
             WritePage(parsed, version => new(exposure, warnings) { Name = name, EngineVersion = version });
             Print(parsed, () => ExposureJson.Serialise(exposure, warnings), to => ExposurePrinter.Print(exposure, to));
         }
@@ -159,6 +167,20 @@ internal sealed class ExposureCommand
             WritePage(parsed, version => new(book, warnings) { Name = name, EngineVersion = version });
             Print(parsed, () => ExposureJson.Serialise(book, warnings), to => ExposurePrinter.Print(book, to));
         }
+    }
+
+    private void ShowExchange(ParseResult parsed, ExchangeInput input, int top)
+    {
+        const string Next = "Use --shock BTC=-20% or --change BTC.initialMargin=5%, and --json for all markets. To "
+            + "simulate the book, give the same files and changes to 'scenariogrid init perps --positions FILE'.";
+        var problems = new DiagnosticBag();
+        var loaded = input.Read(problems);
+        var shock = ParseShock(parsed, loaded.Book.ListAssets());
+        var exposure = new MarginExposure(loaded, shock, input.ReadProposal(loaded.Book), top);
+        var summary = MarginSummary.Create(exposure, $"Exposure of {Path.GetFileName(_input.GetPath(parsed))}");
+        var warnings = problems.Warnings;
+        WritePage(parsed, version => new(summary, warnings) { Name = summary.Title, EngineVersion = version });
+        Print(parsed, () => MarginJson.Serialise(exposure, warnings), to => ExposurePrinter.Print(summary, to, Next));
     }
 
     private void WritePage(ParseResult parsed, Func<string, ExposurePage> createForVersion)
@@ -182,11 +204,11 @@ internal sealed class ExposureCommand
         }
     }
 
-    private PriceShock? ParseShock(ParseResult parsed, PositionBook book)
+    private PriceShock? ParseShock(ParseResult parsed, IReadOnlyList<BookAsset> assets)
     {
         try
         {
-            return parsed.GetValue(_shocks) is { Length: > 0 } moves ? PriceShock.Parse(book.Assets, moves) : null;
+            return parsed.GetValue(_shocks) is { Length: > 0 } moves ? PriceShock.Parse(assets, moves) : null;
         }
         catch (FormatException e)
         {

@@ -11,6 +11,7 @@ using ScenarioGrid.Monitoring.Snapshots;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Starters.Lending;
+using ScenarioGrid.Starters.Perpetuals;
 using ScenarioGrid.Starters.Systems;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
@@ -107,7 +108,7 @@ internal sealed class InitCommand
         _template.CompletionSources.Add(_ => ExampleCampaigns.Names);
         var command = new Command("init", "Create campaign.yaml from a template or for your own book.\n\n"
             + string.Concat(Template.All.Select(template => $"{template}\n"))
-            + "\nWith --positions and --assets, a lender's campaign uses your accounts instead of synthetic ones.\n\n"
+            + "\nWith --positions and --assets, the campaign of a lender or of perps uses your own accounts.\n\n"
             + "With --from, it connects several lenders, their venues and a bridge in one campaign.\n\n"
             + "Example: scenariogrid init --from 'aave-*' 'pool-*' rseth-bridge ./morpho-blue\n\n"
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
@@ -137,12 +138,19 @@ internal sealed class InitCommand
             return await WriteForSystemAsync(parsed, stop);
         }
 
+        if (_book.IsGiven(parsed) && new ExchangeInput(_book, parsed) is var exchange
+            && (name == Template.Exchange || exchange.IsGiven))
+        {
+            CommonOptions.Require(name is null or Template.Exchange, $"a file of markets needs the template {Template.Exchange}");
+            return await WriteForExchangeAsync(parsed, exchange);
+        }
+
         if (_book.IsGiven(parsed))
         {
             var protocol = name is null ? LendingProtocol.Unknown : Template.Find(name)?.Lender;
             var lenders = Template.All.Where(template => template.Lender is not null).Select(template => template.Name);
             return await WriteForBookAsync(parsed, protocol ?? throw new CommandException(
-                ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}"));
+                ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}, {Template.Exchange}"));
         }
 
         Option[] bookOptions = [_markets, _factors.Depth, _factors.Oracle, _policy.Accept, _policy.MaxBadDebt];
@@ -204,7 +212,36 @@ internal sealed class InitCommand
             await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         }
 
-        return WriteStarter(parsed, text, missing, paths);
+        return WriteStarter(parsed, text, missing.Describe(), paths);
+    }
+
+    private async Task<int> WriteForExchangeAsync(ParseResult parsed, ExchangeInput input)
+    {
+        foreach (var option in new Option[] { _markets, _factors.Oracle, _policy.Accept, _policy.MaxBadDebt })
+        {
+            CommonOptions.Require(
+                parsed.GetResult(option) is null, $"{option.Name} applies only to a lender; edit the campaign instead");
+        }
+
+        var folder = parsed.GetValue(_folder)!;
+        var book = input.Read(new DiagnosticBag()).Book;
+        var proposal = input.ReadProposal(book);
+        try
+        {
+            var depths = _factors.ReadDepths(parsed, [.. ExchangeFactor.List(book, proposal).Select(f => f.Name)]);
+            List<string> paths = [_book.GetPath(parsed)!, _book.GetAssetsPath(parsed), .. ListFiles(depths)];
+            var names = GetLocalNames(paths, folder);
+            var files = new StarterFiles(names[0], names[1], Markets: null) { Options = _book.GetOptions(parsed) };
+            var localDepths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder));
+            var starter = new ExchangeStarter(book, proposal, files, localDepths);
+            var text = starter.Format();
+            await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
+            return WriteStarter(parsed, text, starter.DescribeMissing(), paths);
+        }
+        catch (FormatException e)
+        {
+            throw new CommandException(ExitCode.Usage, e.Message);
+        }
     }
 
     private async Task<int> WriteForSystemAsync(ParseResult parsed, CancellationToken stop)
@@ -249,7 +286,7 @@ internal sealed class InitCommand
         }
 
         string[] added = snapshots.FormatImported() is null ? [] : [SystemCampaign.InstancesFile];
-        var exitCode = WriteStarter(parsed, text, missing, paths, added);
+        var exitCode = WriteStarter(parsed, text, missing.Describe(), paths, added);
         WriteImported(snapshots, folder);
         return exitCode;
     }
@@ -263,14 +300,14 @@ internal sealed class InitCommand
 
     /// <summary>Writes a generated campaign, and copies those of its input files that are outside its folder.</summary>
     private int WriteStarter(
-        ParseResult parsed, string text, MissingOptions missing, List<string> paths, params string[] addedByCaller)
+        ParseResult parsed, string text, string? advice, List<string> paths, params string[] addedByCaller)
     {
         var folder = parsed.GetValue(_folder)!;
         var copies = paths.Zip(GetLocalNames(paths, folder), (Path, Name) => (Path, Name))
             .Where(file => Path.GetFullPath(file.Path) != Path.GetFullPath(Path.Combine(folder, file.Name))).ToList();
         var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(f => f.Name).Concat(addedByCaller));
         copies.ForEach(file => File.Copy(file.Path, Path.Combine(folder, file.Name)));
-        if (missing.Describe() is { } advice)
+        if (advice is not null)
         {
             Terminal.WriteError(advice);
         }

@@ -8,6 +8,9 @@ namespace ScenarioGrid.Cli.Commands.Authoring;
 /// <param name="Lender">The protocol whose rules apply to a book, or null if the template takes no book.</param>
 internal sealed record Template(string Name, string Subject, LendingProtocol? Lender = null)
 {
+    /// <summary>The name of the template that takes a book of perpetuals.</summary>
+    public const string Exchange = "perps";
+
     /// <summary>The templates, in the order in which they are offered.</summary>
     public static IReadOnlyList<Template> All { get; } =
     [
@@ -15,7 +18,7 @@ internal sealed record Template(string Name, string Subject, LendingProtocol? Le
         new("morpho", "The LLTV of a Morpho Blue market", LendingProtocol.Morpho),
         new("compound", "The liquidation threshold of a Compound collateral", LendingProtocol.Compound),
         new("maker", "The liquidation ratio of a Maker (Sky) vault type", LendingProtocol.Maker),
-        new("perps", "The margin and insurance fund of perpetual futures"),
+        new(Exchange, "The margin and insurance fund of perpetual futures"),
         new("options", "The portfolio margin of an options exchange"),
         new("bridge", "The signer threshold of a multisig bridge"),
         new("rollup", "The challenge window and watchers of an optimistic rollup"),

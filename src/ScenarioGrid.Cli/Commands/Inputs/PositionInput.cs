@@ -13,7 +13,7 @@ internal sealed class PositionInput
 {
     private readonly Option<string> _positionsOption = new("--positions")
     {
-        Description = "File of a lender's positions (CSV or Parquet), for which to write the campaign",
+        Description = "File of positions (CSV or Parquet), for which to write the campaign",
         HelpName = "file",
     };
 
@@ -27,7 +27,8 @@ internal sealed class PositionInput
 
     private readonly Option<string> _assets = new("--assets")
     {
-        Description = "File of assets, with the columns asset, price, threshold, bonus and follows",
+        Description = "File of assets, with the columns asset, price, threshold, bonus and follows; for perpetuals, a "
+            + "file with market, tierStart, initialMargin, maintenanceMargin and follows",
         HelpName = "file",
     };
 

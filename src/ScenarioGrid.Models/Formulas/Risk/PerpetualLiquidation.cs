@@ -1,8 +1,8 @@
 namespace ScenarioGrid.Models.Formulas.Risk;
 
 /// <summary>
-/// Formulas for liquidating a perpetual position into an order book: liquidation price, fillable price, bankruptcy
-/// value, insurance fund and auto-deleveraging.
+/// Formulas for liquidating a perpetual position into an order book: fillable price, bankruptcy value,
+/// insurance fund and auto-deleveraging.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -11,7 +11,6 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// Closing changes N by dN and M by dM.
 /// </para>
 /// <code>
-/// liquidation price = (Q - M') / (|size| * f - size)
 /// rating            = clamp(a * (1 - C / M), 0, 1)
 /// fillable price    = (N - rating * s * m) / size
 /// bankruptcy value  = -dN - C * |dM| / M
@@ -22,22 +21,11 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// which is called auto-deleveraging.
 /// </para>
 /// <para>Source: dYdX v4 (x/subaccounts and x/clob liquidations): GetFillablePrice, GetBankruptcyPriceInQuoteQuantums,
-/// GetLiquidationInsuranceFundDelta, OffsetSubaccountPerpetualPosition; its documentation of liquidations for the
-/// liquidation price. Ranking by price gain times leverage: Hyperliquid.</para>
+/// GetLiquidationInsuranceFundDelta, OffsetSubaccountPerpetualPosition.
+/// Ranking by price gain times leverage: Hyperliquid.</para>
 /// </remarks>
 internal static class PerpetualLiquidation
 {
-    /// <summary>
-    /// Returns the price at which an account falls below its maintenance margin, if the prices of its other positions
-    /// do not change.
-    /// </summary>
-    /// <param name="size">Signed size of the position, not 0.</param>
-    /// <param name="quote">Quote balance of the account plus the value of its other positions, Q.</param>
-    /// <param name="maintenance">Maintenance margin of the position as a share of its value, f.</param>
-    /// <param name="maintenanceOther">Maintenance requirement of the other positions, M'.</param>
-    public static Vec LiquidationPrice(Vec size, Vec quote, Vec maintenance, Vec maintenanceOther) =>
-        (quote - maintenanceOther) / (Vec.Abs(size) * maintenance - size);
-
     /// <summary>Returns the worst price at which a liquidation order may be filled.</summary>
     /// <param name="size">Signed size of the position, not 0.</param>
     /// <param name="notional">Signed value of the position, N.</param>

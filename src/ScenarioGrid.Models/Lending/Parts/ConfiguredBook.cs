@@ -1,17 +1,12 @@
-using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>A lender's full book under the terms of one configuration.</summary>
 internal sealed class ConfiguredBook
 {
-    /// <summary>The configurations that are kept per book. Workers take similar configurations in turn.</summary>
-    private const int MaxCached = 16;
-
-    private static readonly ConditionalWeakTable<PositionBook, ConcurrentDictionary<string, ConfiguredBook>> Cache = [];
+    private static readonly ConfigurationCache<PositionBook, ConfiguredBook> Cache = new();
 
     private readonly PositionBook _source;
     private readonly PositionBook _unchanged;
@@ -56,15 +51,8 @@ internal sealed class ConfiguredBook
     public static ConfiguredBook Get(Loans.Parameters loans)
     {
         var borrowers = loans.Borrowers;
-        var known = Cache.GetOrCreateValue(borrowers.Positions!);
-        if (known.Count > MaxCached)
-        {
-            known.Clear();
-        }
-
         double[] values = [borrowers.Debt, borrowers.BorrowersAdapt ? 1 : 0, .. loans.AssetSettings.Values];
-        var key = Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));
-        return known.GetOrAdd(key, _ => new ConfiguredBook(loans));
+        return Cache.Get(borrowers.Positions!, values, () => new ConfiguredBook(loans));
     }
 
     /// <summary>Returns today's accounts under a lender's terms, or null if its borrowers are synthetic.</summary>

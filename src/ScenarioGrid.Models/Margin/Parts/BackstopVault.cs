@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Risk;
-using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
@@ -8,7 +7,7 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
 {
     /// <summary>
     /// Initial equity of a backstop vault. It takes over positions that the venue cannot absorb, and pays bad debt
-    /// after the insurance fund. Count only the capital that this contract can use up. At Hyperliquid, that is its
+    /// after the insurance fund. Count only the capital that these markets can use up. At Hyperliquid, that is their
     /// share of a liquidator vault, which holds a small part of the HLP. The default is no vault.
     /// </summary>
     [RiskTerm(Looser.Lower)]
@@ -21,8 +20,8 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
     [Bounds(0, 1)] public Quantity<Fraction> BackstopThreshold { get; init; } = new(2.0 / 3);
 
     /// <summary>
-    /// Largest value of the backstop vault's net position after a takeover, as a multiple of its equity (assumed). With
-    /// 0, the vault takes no positions and only pays bad debt.
+    /// Largest value of the backstop vault's net positions after a takeover, as a multiple of its equity (assumed).
+    /// With 0, the vault takes no positions and only pays bad debt.
     /// </summary>
     [RiskTerm(Looser.Neither)]
     [Bounds(0, 1000)] public Quantity<Number> BackstopMaxLeverage { get; init; } = new(5);
@@ -52,14 +51,14 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
 /// <summary>A vault that takes over positions which the venue cannot absorb, and carries their market risk.</summary>
 /// <remarks>
 /// <para>
-/// The vault has the equity V and the net signed size x. P is the mark price, d the negative equity per token of the
-/// position that it takes over, L the maximum leverage, and h the length of a tick:
+/// The vault has the equity V, the net signed size x in one factor, and net positions worth G in all others. P is the
+/// mark price, d the negative equity per token that it takes over, L the maximum leverage, and h the length of a tick:
 /// </para>
 /// <code>
 /// taken over if   equity of the position &lt; backstopThreshold * its maintenance margin
-/// long tokens     at most (L * V - x * P) / (P + L * d), and with + x * P for short tokens
+/// long tokens     at most (L * V - G - x * P) / (P + L * d), and with + x * P for short tokens
 /// unwound         |x| * (1 - exp(-h / backstopUnwindTime)), within backstopMaxSlippage of the market price
-/// deleveraged if  V &lt;= 0, at the price where V is 0
+/// deleveraged if  V &lt;= 0, at the prices where V is 0, each the same share away from its mark price
 /// </code>
 /// <para>
 /// The vault receives a position together with its equity, which the trader loses. Negative equity is bad debt, which
@@ -70,12 +69,10 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
 /// leverage limit and the unwinding are assumed.</para>
 /// </remarks>
 /// <param name="p">Parameters.</param>
-/// <param name="maintenanceRate">Maintenance margin as a share of a position's value.</param>
-public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceRate) : Part
+/// <param name="accounts">Accounts of the exchange.</param>
+/// <param name="losses">Its funds. The vault's equity is the second of them.</param>
+public sealed class BackstopVault(BackstopVaultParameters p, Accounts accounts, LossAllocation losses) : Part
 {
-    private const int Sell = 0;
-    private const int Buy = 1;
-
     /// <summary>Size below which the rest of a position is closed at once, instead of decaying for ever.</summary>
     private const double DustSize = 1e-15;
 
@@ -87,23 +84,26 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
     /// <summary>True if the vault can hold positions.</summary>
     public bool TakesPositions { get; } = p.InitialBackstop > 0 && p.BackstopMaxLeverage > 0;
 
-    /// <summary>Net signed size of the vault's positions.</summary>
-    public Lane<Token> Size { get; } = Lane.State<Token>();
+    /// <summary>Net signed size of the vault's position in each factor.</summary>
+    public Lane<Token> Size { get; } = Lane.State<Token>(0, accounts.Markets.Length);
 
     /// <summary>Quote balance of the vault's positions, excluding funding and settled profit.</summary>
     [Balance("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>();
 
-    /// <summary>Sizes of the vault's sell and buy orders in the previous tick.</summary>
-    public Lane<Token> Ordered { get; } = Lane.State<Token>(0, 2);
+    /// <summary>Net proceeds of all the vault's trades in each factor, including the equity that it received.</summary>
+    public Lane<Usd> Proceeds { get; } = Lane.State<Usd>(0, accounts.Markets.Length);
+
+    /// <summary>Sizes of the vault's sell and buy orders in the previous tick, for each factor.</summary>
+    public Lane<Token> Ordered { get; } = Lane.State<Token>(0, 2 * accounts.Markets.Length);
 
     /// <summary>Sizes of the vault's earlier sell and buy orders that are unfilled or not yet confirmed.</summary>
-    public Lane<Token> OrderedEarlier { get; } = Lane.State<Token>(0, 2);
+    public Lane<Token> OrderedEarlier { get; } = Lane.State<Token>(0, 2 * accounts.Markets.Length);
 
     /// <summary>Market value of the positions that the backstop vault took over.</summary>
     [DisplayName("positions taken over by the backstop vault")]
     [Bounds(0)] public Lane<Usd> Takeovers { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Market value of the backstop vault's net position.</summary>
+    /// <summary>Market value of the backstop vault's net positions.</summary>
     [Bounds(0)] public Lane<Usd> Exposure { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Equity of the backstop vault at the market price, or 0 if it is negative.</summary>
@@ -131,159 +131,211 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
     [Bounds(0)] public Lane<Usd> Deleveraged { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Sets the initial equity.</summary>
-    public void Start(Accounts accounts, int i)
+    internal void Start(int i)
     {
-        accounts.Waterfall.Fund[i] = p.InitialBackstop;
+        losses.Waterfall.Fund[i] = p.InitialBackstop;
         Equity[i] = p.InitialBackstop.Value;
     }
 
     /// <summary>Computes the values that all paths share in a tick.</summary>
-    public void Begin(in Tick tick) => _unwoundShare = -LaneMath.Expm1(-tick.Seconds / p.BackstopUnwindTime);
+    internal void Begin(in Tick tick) => _unwoundShare = -LaneMath.Expm1(-tick.Seconds / p.BackstopUnwindTime);
 
     /// <summary>
     /// Settles the vault's filled orders and its profit. If it is bankrupt, the filled share of its negative equity
     /// becomes bad debt.
     /// </summary>
-    public void Settle(Accounts accounts, Orders<Token> sales, Orders<Usd> purchases, ref Vec insuranceFund, int i)
+    internal void Settle(int i)
     {
         Takeovers[i] = 0;
-        var sold = PerpetualLiquidation.SettleOrders(
-            ref Ordered[Sell, i], ref OrderedEarlier[Sell, i], sales.Fill[i], sales.Latency[i]);
-        var bought = PerpetualLiquidation.SettleOrders(
-            ref Ordered[Buy, i], ref OrderedEarlier[Buy, i], purchases.Fill[i], sales.Latency[i]);
-        var held = Vec.Abs(Size[i]);
-        var closedShare = Vec.Select(sold + bought < held, (sold + bought) / held, 1);
-        var funding = accounts.Funding[i];
-        var proceeds = sold * (sales.AveragePrice[i] - funding) - bought * (purchases.AveragePrice[i] - funding);
-        Size[i] -= sold - bought;
-        Balance[i] += proceeds;
-        accounts.TakerSize[i] += sold - bought;
-        accounts.TakerBalance[i] -= proceeds;
-        RealiseDeficit(accounts, accounts.NetPrice(i), closedShare, ref insuranceFund, i);
+        var heldValue = GetGrossValue(accounts.MarkPrices, i);
+        Vec closedValue = 0;
+        for (var factor = 0; factor < accounts.Markets.Length; factor++)
+        {
+            var market = accounts.Markets[factor];
+            var sold = SettleOrders(factor, isLong: true, market.Sales.Fill[i], i);
+            var bought = SettleOrders(factor, isLong: false, market.Purchases.Fill[i], i);
+            var received = sold * (market.Sales.AveragePrice[i] - market.Funding[i]);
+            var proceeds = received - bought * (market.Purchases.AveragePrice[i] - market.Funding[i]);
+            Size[factor, i] -= sold - bought;
+            Balance[i] += proceeds;
+            Proceeds[factor, i] += proceeds;
+            market.TakerSize[i] += sold - bought;
+            accounts.TakerBalance[i] -= proceeds;
+            closedValue += (sold + bought) * accounts.MarkPrices.Gross[factor];
+        }
+
+        RealiseDeficit(accounts.MarkPrices, Vec.Select(closedValue < heldValue, closedValue / heldValue, 1), i);
     }
 
-    /// <summary>Auto-deleverages the vault on the given paths if its equity is exhausted at the mark price.</summary>
-    public void Deleverage(Accounts accounts, Mask isOpen, int i)
+    /// <summary>Auto-deleverages the vault on the given paths if its equity is exhausted at the mark prices.</summary>
+    internal void Deleverage(Mask isOpen, int i)
     {
         Deleveraged[i] = 0;
-        SettleProfit(accounts, accounts.NetPrice(i), i);
-        var isBankrupt = isOpen & (accounts.Waterfall.Fund[i] <= _minEquity);
-        if (isBankrupt.Any)
+        SettleProfit(accounts.MarkPrices, i);
+        var isBankrupt = isOpen & (losses.Waterfall.Fund[i] <= _minEquity);
+        for (var factor = 0; factor < accounts.Markets.Length && isBankrupt.Any; factor++)
         {
-            DeleverageSide(accounts, isLong: true, isBankrupt, i);
-            DeleverageSide(accounts, isLong: false, isBankrupt, i);
+            var canClose = isBankrupt & accounts.Markets[factor].PriceCheck.IsAccepted(i);
+            DeleverageSide(factor, isLong: true, canClose, i);
+            DeleverageSide(factor, isLong: false, canClose, i);
         }
     }
 
-    /// <summary>Takes over positions of a cohort, if its equity is below the threshold.</summary>
-    /// <param name="accounts">Accounts of the exchange.</param>
-    /// <param name="row">The cohort.</param>
+    /// <summary>Takes over part of a leg, if the equity of its row is below the threshold.</summary>
+    /// <param name="leg">The leg.</param>
     /// <param name="offered">Tokens that the venue could not absorb.</param>
     /// <param name="freeFunds">Money that can still pay for negative equity. It is reduced by the amount paid.</param>
-    /// <param name="insuranceFund">Balance of the insurance fund.</param>
     /// <param name="i">Index of the vector of paths.</param>
     /// <returns>The tokens taken over.</returns>
-    public Vec TakeOver(Accounts accounts, int row, Vec offered, ref Vec freeFunds, ref Vec insuranceFund, int i)
+    internal Vec TakeOver(int leg, Vec offered, ref Vec freeFunds, int i)
     {
-        ref var vaultEquity = ref accounts.Waterfall.Fund[i];
-        var price = accounts.OraclePrice[i];
-        var size = accounts.CohortSize[row, i];
+        ref var vaultEquity = ref losses.Waterfall.Fund[i];
+        var (factor, isLong, _) = accounts.Legs[leg];
+        var price = accounts.MarkPrices.Gross[factor];
+        var size = accounts.CohortSize[leg, i];
         var held = Vec.Abs(size);
-        var equity = accounts.Equity(row, accounts.NetPrice(i), i);
+        var equity = accounts.GetLegEquity(leg, accounts.MarkPrices, i);
         var deficit = Vec.Max(-equity, 0);
-        var sameSideValue = (accounts.IsLong(row) ? Size[i] : -Size[i]) * price;
-        var room = (p.BackstopMaxLeverage * vaultEquity - sameSideValue)
+        var otherValue = GetGrossValue(accounts.MarkPrices, i) - Vec.Abs(Size[factor, i]) * price;
+        var sameSideValue = (isLong ? Size[factor, i] : -Size[factor, i]) * price;
+        var room = (p.BackstopMaxLeverage * vaultEquity - otherValue - sameSideValue)
             / (price + p.BackstopMaxLeverage * deficit / held);
         var affordable = Vec.Select(deficit > 0, held * freeFunds / deficit, held);
-        var isBelowThreshold = equity < p.BackstopThreshold * maintenanceRate * held * price;
+        var isBelowThreshold = equity < p.BackstopThreshold * accounts.Legs[leg].MaintenanceRate * held * price;
         var isEligible = (offered > 0) & isBelowThreshold & (vaultEquity > _minEquity);
         var tokens = Vec.Where(isEligible, Vec.Clamp(Vec.Min(room, affordable), 0, offered));
+        if ((tokens > 0).None)
+        {
+            return 0;
+        }
 
-        var share = accounts.ShareOf(row, tokens, i);
-        var value = tokens * accounts.MarketPrice(i);
-        var isFalseLiquidation = accounts.IsHealthyAtMarket(row, maintenanceRate, i);
-        accounts.ForcedClosures.Record(value, share * accounts.MarketEquity(row, i), isFalseLiquidation, i);
+        var row = accounts.Legs[leg].Row;
+        var share = accounts.ShareOf(leg, tokens, i);
+        var value = tokens * accounts.MarketPrices.Gross[factor];
+        var marketEquity = share * accounts.GetLegEquity(leg, accounts.MarketPrices, i);
+        accounts.ForcedClosures.Record(value, marketEquity, !accounts.IsBelowMargin(row, accounts.MarketPrices, i), i);
         Takeovers[i] += value;
 
-        var quote = share * accounts.CohortBalance[row, i];
-        accounts.CohortSize[row, i] -= share * size;
-        accounts.CohortBalance[row, i] -= quote;
-        Size[i] += share * size;
-        Balance[i] += quote - share * equity;
+        var cost = share * equity - accounts.Remove(leg, share, i);
+        Size[factor, i] += share * size;
+        Balance[i] -= cost;
+        Proceeds[factor, i] += share * Vec.Max(equity, 0) - cost;
         vaultEquity += share * Vec.Max(equity, 0);
         freeFunds = Vec.Max(freeFunds - share * deficit, 0);
-        accounts.AllocateLoss(share * deficit, ref insuranceFund, i);
+        accounts.Attribute(row, share * deficit, isRealised: true, i);
+        losses.Allocate(share * deficit, accounts.MarkPrices, i);
         return tokens;
     }
 
-    /// <summary>Returns the worst price at which the vault sells or buys.</summary>
-    public Vec LimitPrice(Vec marketPrice, bool isSale) =>
-        marketPrice * (isSale ? 1 - p.BackstopMaxSlippage : 1 + p.BackstopMaxSlippage);
-
-    /// <summary>Places the order that reduces a long or a short position, and returns its size in tokens.</summary>
-    /// <param name="isLong">True to sell a long position, and false to buy a short one back.</param>
-    /// <param name="capacity">Tokens that the venue can still absorb within the limit price.</param>
-    /// <param name="i">Index of the vector of paths.</param>
-    public Vec Unwind(bool isLong, Vec capacity, int i)
+    /// <summary>Orders the trade that reduces one side of a factor. It uses the depth that liquidations leave.</summary>
+    internal void Unwind(int factor, bool isLong, Mask canTrade, MarketOrders orders, int i)
     {
-        var tokens = Vec.Clamp(capacity, 0, GetTokensToUnwind(isLong, i));
-        Ordered[isLong ? Sell : Buy, i] = tokens;
-        return tokens;
+        var wanted = Vec.Where(canTrade, GetTokensToUnwind(factor, isLong, i));
+        Vec tokens = 0;
+        if ((wanted > 0).Any)
+        {
+            var limitRatio = isLong ? 1 - p.BackstopMaxSlippage : 1 + p.BackstopMaxSlippage;
+            var capacity = orders.GetRemainingCapacity(accounts.MarketPrices.Gross[factor] * limitRatio, isLong, i);
+            tokens = Vec.Where(wanted > 0, Vec.Clamp(capacity, 0, wanted));
+        }
+
+        Ordered[GetSide(factor, isLong), i] = tokens;
+        orders.AddSteady(tokens, isSale: isLong);
     }
 
-    /// <summary>Returns the size of one side that the vault wants to close in this tick.</summary>
-    public Vec GetTokensToUnwind(bool isLong, int i)
+    /// <summary>Returns the size of one side of a factor that the vault wants to close in this tick.</summary>
+    internal Vec GetTokensToUnwind(int factor, bool isLong, int i)
     {
-        var size = UnorderedSize(isLong, i);
+        var size = GetUnordered(factor, isLong, i);
         return Vec.Select(size < DustSize, size, size * _unwoundShare);
     }
 
-    /// <summary>Turns a share of the vault's negative equity at a price net of funding into bad debt.</summary>
-    public void RealiseDeficit(Accounts accounts, Vec price, Vec share, ref Vec insuranceFund, int i)
+    /// <summary>Turns a share of the vault's negative equity into bad debt.</summary>
+    internal void RealiseDeficit(FactorPrices prices, Vec share, int i)
     {
-        var loss = share * SettleProfit(accounts, price, i);
+        var loss = share * SettleProfit(prices, i);
         Balance[i] += loss;
-        accounts.AllocateLoss(loss, price, ref insuranceFund, i);
+        losses.Allocate(loss, prices, i);
     }
 
-    /// <summary>Publishes the vault's measures, with its position valued at a price net of funding.</summary>
-    public void PublishMeasures(Accounts accounts, Vec price, int i)
+    /// <summary>Returns the vault's loss on all its trades in a factor, or 0 after a gain.</summary>
+    internal Vec GetLoss(int factor, FactorPrices prices, int i) =>
+        Vec.Max(-(Proceeds[factor, i] + Size[factor, i] * prices.Net[factor]), 0);
+
+    /// <summary>Publishes the vault's measures, with its positions valued at some prices.</summary>
+    internal void PublishMeasures(FactorPrices prices, int i)
     {
-        Exposure[i] = Vec.Abs(Size[i]) * accounts.MarketPrice(i);
-        Equity[i] = Vec.Max(accounts.Waterfall.Fund[i] + (Balance[i] + Size[i] * price), 0);
+        Exposure[i] = GetGrossValue(accounts.MarketPrices, i);
+        Equity[i] = Vec.Max(losses.Waterfall.Fund[i] + GetUnsettledProfit(prices, i), 0);
         Profit[i] = Equity[i] - p.InitialBackstop;
         Loss[i] = Vec.Max(-Profit[i], 0);
     }
 
-    /// <summary>Moves the position's profit or loss to the vault's equity, and returns the unpaid loss.</summary>
-    private Vec SettleProfit(Accounts accounts, Vec price, int i)
+    private static int GetSide(int factor, bool isLong) => 2 * factor + (isLong ? 0 : 1);
+
+    private Vec SettleOrders(int factor, bool isLong, Vec fill, int i)
     {
-        var profit = Balance[i] + Size[i] * price;
-        var settled = Vec.Max(profit, -accounts.Waterfall.Fund[i]);
-        accounts.Waterfall.Fund[i] += settled;
+        var side = GetSide(factor, isLong);
+        var latency = accounts.Markets[factor].Sales.Latency[i];
+        return PerpetualLiquidation.SettleOrders(ref Ordered[side, i], ref OrderedEarlier[side, i], fill, latency);
+    }
+
+    private Vec GetGrossValue(FactorPrices prices, int i)
+    {
+        Vec value = 0;
+        for (var factor = 0; factor < prices.Gross.Length; factor++)
+        {
+            value += Vec.Abs(Size[factor, i]) * prices.Gross[factor];
+        }
+
+        return value;
+    }
+
+    private Vec GetUnsettledProfit(FactorPrices prices, int i)
+    {
+        var profit = Balance[i];
+        for (var factor = 0; factor < prices.Net.Length; factor++)
+        {
+            profit += Size[factor, i] * prices.Net[factor];
+        }
+
+        return profit;
+    }
+
+    /// <summary>Moves the positions' profit or loss to the vault's equity, and returns the unpaid loss.</summary>
+    private Vec SettleProfit(FactorPrices prices, int i)
+    {
+        var profit = GetUnsettledProfit(prices, i);
+        var settled = Vec.Max(profit, -losses.Waterfall.Fund[i]);
+        losses.Waterfall.Fund[i] += settled;
         Balance[i] -= settled;
         return settled - profit;
     }
 
-    private Vec UnorderedSize(bool isLong, int i) =>
-        Vec.Max((isLong ? Size[i] : -Size[i]) - OrderedEarlier[isLong ? Sell : Buy, i], 0);
+    private Vec GetUnordered(int factor, bool isLong, int i) =>
+        Vec.Max((isLong ? Size[factor, i] : -Size[factor, i]) - OrderedEarlier[GetSide(factor, isLong), i], 0);
 
-    private void DeleverageSide(Accounts accounts, bool isLong, Mask isBankrupt, int i)
+    private void DeleverageSide(int factor, bool isLong, Mask isBankrupt, int i)
     {
-        var amount = Vec.Where(isBankrupt, UnorderedSize(isLong, i));
+        var amount = Vec.Where(isBankrupt, GetUnordered(factor, isLong, i));
         if ((amount > 0).None)
         {
             return;
         }
 
-        var bankruptcyPrice = Vec.Where(amount > 0, -Balance[i] / Size[i]);
-        var closed = amount * accounts.CloseProfitablePositions(!isLong, amount, bankruptcyPrice, i);
-        var share = Vec.Where(closed > 0, closed / Vec.Abs(Size[i]));
-        var marketPrice = accounts.MarketPrice(i);
-        var marketEquity = Balance[i] + Size[i] * (marketPrice - accounts.Funding[i]);
-        accounts.RecordDeleveraging(closed * marketPrice, share * Vec.Max(-marketEquity, 0), i);
-        Deleveraged[i] += closed * marketPrice;
-        Balance[i] -= share * Balance[i];
-        Size[i] -= share * Size[i];
+        // Each position bears the vault's negative equity in proportion to its value.
+        var marks = accounts.MarkPrices;
+        var deficitRate = -GetUnsettledProfit(marks, i) / GetGrossValue(marks, i);
+        var sign = isLong ? 1 : -1;
+        var bankruptcyPrice = Vec.Where(amount > 0, marks.Net[factor] + sign * deficitRate * marks.Gross[factor]);
+        var closed = amount * losses.CloseProfitablePositions(factor, !isLong, amount, bankruptcyPrice, i);
+
+        var netMarketPrice = accounts.MarketPrices.Net[factor];
+        var value = closed * accounts.MarketPrices.Gross[factor];
+        losses.RecordDeleveraging(value, Vec.Max(sign * closed * (bankruptcyPrice - netMarketPrice), 0), i);
+        Deleveraged[i] += value;
+        Balance[i] += sign * closed * bankruptcyPrice;
+        Proceeds[factor, i] += sign * closed * netMarketPrice;
+        Size[factor, i] -= sign * closed;
     }
 }

@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Margin;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
@@ -15,15 +15,15 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// </code>
 /// <para>Source: GMX v2, PositionUtils.isPositionLiquidatable, without price impact and funding.</para>
 /// </remarks>
-/// <param name="book">The positions, or null if there are none.</param>
+/// <param name="book">The isolated positions of one market, or null if there are none.</param>
 /// <param name="maintenanceMargin">Share of a position's value below which it is liquidated.</param>
 /// <param name="tradeFee">Fee for closing a position.</param>
-public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin, double tradeFee) : Part
+public sealed class PoolPositions(MarginBook? book, double maintenanceMargin, double tradeFee) : Part
 {
-    private readonly Row[] _rows = [.. book?.Positions.Select(position => new Row(position, book.MarkPrice)) ?? []];
+    private readonly Row[] _rows = book is null ? [] : CreateRows(book);
 
     /// <summary>True while a row has not been liquidated.</summary>
-    public FlagLane IsHeld { get; } = FlagLane.State(true, book?.Positions.Count ?? 1);
+    public FlagLane IsHeld { get; } = FlagLane.State(true, book is null ? 1 : ListSides(book).Count());
 
     /// <summary>Initial oracle price.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
@@ -138,6 +138,16 @@ public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin,
         return profit;
     }
 
+    /// <summary>Returns the net amount that the pool would pay if the positions of a book closed at once.</summary>
+    internal static double SumProfit(MarginBook book) =>
+        CreateRows(book).Sum(row => Math.Max(row.InitialEquity, 0) - row.Collateral);
+
+    private static IEnumerable<IEnumerable<MarginAccount>> ListSides(MarginBook book) =>
+        book.ListRows().SelectMany(row => row.GroupBy(account => account.Positions[0].IsLong));
+
+    private static Row[] CreateRows(MarginBook book) =>
+        [.. ListSides(book).Select(accounts => new Row([.. accounts], book.Markets[0].MarkPrice))];
+
     private void SumHeldPositions(int i)
     {
         for (var side = 0; side < 2; side++)
@@ -159,20 +169,23 @@ public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin,
         row.Equity(priceRatio, accruedFee: 0) < maintenanceMargin * row.Value * priceRatio;
 
     /// <summary>A row in dollars at the initial price.</summary>
-    private sealed class Row(PerpetualPosition position, double markPrice)
+    private sealed class Row(MarginAccount[] accounts, double markPrice)
     {
-        public double SignedValue { get; } = position.Size * markPrice;
+        public double SignedValue { get; } = accounts.Sum(account => account.Positions[0].Size) * markPrice;
 
-        public double Value { get; } = position.GetValue(markPrice);
+        public double Value => Math.Abs(SignedValue);
 
-        public double EntryValue { get; } = position.GetValue(position.EntryPrice);
+        public double EntryValue { get; } =
+            accounts.Select(account => account.Positions[0]).Sum(held => Math.Abs(held.Size) * held.EntryPrice);
 
-        public double InitialEquity { get; } = position.GetEquity(markPrice);
+        public double InitialEquity { get; } = accounts.Sum(account => account.Equity);
+
+        public double Collateral => InitialEquity - (SignedValue - Math.CopySign(EntryValue, SignedValue));
 
         public Vec Equity(Vec priceRatio, Vec accruedFee) =>
             InitialEquity + SignedValue * (priceRatio - 1) - Value * accruedFee;
 
         public Vec Claim(Vec priceRatio, Vec accruedFee) =>
-            Vec.Max(Equity(priceRatio, accruedFee), 0) - (position.Collateral - Value * accruedFee);
+            Vec.Max(Equity(priceRatio, accruedFee), 0) - (Collateral - Value * accruedFee);
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Models.Parts.Credit;
@@ -24,18 +25,18 @@ internal static class StartingPrices
     /// <summary>Returns an error if the oracle or the market does not start at a perpetual book's price.</summary>
     /// <param name="oraclePrice">The starting price of the oracle.</param>
     /// <param name="marketPrice">The starting price of the market, or 0 if none is connected.</param>
-    /// <param name="book">The positions, or null if there are none.</param>
-    public static IEnumerable<string> Check(double oraclePrice, double marketPrice, PerpetualBook? book)
+    /// <param name="book">The positions, or null. A book with several markets follows only the oracle's return.</param>
+    public static IEnumerable<string> Check(double oraclePrice, double marketPrice, MarginBook? book)
     {
-        if (book is null)
+        if (book?.Markets is not [var only])
         {
             return [];
         }
 
-        var errors = Check("the oracle", oraclePrice, "the token", book.MarkPrice, OracleTolerance);
+        var errors = Check("the oracle", oraclePrice, "the token", only.MarkPrice, OracleTolerance);
         const string Market = "the market in which positions are closed";
         return marketPrice > 0
-            ? errors.Concat(Check(Market, marketPrice, "the token", book.MarkPrice, MarketTolerance))
+            ? errors.Concat(Check(Market, marketPrice, "the token", only.MarkPrice, MarketTolerance))
             : errors;
     }
 

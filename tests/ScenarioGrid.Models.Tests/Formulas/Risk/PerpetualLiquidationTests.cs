@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -12,13 +13,15 @@ public class PerpetualLiquidationTests
     [Fact]
     public void The_liquidation_price_matches_the_published_cases()
     {
-        // The quote balance is the equity minus the value of the position.
-        Check("MA1", PerpetualLiquidation.LiquidationPrice(-3, 1000 + 3 * 3000, 0.05, 0));
-        Check("MA2", PerpetualLiquidation.LiquidationPrice(-1.5, 1000 + 1.5 * 3000, 0.05, 175));
-        Check("MA10",
-            PerpetualLiquidation.LiquidationPrice(
-                size: 1, quote: 6000 - 60_000, maintenance: 1 / 80.0, maintenanceOther: 0),
-            PerpetualLiquidation.LiquidationPrice(-10, 3000 + 30_000, 1 / 50.0, 0));
+        static Vec Find(double size, double price, double equity, double rate, double otherMargin = 0)
+        {
+            var market = new MarginMarket("ETH", price, "ETH") { Tiers = [new(0, 2 * rate, rate)] };
+            return market.FindLiquidationPrice(size, price, equity - Math.Abs(size) * price * rate - otherMargin)!.Value;
+        }
+
+        Check("MA1", Find(size: -3, price: 3000, equity: 1000, rate: 0.05));
+        Check("MA2", Find(size: -1.5, price: 3000, equity: 1000, rate: 0.05, otherMargin: 175));
+        Check("MA10", Find(size: 1, price: 60_000, equity: 6000, 1 / 80.0), Find(-10, 3000, equity: 3000, 1 / 50.0));
     }
 
     [Fact]

@@ -25,9 +25,9 @@ public class AccountsTests
     {
         // The price gaps down from just above the trigger of 94.74, where the remaining margin is 5 %.
         var rig = new MarginRig(Plain with { InitialInsuranceFund = new(0) }).Step(95).Step(95 * (1 - gap), ticks: 5);
-        Assert.Equal(isExpected, rig.Totals[rig.ClearingHouse.Accounts.AdlNotional] > 0);
+        Assert.Equal(isExpected, rig.Totals[rig.ClearingHouse.LossAllocation.AdlNotional] > 0);
         Assert.Equal(isExpected, rig.ClearingHouse.Accounts.ShortsClosed.Span[0] > 0);
-        Assert.Equal(isExpected, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0] > 0);
+        Assert.Equal(isExpected, rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span[0] > 0);
     }
 
     [Fact]
@@ -40,9 +40,9 @@ public class AccountsTests
             // The longs hold one million tokens and are bankrupt below a price of 90.
             var owed = Math.Max(90e6 - 100e6 * jump, 0);
             var paid = Math.Min(owed, fund);
-            Assert.Equal(paid, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
-            Assert.Equal(owed - paid, rig.ClearingHouse.Accounts.AdlLoss.Span[0], tolerance: 1);
-            Assert.Equal(owed, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
+            Assert.Equal(paid, rig.ClearingHouse.LossAllocation.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
+            Assert.Equal(owed - paid, rig.ClearingHouse.LossAllocation.AdlLoss.Span[0], tolerance: 1);
+            Assert.Equal(owed, rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span[0], tolerance: 1);
         }, iter: 200);
 
     [Fact]
@@ -55,11 +55,11 @@ public class AccountsTests
         };
         var rig = new MarginRig(parameters, slippage: 0.08).Step(94, ticks: 10);
         var owed = 90e6 - 94e6 * 0.92;
-        Assert.Equal(1.5e6, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
-        Assert.Equal(owed - 1.5e6, rig.ClearingHouse.Accounts.SocialisedLoss.Span[0], tolerance: 1);
-        Assert.InRange(rig.ClearingHouse.Accounts.Haircut.Span[0], 0.1, 0.15);
-        Assert.Equal(0, rig.ClearingHouse.InsuranceFund.Span[0]);
-        Assert.Equal(0, rig.ClearingHouse.Accounts.Waterfall.Fund.Span[0]);
+        Assert.Equal(1.5e6, rig.ClearingHouse.LossAllocation.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
+        Assert.Equal(owed - 1.5e6, rig.ClearingHouse.LossAllocation.SocialisedLoss.Span[0], tolerance: 1);
+        Assert.InRange(rig.ClearingHouse.LossAllocation.Haircut.Span[0], 0.1, 0.15);
+        Assert.Equal(0, rig.ClearingHouse.LossAllocation.InsuranceFund.Span[0]);
+        Assert.Equal(0, rig.ClearingHouse.LossAllocation.Waterfall.Fund.Span[0]);
         Assert.True(rig.ClearingHouse.FundEmptyTime.Span[0] > 0);
     }
 
@@ -70,10 +70,10 @@ public class AccountsTests
     {
         var rig = new MarginRig(Plain with { InitialInsuranceFund = new(fund) }, count: 4) { Filled = 0 };
         var house = rig.Step(100).Step(80, ticks: 3).ClearingHouse;
-        Assert.Equal(0, rig.Totals[house.Liquidated]);
-        Assert.Equal(10e6, house.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
-        Assert.Equal(paid, house.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
-        Assert.Equal(10e6 - paid, house.Accounts.AdlLoss.Span[0] + house.Accounts.SocialisedLoss.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.Totals[house.Liquidations.Liquidated]);
+        Assert.Equal(10e6, house.LossAllocation.Waterfall.BadDebt.Span[0], tolerance: 1);
+        Assert.Equal(paid, house.LossAllocation.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
+        Assert.Equal(10e6 - paid, house.LossAllocation.AdlLoss.Span[0] + house.LossAllocation.SocialisedLoss.Span[0], tolerance: 1);
     }
 
     [Theory]
@@ -83,7 +83,7 @@ public class AccountsTests
     [InlineData(112, 220, -20)]
     public void The_profit_of_one_side_equals_the_loss_of_the_other(double price, double longEquity, double shortEquity)
     {
-        var accounts = Open(price, values: [1000]);
+        var (accounts, _) = Open(price, values: [1000]);
         Assert.Equal((longEquity, shortEquity), (Equity(accounts, 0), Equity(accounts, 1)));
     }
 
@@ -93,8 +93,8 @@ public class AccountsTests
     [Fact]
     public void The_nearest_liquidation_is_the_closer_of_the_two_sides()
     {
-        var accounts = Open(price: 100, values: [1000]);
-        accounts.PublishMeasures(maintenance: 0.05, longInterest: 1000, shortInterest: 1000, i: 0);
+        var (accounts, _) = Open(price: 100, values: [1000]);
+        accounts.PublishMeasures(i: 0);
         Assert.Equal(110 / 1.05 / 100 - 1, accounts.NearestLiquidation.Span[0], 1e-12);
         Assert.Equal((0, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
@@ -102,11 +102,11 @@ public class AccountsTests
     [Fact]
     public void Takers_receive_positions_at_the_fill_price_and_the_owner_pays_the_fee()
     {
-        var accounts = Open(price: 90, values: [1000]);
-        accounts.TransferToTakers(row: 0, closed: 5, quote: 450, fee: 2, i: 0);
+        var (accounts, _) = Open(price: 90, values: [1000]);
+        accounts.TransferToTakers(leg: 0, closed: 5, quote: 450, fee: 2, i: 0);
         Assert.Equal((5, -452), (accounts.CohortSize.Row(0)[0], accounts.CohortBalance.Row(0)[0]));
-        Assert.Equal((5, -450), (accounts.TakerSize.Span[0], accounts.TakerBalance.Span[0]));
-        accounts.PublishMeasures(maintenance: 0.05, longInterest: 1000, shortInterest: 1000, i: 0);
+        Assert.Equal((5, -450), (accounts.Markets[0].TakerSize.Span[0], accounts.TakerBalance.Span[0]));
+        accounts.PublishMeasures(i: 0);
         Assert.Equal((0.5, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
 
@@ -120,15 +120,15 @@ public class AccountsTests
     public void Profitable_traders_lose_the_same_share_of_their_profits_and_never_their_margin(
         double loss, double firstEquity, double secondEquity, double unpaid)
     {
-        var accounts = Open(price: 90, values: [1000, 3000]);
-        accounts.Waterfall.Fund.Span.Fill(10);
-        Vec reserve = 20;
-        accounts.AllocateLoss(loss, ref reserve, 0);
+        var (accounts, losses) = Open(price: 90, values: [1000, 3000]);
+        losses.Waterfall.Fund.Span.Fill(10);
+        losses.InsuranceFund.Span.Fill(20);
+        losses.Allocate(loss, accounts.MarkPrices, 0);
         Assert.Equal((firstEquity, secondEquity), (Equity(accounts, 2), Equity(accounts, 3)));
-        Assert.Equal(loss, accounts.Waterfall.BadDebt.Span[0]);
-        Assert.Equal(30, accounts.Waterfall.InsuranceDraw.Span[0]);
-        Assert.Equal(800 - firstEquity - secondEquity, accounts.SocialisedLoss.Span[0]);
-        Assert.Equal(unpaid, accounts.UnpaidLoss.Span[0]);
+        Assert.Equal(loss, losses.Waterfall.BadDebt.Span[0]);
+        Assert.Equal(30, losses.Waterfall.InsuranceDraw.Span[0]);
+        Assert.Equal(800 - firstEquity - secondEquity, losses.SocialisedLoss.Span[0]);
+        Assert.Equal(unpaid, losses.UnpaidLoss.Span[0]);
         Assert.Equal(-unpaid, accounts.TakerBalance.Span[0]);
     }
 
@@ -141,42 +141,38 @@ public class AccountsTests
     [InlineData(6, 0.4)]
     public void Bankrupt_positions_are_closed_at_their_bankruptcy_price(double ordered, double share)
     {
-        var accounts = Open(price: 85, values: [1000]);
+        var (accounts, losses) = Open(price: 85, values: [1000]);
         accounts.Ordered.Row(1).Fill(ordered);
-        accounts.Deleverage(isLong: true, bankruptSizes: [10], i: 0);
+        losses.Deleverage(factor: 0, isLong: true, sizes: [10], i: 0);
         Assert.Equal(10 * (1 - share), accounts.CohortSize.Row(0)[0], 1e-12);
         Assert.Equal(-10 * (1 - share), accounts.CohortSize.Row(1)[0], 1e-12);
         Assert.Equal(-50 * (1 - share), Equity(accounts, 0), 1e-9);
         Assert.Equal(250 - 50 * share, Equity(accounts, 1), 1e-9);
-        Assert.Equal(50 * share, accounts.AdlLoss.Span[0], 1e-9);
-        Assert.Equal(850 * share, accounts.AdlNotional.Span[0], 1e-9);
+        Assert.Equal(50 * share, losses.AdlLoss.Span[0], 1e-9);
+        Assert.Equal(850 * share, losses.AdlNotional.Span[0], 1e-9);
     }
 
     /// <summary>At 80 the long has a deficit of 100, of which the reserve covers 30.</summary>
     [Fact]
     public void The_final_deficit_of_open_positions_goes_through_the_loss_waterfall()
     {
-        var accounts = Open(price: 80, values: [1000]);
-        Vec reserve = 30;
-        accounts.MarkToMarket(80, ref reserve, 0);
-        Assert.Equal((0, 230, 0), (Equity(accounts, 0), Equity(accounts, 1), reserve[0]));
-        Assert.Equal((100, 70), (accounts.Waterfall.BadDebt.Span[0], accounts.SocialisedLoss.Span[0]));
+        var (accounts, losses) = Open(price: 80, values: [1000]);
+        losses.InsuranceFund.Span.Fill(30);
+        losses.MarkToMarket(accounts.MarkPrices, 0);
+        Assert.Equal((0, 230, 0), (Equity(accounts, 0), Equity(accounts, 1), losses.InsuranceFund.Span[0]));
+        Assert.Equal((100, 70), (losses.Waterfall.BadDebt.Span[0], losses.SocialisedLoss.Span[0]));
     }
 
     /// <summary>Opens longs and shorts of the given values at 100 with 10 % margin, then moves the price.</summary>
-    private static Accounts Open(double price, double[] values)
+    private static (Accounts Accounts, LossAllocation Losses) Open(double price, double[] values)
     {
-        var accounts = new Accounts(values.Length, values.Length);
-        var harness = accounts.CreateHarness().Set(accounts.OraclePrice, 100);
-        for (var row = 0; row < 2 * values.Length; row++)
-        {
-            var value = values[row % values.Length];
-            accounts.Open(row, value, 0.1 * value, 0);
-        }
-
-        harness.Set(accounts.OraclePrice, price);
-        return accounts;
+        var sizes = values.Concat(values.Select(value => -value)).Select(value => value / 100);
+        var book = RandomPerpetualBook.Of([.. sizes.Select(size => (size, 100.0, 10 * Math.Abs(size)))]);
+        var rig = new MarginRig(Plain with { Positions = book });
+        rig.Set(rig.Market.OraclePrice, price);
+        rig.ClearingHouse.Accounts.ReadPrices(0);
+        return (rig.ClearingHouse.Accounts, rig.ClearingHouse.LossAllocation);
     }
 
-    private static double Equity(Accounts accounts, int row) => accounts.Equity(row, accounts.NetPrice(0), 0)[0];
+    private static double Equity(Accounts accounts, int row) => accounts.Evaluate(row, accounts.MarkPrices, 0).Equity[0];
 }

@@ -10,13 +10,15 @@ public class BackstopVaultTests
 {
     private const double NoDepth = 1e-9;
 
-    [Fact]
-    public void The_exchange_agrees_with_an_account_by_account_reference()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_exchange_agrees_with_an_account_by_account_reference(bool isCrossMargined)
     {
         var covered = new int[3];
         for (var seed = 1; seed <= 150; seed++)
         {
-            var reference = CompareWithReference(seed);
+            var reference = CompareWithReference(seed, isCrossMargined);
             covered[0] += reference.Takeovers > 1 ? 1 : 0;
             covered[1] += reference.VaultDeleveraged > 1 ? 1 : 0;
             covered[2] += reference.SocialisedLoss > 1 ? 1 : 0;
@@ -38,7 +40,7 @@ public class BackstopVaultTests
                 Backstop = new() { InitialBackstop = new(3e5 * random.NextDouble()), BackstopUnwindTime = new(120) },
             };
             var rig = new MarginRig(parameters, depth: 1e6, slippage: 0.02, count: 40) { Filled = 0.4 };
-            rig.Set(rig.ClearingHouse.Sales.Latency, 2);
+            rig.Set(rig.Market.Sales.Latency, 2);
             var price = 100.0;
             for (var tick = 0; tick < 40; tick++)
             {
@@ -46,10 +48,10 @@ public class BackstopVaultTests
                 Assert.Equal(0, rig.Step(price).NetSize(0), 1e-6);
             }
 
-            var accounts = rig.ClearingHouse.Accounts;
-            var allocated = accounts.Waterfall.InsuranceDraw.Span[0] + accounts.AdlLoss.Span[0]
-                + accounts.SocialisedLoss.Span[0] + accounts.UnpaidLoss.Span[0];
-            Assert.Equal(accounts.Waterfall.BadDebt.Span[0], allocated, 1e-3);
+            var losses = rig.ClearingHouse.LossAllocation;
+            var allocated = losses.Waterfall.InsuranceDraw.Span[0] + losses.AdlLoss.Span[0]
+                + losses.SocialisedLoss.Span[0] + losses.UnpaidLoss.Span[0];
+            Assert.Equal(losses.Waterfall.BadDebt.Span[0], allocated, 1e-3);
         }
     }
 
@@ -63,7 +65,7 @@ public class BackstopVaultTests
         var rig = new MarginRig(WithVault(50e6), depth: NoDepth).Step(price);
 
         Assert.Equal(expected, rig.Totals[rig.ClearingHouse.Backstop.Takeovers], 1e-3);
-        Assert.Equal(expected, rig.Totals[rig.ClearingHouse.Liquidated], 1e-3);
+        Assert.Equal(expected, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated], 1e-3);
         Assert.Equal(expected > 0 ? 2e6 : 0, rig.ClearingHouse.Backstop.Profit.Span[0], 1e-3);
     }
 
@@ -74,7 +76,7 @@ public class BackstopVaultTests
 
         var takenOver = 89 * 5 * 5e6 / (89 + 5);
         Assert.Equal(takenOver, rig.Totals[rig.ClearingHouse.Backstop.Takeovers], 1.0);
-        Assert.Equal(89e6 - takenOver, rig.Totals[rig.ClearingHouse.Accounts.AdlNotional], 1.0);
+        Assert.Equal(89e6 - takenOver, rig.Totals[rig.ClearingHouse.LossAllocation.AdlNotional], 1.0);
     }
 
     [Fact]
@@ -89,7 +91,7 @@ public class BackstopVaultTests
     public void The_vault_acts_while_the_venue_is_down_but_not_while_the_chain_is()
     {
         var rig = new MarginRig(WithVault(50e6));
-        rig.Set(rig.ClearingHouse.Sales.IsUp, 0);
+        rig.Set(rig.Market.Sales.IsUp, 0);
         rig.Set(rig.ClearingHouse.Keepers.ChainIsUp, 0);
         Assert.Equal(0, rig.Step(92).Totals[rig.ClearingHouse.Backstop.Takeovers]);
 
@@ -102,16 +104,16 @@ public class BackstopVaultTests
     {
         var rig = new MarginRig(WithVault(20e6), depth: NoDepth).Step(92).Step(75);
         var vault = rig.ClearingHouse.Backstop;
-        var accounts = rig.ClearingHouse.Accounts;
+        var losses = rig.ClearingHouse.LossAllocation;
         Assert.Equal(15e6, vault.Loss.Span[0], 1e-3);
-        Assert.Equal(0, accounts.Waterfall.BadDebt.Span[0]);
+        Assert.Equal(0, losses.Waterfall.BadDebt.Span[0]);
 
         // The vault is bankrupt at 70, so the shorts are closed there instead of at 66.
         rig.Step(66);
         Assert.Equal(20e6, vault.Loss.Span[0], 1e-3);
         Assert.Equal(66e6, rig.Totals[vault.Deleveraged], 1e-3);
-        Assert.Equal(4e6, accounts.AdlLoss.Span[0], 1e-3);
-        Assert.Equal(1, accounts.ShortsClosed.Span[0], 1e-9);
+        Assert.Equal(4e6, losses.AdlLoss.Span[0], 1e-3);
+        Assert.Equal(1, rig.ClearingHouse.Accounts.ShortsClosed.Span[0], 1e-9);
     }
 
     [Theory]
@@ -131,22 +133,24 @@ public class BackstopVaultTests
     public void A_fall_that_the_oracle_misses_shows_as_a_loss_of_the_vault_and_at_the_end_as_bad_debt()
     {
         var rig = new MarginRig(WithVault(20e6), depth: NoDepth, count: 3).Step(92);
-        rig.Set(rig.ClearingHouse.Sales.IsUp, 0);
-        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, 60);
+        rig.Set(rig.Market.Sales.IsUp, 0);
+        rig.Set(rig.Market.Valuation.NamedMarketPrice, 60);
 
         Assert.Equal(20e6, rig.Step(92).ClearingHouse.Backstop.Loss.Span[0], 1e-3);
-        Assert.Equal(10e6, rig.Step(92).ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], 1e-3);
+        Assert.Equal(10e6, rig.Step(92).ClearingHouse.LossAllocation.Waterfall.BadDebt.Span[0], 1e-3);
     }
 
     private static PerpetualMargin.Parameters WithVault(double equity) =>
         MarginRig.Plain with { Backstop = new() { InitialBackstop = new(equity) } };
 
-    private static ReferenceExchange CompareWithReference(int seed)
+    private static ReferenceExchange CompareWithReference(int seed, bool isCrossMargined)
     {
         var random = new Random(seed);
         var parameters = WithVault(0) with
         {
-            Positions = RandomPerpetualBook.Create(random, positions: 60),
+            Positions = isCrossMargined
+                ? RandomPerpetualBook.CreateCrossMargined(random, accounts: 40)
+                : RandomPerpetualBook.Create(random, positions: 60),
             RestoredMargin = new(1.2),
             InitialInsuranceFund = new(1e5 * random.NextDouble()),
             Backstop = new() { InitialBackstop = new(1e6 * random.NextDouble()), BackstopUnwindTime = new(900) },
@@ -157,25 +161,29 @@ public class BackstopVaultTests
         var reference = new ReferenceExchange(parameters, depth, slippage);
         var house = rig.ClearingHouse;
         var drift = seed % 2 == 0 ? -0.02 : 0.02;
-        var price = 100.0;
+        var prices = Array.ConvertAll(rig.Markets, _ => 100.0);
         for (var tick = 0; tick < 30; tick++)
         {
-            price *= 1 + drift + 0.1 * (random.NextDouble() - 0.5);
-            rig.Step(price);
-            reference.Step(price, seconds: 60);
+            prices = Array.ConvertAll(prices, price => price * (1 + drift + 0.1 * (random.NextDouble() - 0.5)));
+            rig.Step(prices);
+            reference.Step(prices, seconds: 60);
 
             void Compare(string name, double expected, double actual) => Assert.True(
                 Math.Abs(expected - actual) < 0.1, $"seed {seed}, tick {tick}, {name}: {actual} is not {expected}");
             Compare("takeovers", reference.Takeovers, rig.Totals[house.Backstop.Takeovers]);
-            Compare("liquidated", reference.Liquidated, rig.Totals[house.Liquidated]);
+            Compare("liquidated", reference.Liquidated, rig.Totals[house.Liquidations.Liquidated]);
             Compare("vault deleveraged", reference.VaultDeleveraged, rig.Totals[house.Backstop.Deleveraged]);
-            Compare("deleveraged", reference.AdlNotional, rig.Totals[house.Accounts.AdlNotional]);
-            Compare("vault size", reference.VaultSize, house.Backstop.Size.Span[0]);
+            Compare("deleveraged", reference.AdlNotional, rig.Totals[house.LossAllocation.AdlNotional]);
+            Compare("vault exposure", reference.VaultExposure, house.Backstop.Exposure.Span[0]);
             Compare("vault equity", reference.VaultEquity, house.Backstop.Equity.Span[0]);
-            Compare("insurance fund", reference.InsuranceFund, house.InsuranceFund.Span[0]);
-            Compare("bad debt", reference.BadDebt, house.Accounts.Waterfall.BadDebt.Span[0]);
-            Compare("socialised loss", reference.SocialisedLoss, house.Accounts.SocialisedLoss.Span[0]);
-            Compare("net size", 0, rig.NetSize(0));
+            Compare("insurance fund", reference.InsuranceFund, house.LossAllocation.InsuranceFund.Span[0]);
+            Compare("bad debt", reference.BadDebt, house.LossAllocation.Waterfall.BadDebt.Span[0]);
+            Compare("socialised loss", reference.SocialisedLoss, house.LossAllocation.SocialisedLoss.Span[0]);
+            Compare("net sizes", 0, prices.Select((_, factor) => Math.Abs(rig.NetSize(path: 0, factor))).Sum());
+            foreach (var (expected, actual) in reference.Equities.Zip(rig.ListEquities().Order()))
+            {
+                Compare("equity of an account", expected, actual);
+            }
         }
 
         return reference;

@@ -12,7 +12,7 @@ public class MarginCallsTests
         double oraclePrice, double marketPrice, bool expected)
     {
         var rig = new MarginRig(MarginRig.Plain with { ResponsiveShare = new(1), ReactionDelay = new(0) });
-        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, marketPrice);
+        rig.Set(rig.Market.Valuation.NamedMarketPrice, marketPrice);
 
         rig.Step(oraclePrice);
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Margin;
 
 namespace ScenarioGrid.Models.Tests.Margin.Parts;
@@ -15,7 +15,7 @@ public class PoolPositionsTests
             var random = new Random(seed);
             var book = RandomPerpetualBook.Create(random, positions: 60);
             var (exchange, harness) = Start(book, pool: 100e6);
-            var accounts = book.Positions.ToList();
+            var accounts = book.Accounts.Select(Position.From).ToList();
             var pool = 100e6;
             var initialEquity = pool - accounts.Sum(a => a.GetEquity(100) - a.Collateral);
             var price = 100.0;
@@ -24,7 +24,7 @@ public class PoolPositionsTests
                 price *= 1 + 0.1 * (random.NextDouble() - 0.5);
                 var closed = accounts.FindAll(a => a.GetEquity(price) < 0.04 * a.GetValue(price));
                 pool += closed.Sum(a => a.Collateral - Math.Max(a.GetEquity(price) - 0.0006 * a.GetValue(price), 0));
-                double Fee(PerpetualPosition a) => a.GetValue(price) * 0.15 / 8760;
+                double Fee(Position a) => a.GetValue(price) * 0.15 / 8760;
                 pool += accounts.Except(closed).Sum(Fee);
                 accounts = [.. accounts.Except(closed).Select(a => a with { Collateral = a.Collateral - Fee(a) })];
                 var equity = pool - accounts.Sum(a => Math.Max(a.GetEquity(price), 0) - a.Collateral);
@@ -41,7 +41,7 @@ public class PoolPositionsTests
     [Fact]
     public void Positions_below_the_maintenance_margin_are_liquidatable_at_the_start()
     {
-        var (exchange, _) = Start(new(100, [new(10, 107, 100), new(-20, 100, 100)]), pool: 1e6);
+        var (exchange, _) = Start(RandomPerpetualBook.Of((10, 107, 100), (-20, 100, 100)), pool: 1e6);
 
         Assert.Equal(1000, exchange.PoolPositions.LiquidatableAtStart.Span[0]);
     }
@@ -49,7 +49,7 @@ public class PoolPositionsTests
     [Fact]
     public void Profits_that_exceed_the_pool_count_as_unpaid_at_the_end()
     {
-        var (exchange, harness) = Start(new(100, [new(1e4, 100, 1e5)]), pool: 1e6, ticks: 1);
+        var (exchange, harness) = Start(RandomPerpetualBook.Of((1e4, 100, 1e5)), pool: 1e6, ticks: 1);
 
         harness.Set(exchange.OraclePrice, 250).Step();
 
@@ -58,11 +58,24 @@ public class PoolPositionsTests
         Assert.Equal(1, exchange.ProviderLoss.Span[0]);
     }
 
-    private static (PoolPerpetuals Exchange, Harness Harness) Start(PerpetualBook book, double pool, int ticks = 1000)
+    private static (PoolPerpetuals Exchange, Harness Harness) Start(MarginBook book, double pool, int ticks = 1000)
     {
         var exchange = new PoolPerpetuals(
             new() { Positions = book, Pool = new(pool), Volume = new(0), MaintenanceMargin = new(0.04) });
         var harness = new Harness(exchange, seconds: Hour, count: ticks);
         return (exchange, harness.Set(exchange.OraclePrice, 100).Start());
+    }
+
+    private sealed record Position(double Size, double EntryPrice, double Collateral)
+    {
+        public static Position From(MarginAccount account)
+        {
+            var (_, size, entryPrice) = account.Positions[0];
+            return new Position(size, entryPrice, account.Equity - size * (100 - entryPrice));
+        }
+
+        public double GetValue(double price) => Math.Abs(Size) * price;
+
+        public double GetEquity(double price) => Collateral + Size * (price - EntryPrice);
     }
 }

@@ -1,0 +1,240 @@
+using ScenarioGrid.Kernel.Margin;
+using ScenarioGrid.Models.Margin.Parts;
+using ScenarioGrid.Models.Parts.Credit;
+
+namespace ScenarioGrid.Models.Margin;
+
+/// <summary>The mechanism of <see cref="PerpetualMargin"/>, for any number of price factors.</summary>
+[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
+[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
+[MainParameters(
+    "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",
+    "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]
+[MainMeasures("badDebt", "insuranceDraw", "adlLoss", "socialisedLoss", "liquidated")]
+public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
+{
+    private readonly PerpetualMargin.Parameters _p;
+    private readonly OpeningBook _book;
+    private readonly PerpetualMarket[] _markets;
+    private readonly double[] _largerSides;
+    private readonly FactorPrices _salePrices;
+
+    private protected ClearingHouse(PerpetualMargin.Parameters p, PerpetualMarket[] markets)
+    {
+        _p = p;
+        _book = OpeningBook.Get(p);
+        _markets = markets;
+        _largerSides = [.. Enumerable.Range(0, markets.Length).Select(factor => _book.GetInterest(factor).LargerSide)];
+        _salePrices = new FactorPrices(markets.Length);
+        Keepers = new Keepers(p.Keepers, "gateway.delay");
+        Accounts = new Accounts(_book, markets);
+        LossAllocation = new LossAllocation(Accounts);
+        Backstop = new BackstopVault(p.Backstop, Accounts, LossAllocation);
+        MarginCalls = new MarginCalls(Accounts, p.MarginCallRatio);
+        Liquidations = new Liquidations(p, Accounts, LossAllocation, Backstop, Keepers);
+    }
+
+    public Keepers Keepers { get; }
+
+    public Accounts Accounts { get; }
+
+    public LossAllocation LossAllocation { get; }
+
+    public BackstopVault Backstop { get; }
+
+    public MarginCalls MarginCalls { get; }
+
+    public Liquidations Liquidations { get; }
+
+    /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
+    public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
+
+    /// <summary>Share of the fund lost to external events before this tick.</summary>
+    public Lane<Fraction> ReserveLost { get; } = Lane.State<Fraction>();
+
+    /// <summary>Gas paid for liquidations plus the fund's external losses in this tick.</summary>
+    [Outflow("usd")] public Lane<Usd> Outflow { get; } = Lane.State<Usd>();
+
+    /// <summary>Margin that traders have posted so far, per dollar of initial positions.</summary>
+    [Bounds(0)] public Lane<Fraction> MarginPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Total capital per dollar of initial positions: traders' margin plus the initial insurance fund and backstop
+    /// vault.
+    /// </summary>
+    [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Value of the positions that are below their maintenance margin at the start, before any price move.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Time during which the insurance fund holds at most 1 % of its initial balance.</summary>
+    [Bounds(0)] public Lane<Second> FundEmptyTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => _book.Interest.LargerSide;
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetMarginLimit(blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) =>
+        Math.Max(LiquidationTicks.CascadeTime, 4 * blockSeconds / _p.ClosePerBlock);
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
+    {
+        // Another oracle can start at another distance from its market.
+        static double GetOracleRatio(PerpetualMarket market) => (market.OraclePrice[0] / market.GetMarketPrice(0))[0];
+        var present = (ClearingHouse)current;
+        var moves = _markets.Zip(present._markets, (after, before) => GetOracleRatio(after) / GetOracleRatio(before) - 1);
+
+        var today = present._book.Today;
+        var newly = today.FindNewlyLiquidatable(_book.Today, _book.ToMarketMoves([.. moves]));
+        double SumValue(IEnumerable<MarginAccount> accounts) => accounts.Sum(account => today.Evaluate(account).Value);
+        return (SumValue(newly), SumValue(today.Accounts));
+    }
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        Backstop.Begin(tick);
+        CheckPrices(tick, i);
+        Liquidations.ClaimDepth(i);
+    }
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i)
+    {
+        foreach (var market in _markets)
+        {
+            market.VenueClaims.Set(market.Sales.Order[i], market.Purchases.Order[i], i);
+        }
+    }
+
+    protected override void Start(in Tick tick, int i)
+    {
+        Accounts.Start(i);
+        var responsiveShare = _p.MarginMode == PerpetualMargin.MarginMode.Cross ? 0 : _p.ResponsiveShare.Value;
+        for (var row = 0; row < _book.Rows.Length; row++)
+        {
+            var cash = Math.Max(_book.Rows[row].Equity, 0) * _p.FreeCollateralShare;
+            MarginCalls.CohortCash[row, i] = Vec.Where(tick.PathUniform(row, i) < responsiveShare, cash);
+        }
+
+        LossAllocation.InsuranceFund[i] = _p.InitialInsuranceFund;
+        Backstop.Start(i);
+        MarginPerNotional[i] = _book.Margin / _book.Interest.Total;
+        LiquidatableAtStart[i] = _book.Liquidatable;
+    }
+
+    protected override void BeginTick(in Tick tick) => Backstop.Begin(tick);
+
+    protected override void Step(in Tick tick, int i)
+    {
+        LossAllocation.AdlNotional[i] = 0;
+        MarginCalls.MarginAdded[i] = 0;
+        Accounts.ForcedClosures.Reset(i);
+        CheckPrices(tick, i);
+        if (Backstop.TakesPositions)
+        {
+            Backstop.Settle(i);
+        }
+
+        Outflow[i] = Liquidations.Settle(i);
+        foreach (var market in _markets)
+        {
+            market.AccrueFunding(tick, i);
+        }
+
+        Accounts.ReadPrices(i);
+        ApplyExternalLoss(i);
+
+        var attempts = Keepers.GetAttempts(tick, i);
+        var race = BorrowerRace.Create(tick, _p.ReactionDelay, Keepers, attempts, i);
+        var hasLateOwners = MarginCalls.MeetCalls(tick, Keepers.IsOpen(i), race, i);
+        if (Backstop.TakesPositions)
+        {
+            Backstop.Deleverage(Keepers.IsOpen(i), i);
+        }
+
+        Liquidations.PlaceOrders(tick, attempts, i);
+        if (hasLateOwners.Any)
+        {
+            MarginCalls.MeetCalls(tick, hasLateOwners, race with { IsOver = true }, i);
+        }
+
+        Keepers.EndTick(tick, i);
+        PublishMeasures(tick, i);
+    }
+
+    private void CheckPrices(in Tick tick, int i)
+    {
+        foreach (var market in _markets)
+        {
+            market.PriceCheck.Update(tick, i);
+        }
+
+        Accounts.ReadPrices(i);
+    }
+
+    private void ApplyExternalLoss(int i)
+    {
+        ref var fund = ref LossAllocation.InsuranceFund[i];
+        var lostShare = Vec.Clamp(ReserveLoss[i], ReserveLost[i], 1);
+        var loss = Vec.Where(lostShare > ReserveLost[i], fund * ((lostShare - ReserveLost[i]) / (1 - ReserveLost[i])));
+        fund -= loss;
+        Outflow[i] += loss;
+        ReserveLost[i] = lostShare;
+    }
+
+    private void PublishMeasures(in Tick tick, int i)
+    {
+        ClearOpenLosses(i);
+        var (equity, openLoss) = Accounts.PublishMeasures(i);
+        LossAllocation.PublishMeasures(equity, openLoss, i);
+        var prices = tick.IsLast ? CloseBooks(i) : Accounts.MarketPrices;
+        if (tick.IsLast || _p.Backstop.InitialBackstop > 0)
+        {
+            Backstop.PublishMeasures(prices, i);
+        }
+
+        for (var factor = 0; factor < _markets.Length; factor++)
+        {
+            var market = _markets[factor];
+            var loss = market.RealisedLoss[i] + market.OpenLoss[i] + Backstop.GetLoss(factor, prices, i);
+            market.LossRate[i] = _largerSides[factor] > 0 ? loss / _largerSides[factor] : 0;
+        }
+
+        var perNotional = 1 / _book.Interest.Total;
+        Liquidations.Liquidated[i] += Backstop.Takeovers[i];
+        MarginPerNotional[i] += MarginCalls.MarginAdded[i] * perNotional;
+        CapitalPerNotional[i] = MarginPerNotional[i] + (_p.InitialInsuranceFund + _p.Backstop.InitialBackstop) * perNotional;
+        FundEmptyTime[i] = Vec.Where(LossAllocation.InsuranceFund[i] <= 0.01 * _p.InitialInsuranceFund, tick.Seconds);
+    }
+
+    /// <summary>Realises all negative equity at the prices that forced sellers can expect, and returns them.</summary>
+    private FactorPrices CloseBooks(int i)
+    {
+        for (var factor = 0; factor < _markets.Length; factor++)
+        {
+            _salePrices.Set(factor, _markets[factor].GetSaleValue(i), _markets[factor].Funding[i]);
+        }
+
+        ClearOpenLosses(i);
+        Backstop.RealiseDeficit(_salePrices, share: 1, i);
+        LossAllocation.MarkToMarket(_salePrices, i);
+        LossAllocation.PublishPeaks(i);
+        return _salePrices;
+    }
+
+    private void ClearOpenLosses(int i)
+    {
+        foreach (var market in _markets)
+        {
+            market.OpenLoss[i] = 0;
+        }
+    }
+}

@@ -1,0 +1,413 @@
+using ScenarioGrid.Models.Formulas.Risk;
+using ScenarioGrid.Models.Parts.Credit;
+
+namespace ScenarioGrid.Models.Margin.Parts;
+
+/// <summary>The liquidation orders of an exchange: their size, their limit prices and their settlement.</summary>
+/// <remarks>
+/// The equations are those of <see cref="PerpetualMargin"/>. A pass stands for one or more of keepers' rounds. It reads
+/// the health of every row first, so that a row offers the same share of all its legs.
+/// </remarks>
+/// <param name="p">Parameters.</param>
+/// <param name="accounts">Accounts of the exchange.</param>
+/// <param name="losses">Its funds.</param>
+/// <param name="backstop">Its backstop vault.</param>
+/// <param name="keepers">The senders of the orders.</param>
+public sealed class Liquidations(
+    PerpetualMargin.Parameters p, Accounts accounts, LossAllocation losses, BackstopVault backstop, Keepers keepers)
+    : Part
+{
+    private const int KeeperDraw = 0;
+
+    /// <summary>Share of a position below which the part that the venue did not absorb is a rounding error.</summary>
+    private const double NegligibleShare = 1e-9;
+
+    /// <summary>
+    /// The size below which a leg is left alone. Repeated partial liquidations would otherwise shrink it to subnormal
+    /// numbers, on which arithmetic is many times slower.
+    /// </summary>
+    private const double NegligibleTokens = 1e-15;
+
+    private readonly MarketOrders[] _orders = [.. accounts.Markets.Select(market => new MarketOrders(market))];
+    private readonly RowState[] _rows = new RowState[accounts.Rows.Length];
+
+    /// <summary>Size of the liquidation orders whose fill price is not known yet.</summary>
+    public Lane<Token> InFlight { get; } = Lane.State<Token>();
+
+    /// <summary>
+    /// Value of long and short positions that were liquidated on the venue, at their fill prices, or taken over by the
+    /// backstop vault, at the market price.
+    /// </summary>
+    [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
+    public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
+    [CreditLoss]
+    [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Settles the filled part of earlier orders, and returns the gas that their fees paid for.</summary>
+    internal Vec Settle(int i)
+    {
+        Liquidated[i] = 0;
+        Vec gas = 0;
+        if ((InFlight[i] > 0).None)
+        {
+            return gas;
+        }
+
+        Vec loss = 0;
+        InFlight[i] = 0;
+        for (var leg = 0; leg < accounts.Legs.Length; leg++)
+        {
+            var (factor, isLong, _) = accounts.Legs[leg];
+            var market = accounts.Markets[factor];
+            var fill = isLong ? market.Sales.Fill[i] : market.Purchases.Fill[i];
+            var tokens = PerpetualLiquidation.SettleOrders(
+                ref accounts.Ordered[leg, i], ref accounts.OrderedEarlier[leg, i], fill, market.Sales.Latency[i]);
+            InFlight[i] += accounts.OrderedEarlier[leg, i];
+            if ((tokens > 0).Any)
+            {
+                var price = isLong ? market.Sales.AveragePrice[i] : market.Purchases.AveragePrice[i];
+                loss += Fill(leg, tokens, price, ref gas, i);
+            }
+        }
+
+        losses.Allocate(loss, accounts.MarkPrices, i);
+        return gas;
+    }
+
+    /// <summary>Claims the depth that liquidations and the backstop vault may need in this tick.</summary>
+    internal void ClaimDepth(int i)
+    {
+        for (var row = 0; row < _rows.Length; row++)
+        {
+            var isBelowMargin = accounts.IsBelowMargin(row, accounts.MarkPrices, i);
+            _rows[row].CanAct = isBelowMargin.Any ? isBelowMargin & accounts.HasAcceptedPrices(row, i) : isBelowMargin;
+        }
+
+        for (var factor = 0; factor < _orders.Length; factor++)
+        {
+            var market = accounts.Markets[factor];
+            var purchases = GetTokensToClose(factor, isLong: false, i) * market.Sales.Spot[i];
+            market.VenueClaims.Set(GetTokensToClose(factor, isLong: true, i), purchases, i);
+        }
+    }
+
+    /// <summary>Sends the liquidation orders and the backstop vault's orders to the venues.</summary>
+    internal void PlaceOrders(in Tick tick, in Attempts attempts, int i)
+    {
+        keepers.GasUsed[i] = 0;
+        LateLiquidations[i] = 0;
+        foreach (var orders in _orders)
+        {
+            orders.Begin(tick, i);
+        }
+
+        if (HasLiquidatable(i))
+        {
+            Liquidate(new KeeperRounds(attempts, tick.Uniform(KeeperDraw, i)), i);
+        }
+
+        for (var factor = 0; factor < _orders.Length; factor++)
+        {
+            if (backstop.TakesPositions)
+            {
+                var canTrade = keepers.IsOpen(i) & accounts.Markets[factor].Sales.IsUp[i];
+                backstop.Unwind(factor, isLong: true, canTrade, _orders[factor], i);
+                backstop.Unwind(factor, isLong: false, canTrade, _orders[factor], i);
+            }
+
+            _orders[factor].Send(tick, i);
+        }
+    }
+
+    private bool HasLiquidatable(int i)
+    {
+        for (var row = 0; row < _rows.Length; row++)
+        {
+            if (accounts.IsBelowMargin(row, accounts.MarkPrices, i).Any)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private Vec GetTokensToClose(int factor, bool isLong, int i)
+    {
+        var tokens = backstop.GetTokensToUnwind(factor, isLong, i);
+        foreach (var leg in accounts.GetLegs(factor, isLong))
+        {
+            tokens += Vec.Where(_rows[accounts.Legs[leg].Row].CanAct, accounts.GetUnordered(leg, i));
+        }
+
+        return Vec.Where(keepers.IsOpen(i) & accounts.Markets[factor].Sales.IsUp[i], tokens);
+    }
+
+    /// <summary>Transfers positions to takers at a fill price and returns the loss in excess of their margin.</summary>
+    private Vec Fill(int leg, Vec tokens, Vec price, ref Vec totalGas, int i)
+    {
+        var size = accounts.CohortSize[leg, i];
+        var funding = accounts.Markets[accounts.Legs[leg].Factor].Funding[i];
+        var share = Vec.Min(accounts.ShareOf(leg, tokens, i), 1);
+        var closed = share * size;
+        var fillValue = closed * price;
+        var bankruptcyValue = -(share * (accounts.GetBalance(leg, i) - size * funding));
+        var fundChange = PerpetualLiquidation.InsuranceDelta(fillValue, bankruptcyValue, p.LiquidationFee);
+        accounts.TransferToTakers(leg, closed, fillValue - closed * funding, fundChange, i);
+        Liquidated[i] += Vec.Abs(fillValue);
+
+        var fee = Vec.Max(fundChange, 0);
+        var gas = Vec.Min(fee, Vec.Abs(fillValue) * (1 / p.PositionSize) * keepers.Cost(i));
+        losses.InsuranceFund[i] += fee - gas;
+        totalGas += gas;
+        var loss = Vec.Max(-fundChange, 0);
+        accounts.Attribute(accounts.Legs[leg].Row, loss, isRealised: true, i);
+        return loss;
+    }
+
+    /// <summary>
+    /// Places liquidation orders on the paths where the prices are accepted, the chain and the venue are up, and the
+    /// liquidation fee covers the gas. The backstop vault needs neither the venue nor the fee.
+    /// </summary>
+    private void Liquidate(in KeeperRounds rounds, int i)
+    {
+        var pass = new Pass
+        {
+            IsActive = true,
+            CanAct = keepers.IsOpen(i) & rounds.Occur,
+            CoversGas = keepers.Cost(i) <= p.LiquidationFee * p.PositionSize,
+            FundChange = -EstimatePendingLoss(i),
+        };
+        Array.Clear(_rows);
+        var remaining = rounds.Count;
+        for (var index = 0; pass.IsActive.Any; index++)
+        {
+            var count = RoundPasses.GetRounds(index, remaining);
+            pass.FreeFunds = Vec.Max(losses.InsuranceFund[i] + losses.Waterfall.Fund[i] + pass.FundChange, 0);
+            pass.MaxShare = 1 - LaneMath.Pow(1 - p.ClosePerBlock, count);
+            pass.Closed = 0;
+            pass.Late = 0;
+            ReadRows(pass, i);
+            Mask awaitsDepth = false;
+            for (var factor = 0; factor < _orders.Length; factor++)
+            {
+                pass.AwaitsVenue = false;
+                _orders[factor].BeginPass(rounds, Vec.Where(pass.IsActive & index > 0, count));
+                CloseSide(factor, isLong: true, ref pass, i);
+                CloseSide(factor, isLong: false, ref pass, i);
+                awaitsDepth |= pass.AwaitsVenue & _orders[factor].IsRefilling;
+            }
+
+            LateLiquidations[i] = Vec.Select(pass.IsActive, pass.Late, LateLiquidations[i]);
+            remaining -= count;
+            pass.IsActive &= (remaining > 0) & ((pass.Closed > 0) | awaitsDepth);
+        }
+
+        for (var factor = 0; factor < _orders.Length; factor++)
+        {
+            var value = _orders[factor].Total * accounts.MarketPrices.Gross[factor];
+            InFlight[i] += _orders[factor].Total;
+            keepers.GasUsed[i] += value * (p.Keepers.LiquidationGas / p.PositionSize);
+        }
+    }
+
+    /// <summary>Returns the money in the fund and the vault that pending orders will need.</summary>
+    private Vec EstimatePendingLoss(int i)
+    {
+        Vec loss = 0;
+        for (var leg = 0; leg < accounts.Legs.Length && (InFlight[i] > 0).Any; leg++)
+        {
+            var share = accounts.ShareOf(leg, accounts.OrderedEarlier[leg, i], i);
+            loss += (share > 0).Any ? share * Vec.Max(-accounts.GetLegEquity(leg, accounts.MarkPrices, i), 0) : 0;
+        }
+
+        return loss;
+    }
+
+    /// <summary>Reads the health of each row after this tick's orders so far.</summary>
+    private void ReadRows(in Pass pass, int i)
+    {
+        for (var row = 0; row < _rows.Length; row++)
+        {
+            ref var state = ref _rows[row];
+            var equity = accounts.CohortBalance[row, i] + state.EquityChange;
+            Vec maintenance = 0;
+            for (var leg = accounts.Rows[row].FirstLeg; leg < accounts.Rows[row].EndLeg; leg++)
+            {
+                var factor = accounts.Legs[leg].Factor;
+                equity += accounts.CohortSize[leg, i] * accounts.MarkPrices.Net[factor];
+                maintenance += GetMaintenance(leg, GetRemainingSize(leg, i));
+            }
+
+            state.IsLiquidatable = pass.IsActive & (equity < maintenance) & (maintenance > 0);
+            if (state.IsLiquidatable.Any)
+            {
+                state.Health = Vec.Where(state.IsLiquidatable, equity / maintenance);
+                state.CanAct = pass.CanAct & accounts.HasAcceptedPrices(row, i);
+            }
+        }
+    }
+
+    /// <summary>Places the orders for one side of a factor, and auto-deleverages what nobody else can take.</summary>
+    private void CloseSide(int factor, bool isLong, ref Pass pass, int i)
+    {
+        var legs = accounts.GetLegs(factor, isLong);
+        Span<Vec> adlSizes = stackalloc Vec[legs.Length];
+        Span<Vec> orderSizes = stackalloc Vec[legs.Length];
+        adlSizes.Clear();
+        orderSizes.Clear();
+        Vec orders = 0;
+        for (var k = 0; k < legs.Length; k++)
+        {
+            if (_rows[accounts.Legs[legs[k]].Row].IsLiquidatable.Any)
+            {
+                (orderSizes[k], adlSizes[k]) = CloseLeg(legs[k], orders, ref pass, i);
+                orders += orderSizes[k];
+            }
+        }
+
+        if ((orders > 0).Any)
+        {
+            var fillPrice = _orders[factor].Add(orders, isSale: isLong, i);
+            for (var k = 0; k < legs.Length; k++)
+            {
+                RecordOrder(legs[k], orderSizes[k], fillPrice, ref pass, i);
+            }
+        }
+
+        losses.Deleverage(factor, isLong, adlSizes, i);
+    }
+
+    /// <summary>
+    /// Offers a leg to the venue, and the backstop vault what the venue cannot absorb. It leaves to auto-deleveraging the
+    /// part whose loss the funds cannot pay, or that is bankrupt and too large for the vault.
+    /// </summary>
+    /// <returns>The tokens to order and to deleverage.</returns>
+    private (Vec Ordered, Vec Deleveraged) CloseLeg(int leg, Vec earlierOrders, ref Pass pass, int i)
+    {
+        var (factor, isLong, _) = accounts.Legs[leg];
+        var state = _rows[accounts.Legs[leg].Row];
+        var held = GetRemainingSize(leg, i);
+        var isLiquidatable = state.IsLiquidatable & (held > NegligibleTokens);
+        if (isLiquidatable.None)
+        {
+            return default;
+        }
+
+        var maintenance = GetMaintenance(leg, held);
+        var equity = state.Health * maintenance;
+        var canTrade = state.CanAct & pass.CoversGas & accounts.Markets[factor].Sales.IsUp[i];
+        var waiting = accounts.OrderedEarlier[leg, i];
+        var needed = held * Vec.Min(1 - state.Health / p.RestoredMargin, 1) - waiting;
+        var wanted = Vec.Where(isLiquidatable & canTrade, Vec.Max(Vec.Min(needed, held * pass.MaxShare), 0));
+
+        var loss = Vec.Where(wanted > 0, wanted / held * Vec.Max(-equity, 0));
+        var uncovered = loss;
+        pass.FreeFunds -= Waterfall.Pay(ref uncovered, pass.FreeFunds);
+        var deleveraged = Vec.Where(uncovered > 0, wanted * (uncovered / loss));
+
+        var size = isLong ? held : -held;
+        var limitPrice = PerpetualLiquidation.FillablePrice(
+            size, size * accounts.MarkPrices.Gross[factor], maintenance, equity, maintenance, spread: p.FillSpread);
+        var capacity = _orders[factor].GetCapacity(limitPrice, isSale: isLong, i) - earlierOrders;
+        var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - deleveraged, capacity), 0));
+        var late = Vec.Where(isLiquidatable, Vec.Max(held - waiting - ordered - deleveraged, 0));
+        var isUnabsorbed = isLiquidatable & state.CanAct & (needed - ordered - deleveraged > NegligibleShare * held);
+        if (backstop.TakesPositions && isUnabsorbed.Any)
+        {
+            // The money set aside for tokens that were not ordered can pay for their takeover.
+            var setAside = Vec.Where(loss > 0, loss * ((wanted - ordered - deleveraged) / wanted));
+            var budget = pass.FreeFunds + Vec.Max(setAside, 0);
+            late -= backstop.TakeOver(leg, Vec.Where(isUnabsorbed, late), ref budget, i);
+            pass.FreeFunds = Vec.Min(pass.FreeFunds, budget);
+            var stranded = Vec.Where(isUnabsorbed & (equity < 0), late);
+            deleveraged += stranded;
+            late -= stranded;
+        }
+
+        accounts.RecordOrder(leg, ordered + deleveraged > 0, i);
+        pass.Closed += ordered + deleveraged;
+        pass.Late += late * accounts.MarketPrices.Gross[factor];
+        pass.AwaitsVenue |= canTrade & (late > 0);
+        return (ordered, deleveraged);
+    }
+
+    /// <summary>Records an order, and the effect that its fill will have on the row's equity and the fund.</summary>
+    private void RecordOrder(int leg, Vec tokens, Vec fillPrice, ref Pass pass, int i)
+    {
+        var isOrdered = tokens > 0;
+        if (isOrdered.None)
+        {
+            return;
+        }
+
+        ref var state = ref _rows[accounts.Legs[leg].Row];
+        var closed = accounts.Legs[leg].IsLong ? tokens : -tokens;
+        var markValue = closed * accounts.MarkPrices.Gross[accounts.Legs[leg].Factor];
+        var bankruptcyValue = markValue - state.Health * GetMaintenance(leg, tokens);
+        var fundChange = PerpetualLiquidation.InsuranceDelta(closed * fillPrice, bankruptcyValue, p.LiquidationFee);
+        state.EquityChange += Vec.Where(isOrdered, closed * fillPrice - markValue - fundChange);
+        pass.FundChange += Vec.Where(isOrdered, fundChange);
+        accounts.Ordered[leg, i] += tokens;
+    }
+
+    /// <summary>Returns the unsigned size of a leg after this tick's orders so far.</summary>
+    private Vec GetRemainingSize(int leg, int i)
+    {
+        var held = Vec.Abs(accounts.CohortSize[leg, i]);
+        var remaining = held - accounts.Ordered[leg, i];
+        return Vec.Where(remaining > NegligibleShare * held, remaining);
+    }
+
+    private Vec GetMaintenance(int leg, Vec tokens) =>
+        tokens * accounts.MarkPrices.Gross[accounts.Legs[leg].Factor] * accounts.Legs[leg].MaintenanceRate;
+
+    /// <summary>The state of a row in the present pass.</summary>
+    private struct RowState
+    {
+        /// <summary>Change in the equity that the fills of this tick's earlier orders will cause.</summary>
+        public Vec EquityChange;
+
+        /// <summary>Equity divided by the maintenance margin. It is set only if the row is liquidatable.</summary>
+        public Vec Health;
+
+        /// <summary>Paths on which the row is below its maintenance margin.</summary>
+        public Mask IsLiquidatable;
+
+        /// <summary>Paths on which keepers can liquidate the row.</summary>
+        public Mask CanAct;
+    }
+
+    /// <summary>The state of the liquidations in one pass over the positions.</summary>
+    private struct Pass
+    {
+        /// <summary>Change in the insurance fund that the fills of this tick's earlier orders will cause.</summary>
+        public Vec FundChange;
+
+        /// <summary>Money in the fund and the vault that no order will need.</summary>
+        public Vec FreeFunds;
+
+        /// <summary>Paths on which the pass takes place.</summary>
+        public Mask IsActive;
+
+        /// <summary>Paths on which keepers act.</summary>
+        public Mask CanAct;
+
+        /// <summary>Paths on which the liquidation fee covers the gas.</summary>
+        public Mask CoversGas;
+
+        /// <summary>Paths on which positions in the present factor wait for more depth.</summary>
+        public Mask AwaitsVenue;
+
+        /// <summary>Largest share of a position that may be closed.</summary>
+        public Vec MaxShare;
+
+        /// <summary>Tokens that were ordered or deleveraged.</summary>
+        public Vec Closed;
+
+        /// <summary>Market value of the liquidatable positions that remain open.</summary>
+        public Vec Late;
+    }
+}

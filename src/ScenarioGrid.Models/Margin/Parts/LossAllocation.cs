@@ -1,0 +1,234 @@
+using ScenarioGrid.Models.Formulas.Risk;
+using ScenarioGrid.Models.Parts.Credit;
+
+namespace ScenarioGrid.Models.Margin.Parts;
+
+/// <summary>The allocation of bankrupt traders' losses to an exchange's funds and its profitable traders.</summary>
+/// <remarks>
+/// <para>A row has the equity E. Its leg l has the signed size s_l and the entry price P0, and P is the mark price:</para>
+/// <code>
+/// profit  clamp(sum of s_l * (P - P0), 0, E)
+/// rank    P / P0 for a long leg and P0 / P for a short one, times |s_l| * P / E
+/// </code>
+/// <para>
+/// Auto-deleveraging closes bankrupt legs against the profitable ones of the same factor, in order of rank, at the price
+/// where their equity is 0. A socialised loss takes the same share of every row's profit, and takers bear any remainder.
+/// </para>
+/// </remarks>
+/// <param name="accounts">Accounts of the exchange.</param>
+public sealed class LossAllocation(Accounts accounts) : Part
+{
+    /// <summary>Reserve and insurance fund, which absorb losses before profitable traders do.</summary>
+    [PaidFrom("insuranceFund", "backstopLoss", "adlLoss", "socialisedLoss", "unpaidLoss",
+        Port = nameof(Waterfall.InsuranceDraw))]
+    public Waterfall Waterfall { get; } = new();
+
+    /// <summary>Balance of the insurance fund.</summary>
+    [PaidFrom("insuranceFund", "backstopLoss", "adlLoss", "socialisedLoss", "unpaidLoss")]
+    [Reserve] [Balance("usd")] [Bounds(0)] [CreditLoss]
+    public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+
+    /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
+    [CreditLoss]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional")] [Peak(nameof(PeakAdlLoss))]
+    [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
+    [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Upper estimate of adlLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakAdlLoss { get; } = Lane.Output<Usd>();
+
+    /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
+    [BorneBy("profitable traders", "badDebt", "peakBadDebt")] [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Upper estimate of socialisedLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
+    public Lane<Usd> PeakSocialisedLoss { get; } = Lane.Output<Usd>();
+
+    /// <summary>
+    /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
+    /// liquidated positions.
+    /// </summary>
+    [BorneBy("the counterparties of liquidations", "badDebt", "peakBadDebt")] [Cumulative] [CreditLoss]
+    [HasExposure] [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>
+    [DisplayName("positions deleveraged")] [CreditLoss]
+    [HasExposure] [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Share of traders' equity lost to uninsured bad debt.</summary>
+    [CreditLoss]
+    [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Allocates a loss to the insurance fund, the vault, profitable traders and takers, in that order.
+    /// </summary>
+    /// <param name="loss">The loss in dollars, at least 0.</param>
+    /// <param name="prices">The prices at which traders' profits are valued.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    internal void Allocate(Vec loss, FactorPrices prices, int i)
+    {
+        if ((loss > 0).None)
+        {
+            return;
+        }
+
+        Waterfall.BadDebt[i] += loss;
+        Waterfall.AllocateLoss(ref loss, ref InsuranceFund[i], 1, i);
+        if ((loss > 0).None)
+        {
+            return;
+        }
+
+        var profits = Vec.Zero;
+        for (var row = 0; row < accounts.Rows.Length; row++)
+        {
+            profits += GetProfit(row, prices, i);
+        }
+
+        var paid = Waterfall.Pay(ref loss, profits);
+        var haircut = Vec.Where(profits > 0, paid / profits);
+        for (var row = 0; row < accounts.Rows.Length; row++)
+        {
+            accounts.CohortBalance[row, i] -= haircut * GetProfit(row, prices, i);
+        }
+
+        SocialisedLoss[i] += paid;
+        UnpaidLoss[i] += loss;
+        accounts.TakerBalance[i] -= loss;
+    }
+
+    /// <summary>Realises the negative equity of open positions as a loss.</summary>
+    internal void MarkToMarket(FactorPrices prices, int i)
+    {
+        var loss = Vec.Zero;
+        for (var row = 0; row < accounts.Rows.Length; row++)
+        {
+            var deficit = Vec.Max(-accounts.Evaluate(row, prices, i).Equity, 0);
+            accounts.CohortBalance[row, i] += deficit;
+            accounts.Attribute(row, deficit, isRealised: true, i);
+            loss += deficit;
+        }
+
+        Allocate(loss, prices, i);
+    }
+
+    /// <summary>Closes bankrupt legs against the other side of their factor, at their mean bankruptcy price.</summary>
+    /// <param name="factor">The factor.</param>
+    /// <param name="isLong">The bankrupt side.</param>
+    /// <param name="sizes">The unsigned tokens to close, in the order of <see cref="Accounts.GetLegs"/>.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    internal void Deleverage(int factor, bool isLong, ReadOnlySpan<Vec> sizes, int i)
+    {
+        var legs = accounts.GetLegs(factor, isLong);
+        Vec amount = 0;
+        Vec quote = 0;
+        for (var k = 0; k < legs.Length; k++)
+        {
+            if ((sizes[k] > 0).Any)
+            {
+                amount += sizes[k];
+                quote -= accounts.ShareOf(legs[k], sizes[k], i) * accounts.GetBalance(legs[k], i);
+            }
+        }
+
+        if ((amount > 0).None)
+        {
+            return;
+        }
+
+        var marketPrice = accounts.MarketPrices.Gross[factor];
+        var bankruptcyPrice = Vec.Where(amount > 0, quote / (isLong ? amount : -amount));
+        var matchedShare = CloseProfitablePositions(factor, !isLong, amount, bankruptcyPrice, i);
+        for (var k = 0; k < legs.Length; k++)
+        {
+            if ((sizes[k] > 0).None)
+            {
+                continue;
+            }
+
+            var share = accounts.ShareOf(legs[k], sizes[k], i) * matchedShare;
+            var equity = share * accounts.GetLegEquity(legs[k], accounts.MarketPrices, i);
+            var closedValue = sizes[k] * matchedShare * marketPrice;
+            accounts.ForcedClosures.Record(closedValue, equity, accounts.OrderIsFalseLiquidation[legs[k], i], i);
+            accounts.Remove(legs[k], share, i);
+            accounts.Attribute(accounts.Legs[legs[k]].Row, Vec.Max(-equity, 0), isRealised: true, i);
+            RecordDeleveraging(closedValue, Vec.Max(-equity, 0), i);
+        }
+    }
+
+    /// <summary>Adds the market value of deleveraged positions and their negative equity to the measures.</summary>
+    internal void RecordDeleveraging(Vec value, Vec loss, int i)
+    {
+        AdlNotional[i] += value;
+        AdlLoss[i] += loss;
+        Waterfall.BadDebt[i] += loss;
+    }
+
+    /// <summary>Closes legs of one side at a price net of funding, in descending order of rank.</summary>
+    /// <returns>The share of the amount that was matched.</returns>
+    internal Vec CloseProfitablePositions(int factor, bool isLong, Vec amount, Vec price, int i)
+    {
+        var legs = accounts.GetLegs(factor, isLong);
+        Span<Vec> closable = stackalloc Vec[legs.Length];
+        Span<Vec> remaining = stackalloc Vec[legs.Length];
+        Span<Vec> ranks = stackalloc Vec[legs.Length];
+        var mark = accounts.MarkPrices.Gross[factor];
+        for (var k = 0; k < legs.Length; k++)
+        {
+            var size = accounts.CohortSize[legs[k], i];
+            var equity = accounts.Evaluate(accounts.Legs[legs[k]].Row, accounts.MarkPrices, i).Equity;
+            var equityAfter = equity + size * (price - accounts.MarkPrices.Net[factor]);
+            closable[k] = Vec.Where((amount > 0) & (equityAfter > 0), accounts.GetUnordered(legs[k], i));
+            var leverage = Vec.Abs(size) * mark / Vec.Max(equity, equityAfter);
+            var entryPrice = accounts.GetEntryPrice(legs[k], i);
+            var gain = isLong ? mark / entryPrice : entryPrice / mark;
+            ranks[k] = Vec.Where(closable[k] > 0, PerpetualLiquidation.Rank(gain, leverage));
+        }
+
+        closable.CopyTo(remaining);
+        var unmatched = PerpetualLiquidation.Deleverage(amount, remaining, ranks);
+        var sign = isLong ? 1 : -1;
+        for (var k = 0; k < legs.Length; k++)
+        {
+            var closed = sign * (closable[k] - remaining[k]);
+            accounts.CohortBalance[accounts.Legs[legs[k]].Row, i] += closed * price;
+            accounts.CohortSize[legs[k], i] -= closed;
+        }
+
+        var market = accounts.Markets[factor];
+        var unlisted = Waterfall.Pay(ref unmatched, Vec.Max(sign * market.UnlistedSize[i], 0));
+        market.UnlistedSize[i] -= sign * unlisted;
+        accounts.TakerBalance[i] += sign * unlisted * price;
+        return Vec.Where(amount > 0, 1 - unmatched / amount);
+    }
+
+    /// <summary>Publishes the peak of the bad debt and the haircut, given the equity of the open positions.</summary>
+    internal void PublishMeasures(Vec positiveEquity, Vec openLoss, int i)
+    {
+        Waterfall.RecordPeak(openLoss, i);
+        var uninsuredLoss = Vec.Max(Waterfall.BadDebt[i] - Waterfall.InsuranceDraw[i], 0);
+        Haircut[i] = Vec.Where(uninsuredLoss > 0, uninsuredLoss / (uninsuredLoss + positiveEquity));
+    }
+
+    /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>
+    internal void PublishPeaks(int i)
+    {
+        Waterfall.RecordPeak(openLoss: 0, i);
+        var tradersLoss = Waterfall.PublishPeakDraw(InsuranceFund[i] + Waterfall.Fund[i], i);
+        PeakAdlLoss[i] = AdlLoss[i] + tradersLoss;
+        PeakSocialisedLoss[i] = SocialisedLoss[i] + tradersLoss;
+    }
+
+    /// <summary>Returns the unrealised profit of a row, capped at its equity.</summary>
+    private Vec GetProfit(int row, FactorPrices prices, int i)
+    {
+        Vec profit = 0;
+        for (var leg = accounts.Rows[row].FirstLeg; leg < accounts.Rows[row].EndLeg; leg++)
+        {
+            var gain = prices.Net[accounts.Legs[leg].Factor] - accounts.GetEntryPrice(leg, i);
+            profit += accounts.CohortSize[leg, i] * gain;
+        }
+
+        return Vec.Max(Vec.Min(profit, accounts.Evaluate(row, prices, i).Equity), 0);
+    }
+}

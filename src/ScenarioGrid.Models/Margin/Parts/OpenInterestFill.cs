@@ -1,0 +1,74 @@
+using ScenarioGrid.Kernel.Margin;
+
+namespace ScenarioGrid.Models.Margin.Parts;
+
+/// <summary>The growth of a market's positions until its larger side reaches the cap.</summary>
+/// <remarks>
+/// <code>
+/// growth g = min(cap / larger side - 1, 1)
+/// position = (1 + g) * position, with as much more equity as keeps the account's leverage
+/// </code>
+/// <para>
+/// Today's traders stand for at most as much again (assumed). Ten new accounts on each side take any further room at
+/// the highest leverage that the tiers allow, because a cap exists to bound such traders.
+/// </para>
+/// </remarks>
+internal static class OpenInterestFill
+{
+    private const double MaxGrowth = 1;
+    private const int NewAccounts = 10;
+
+    /// <summary>Returns a book in which the caps of some markets are full. New accounts follow today's.</summary>
+    public static MarginBook Apply(MarginBook book, Predicate<MarginMarket> isFilled)
+    {
+        var growths = new double[book.Markets.Count];
+        var added = new List<MarginAccount>();
+        foreach (var (index, interest) in book.GetOpenInterests().Index())
+        {
+            var market = book.Markets[index];
+            var room = market.OpenInterestCap - interest.LargerSide;
+            if (room is > 0 and < Quantity.None && isFilled(market))
+            {
+                var taken = Math.Min(room, MaxGrowth * interest.LargerSide);
+                growths[index] = taken > 0 ? taken / interest.LargerSide : 0;
+                added.AddRange(CreateAccounts(market, index, room - taken));
+            }
+        }
+
+        return book with { Accounts = [.. book.Accounts.Select(account => Grow(book, account, growths)), .. added] };
+    }
+
+    /// <summary>Returns a book with one market in which all accounts have grown alike up to a limit.</summary>
+    /// <param name="book">The book.</param>
+    /// <param name="growth">The share by which positions and equity grow. A negative share counts as 0.</param>
+    public static MarginBook Scale(MarginBook book, double growth) => growth > 0
+        ? book with { Accounts = [.. book.Accounts.Select(account => Grow(book, account, [growth]))] }
+        : book;
+
+    private static MarginAccount Grow(MarginBook book, MarginAccount account, double[] growths)
+    {
+        var addedValue = account.Positions.Sum(position => growths[position.Market] * book.GetValue(position));
+        if (addedValue == 0)
+        {
+            return account;
+        }
+
+        var equity = account.Equity * (1 + addedValue / account.Positions.Sum(book.GetValue));
+        var positions = account.Positions.Select(held => held with { Size = held.Size * (1 + growths[held.Market]) });
+        return account with { Equity = equity, Positions = [.. positions] };
+    }
+
+    private static IEnumerable<MarginAccount> CreateAccounts(MarginMarket market, int index, double valuePerSide)
+    {
+        var value = valuePerSide / NewAccounts;
+        var equity = market.GetInitialMargin(value);
+        foreach (var side in value > 0 ? new[] { 1, -1 } : [])
+        {
+            var position = new MarginPosition(index, side * value / market.MarkPrice, market.MarkPrice);
+            for (var number = 0; number < NewAccounts; number++)
+            {
+                yield return new MarginAccount("", equity, [position]);
+            }
+        }
+    }
+}

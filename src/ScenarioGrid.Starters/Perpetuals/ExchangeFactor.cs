@@ -1,0 +1,77 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Margin;
+
+namespace ScenarioGrid.Starters.Perpetuals;
+
+/// <summary>A price that an <see cref="ExchangeStarter"/> simulates, with the markets that follow it.</summary>
+/// <param name="Name">The name of a market, or of a factor in the file of markets.</param>
+/// <param name="Price">The mark price of the market of that name, or 1.</param>
+/// <param name="Interest">The positions of all markets that follow it.</param>
+public sealed record ExchangeFactor(string Name, double Price, OpenInterest Interest)
+{
+    /// <summary>The number of markets that get their own price. With eight, errors were at most 2 % on real books.
+    /// </summary>
+    private const int LargestMarkets = 8;
+
+    /// <summary>True if the proposal changes the market of this name.</summary>
+    public bool IsChanged { get; init; }
+
+    /// <summary>True if one of those changes allows more leverage or more open interest.</summary>
+    public bool IsLoosened { get; init; }
+
+    /// <summary>True for Bitcoin and Ether. All other markets are assumed to be thin.</summary>
+    internal bool IsMajor => Name.ToUpperInvariant() is "BTC" or "ETH";
+
+    /// <summary>The start of the names of its instances and shocks.</summary>
+    internal string Prefix => char.IsAsciiLetter(Name[0]) ? Name.ToLowerInvariant() : $"m{Name.ToLowerInvariant()}";
+
+    /// <summary>Returns the largest and the changed markets, and the factors that the others follow.</summary>
+    /// <exception cref="FormatException">A market cannot get the price factor that it needs.</exception>
+    public static IReadOnlyList<ExchangeFactor> List(MarginBook book, MarginProposal? proposal)
+    {
+        ArgumentNullException.ThrowIfNull(book);
+        var interests = book.GetOpenInterests();
+        var changed = proposal?.Markets.ToList() ?? [];
+        var active = book.FindActiveMarkets().Union(changed).OrderByDescending(index => interests[index].Total).ToList();
+        var separated = active.Where(index => SafeName.IsValid(book.Markets[index].Name)).Take(LargestMarkets)
+            .Union(changed).Select(index => book.Markets[index].Name).ToHashSet();
+
+        // A key that names a factor stands for all its markets, even if a market has that name too.
+        separated.ExceptWith(book.Markets.Select(market => market.Factor));
+        string GetFactor(MarginMarket market) => separated.Contains(market.Name) ? market.Name : market.Factor;
+
+        var factors = new List<ExchangeFactor>();
+        foreach (var markets in active.GroupBy(index => GetFactor(book.Markets[index])))
+        {
+            var own = book.IndexOfMarket(markets.Key);
+            var interest = OpenInterest.Sum(markets.Select(index => interests[index]));
+            var leads = markets.Contains(own) && interests[own].Total >= interest.Total / 2;
+            var changes = proposal?.Changes.Where(change => change.Setting.Market == markets.Key).ToList() ?? [];
+            factors.Add(new ExchangeFactor(markets.Key, leads ? book.Markets[own].MarkPrice : 1, interest)
+            {
+                IsChanged = leads && changes.Count > 0,
+                IsLoosened = leads && changes.Exists(change => change.Loosens),
+            });
+        }
+
+        Check(factors, changed.Select(index => book.Markets[index].Name));
+        return factors;
+    }
+
+    private static void Check(List<ExchangeFactor> factors, IEnumerable<string> changedMarkets)
+    {
+        if (factors.Find(factor => !SafeName.IsValid(factor.Name)) is { } invalid)
+        {
+            throw new FormatException($"{invalid.Name} cannot name a price factor; rename it in both files, and "
+                + SafeName.Rule);
+        }
+
+        var separate = factors.Where(factor => factor.IsChanged).Select(factor => factor.Name);
+        if (changedMarkets.Except(separate).FirstOrDefault() is { } shared)
+        {
+            throw new FormatException($"the changed market {shared} needs a price of its own, but a factor of other "
+                + "markets has that name; rename the factor in the column 'follows'");
+        }
+    }
+}

@@ -1,0 +1,253 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Margin;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Starters.Lending;
+using static ScenarioGrid.Starters.StarterYaml;
+
+namespace ScenarioGrid.Starters.Perpetuals;
+
+/// <summary>The campaign that tests an exchange's own book of perpetuals, and any change of its terms.</summary>
+/// <remarks>All sizes are assumed, and marked so. See docs/adr/0046-whole-accounts-across-markets.md.</remarks>
+/// <param name="book">The book.</param>
+/// <param name="proposal">The changes, or null.</param>
+/// <param name="files">The names by which the campaign refers to the files.</param>
+/// <param name="depths">The depths that the user gives, by price factor.</param>
+/// <exception cref="FormatException">A market cannot get the price factor that it needs.</exception>
+public sealed class ExchangeStarter(
+    MarginBook book, MarginProposal? proposal, StarterFiles files, IReadOnlyDictionary<string, StarterDepth> depths)
+{
+    /// <summary>The depth at 2 % as a share of a factor's larger side.</summary>
+    private const double DepthShare = 0.05;
+
+    private const double MinDepth = 10_000;
+
+    /// <summary>The insurance fund and the backstop vault as shares of the book's larger side.</summary>
+    private const double FundShare = 0.01;
+
+    private const double BackstopShare = 0.05;
+
+    /// <summary>The share of its equity that the backstop vault may lose.</summary>
+    private const double BackstopLossShare = 0.2;
+
+    /// <summary>The share of the book's larger side that other traders may lose.</summary>
+    private const double TradersLossShare = 0.001;
+
+    /// <summary>The sizes of the crash and the squeeze, for BTC and ETH and for other markets.</summary>
+    private const double MajorMove = 0.2;
+
+    private const double ThinMove = 0.4;
+
+    private const double Correlation = 0.6;
+
+    private readonly IReadOnlyList<ExchangeFactor> _factors = ExchangeFactor.List(book, proposal);
+    private readonly double _largerSide = OpenInterest.Sum(book.GetOpenInterests()).LargerSide;
+
+    private double Fund => QuantityFormat.Rounded(FundShare * _largerSide, 2);
+
+    private double Backstop => QuantityFormat.Rounded(BackstopShare * _largerSide, 2);
+
+    /// <summary>The thin markets that the proposal loosens and for which no depth is given.</summary>
+    private IEnumerable<string> LackingDepth => _factors
+        .Where(factor => factor is { IsLoosened: true, IsMajor: false } && !depths.ContainsKey(factor.Name))
+        .Select(factor => factor.Name);
+
+    /// <summary>Returns what the campaign lacks in order to pass, with options that can be pasted, or null.</summary>
+    public string? DescribeMissing() => LackingDepth.Any()
+        ? $"The campaign cannot pass without the depth of {string.Join(", ", LackingDepth)}: the dollars in the order "
+            + "book within 2 % of the mid price, on its thinner side. Also check its assetClass in the campaign.\n"
+            + $"Add: {string.Join(' ', LackingDepth.Select(factor => $"--depth {factor}=AMOUNT"))}"
+        : null;
+
+    /// <summary>Returns the YAML.</summary>
+    /// <exception cref="FormatException">The proposal removes a cap, so that there is no size to simulate.</exception>
+    public string Format()
+    {
+        if (proposal?.Changes.FirstOrDefault(IsRemovedCap) is { Setting.Market: var market })
+        {
+            throw new FormatException(
+                $"without a cap, {market} has no size to simulate; give the largest amount that you expect as its cap");
+        }
+
+        var subject = proposal is null ? "The exchange is" : "The current and the proposed terms are";
+        string[] lines =
+        [
+            "# yaml-language-server: $schema=./scenariogrid.schema.json",
+            "# Replace every value that is marked ASSUMED. The depths, the fund and the backstop vault matter most.",
+            "version: 1",
+            "campaign: my-exchange",
+            "draft: true  # Delete this line when the values are your own.",
+            $"description: \"{subject} tested against a flash crash and a short squeeze. Traders add no margin.\"",
+            .. FormatMissing(),
+            "seed: 1",
+            "paths: 256",
+            "scenario:",
+            "  horizon: 3h",
+            "  tick: 30s",
+            "  instances:",
+            .. _factors.SelectMany(FormatFactor).Concat(FormatExchange()).Select(line => $"    {line}".TrimEnd()),
+            .. FormatCorrelations(),
+            .. FormatStress(),
+            .. FormatCases(),
+            .. proposal is null ? [] : FormatProposal(proposal.Changes),
+            .. FormatLimits(),
+        ];
+        return string.Join('\n', lines) + "\n";
+    }
+
+    private static bool IsRemovedCap(MarketChange change) =>
+        change is { Setting.Term: MarketTerm.OpenInterestCap, Proposed: Quantity.None };
+
+    private static double GetMove(ExchangeFactor factor) => factor.IsMajor ? MajorMove : ThinMove;
+
+    private static string FormatValue(MarketSetting setting, double value) => value switch
+    {
+        Quantity.None => Quantity.NoneText,
+        _ when setting.IsRate => Percent(value),
+        _ => ExactDollars(value),
+    };
+
+    private static string GetLabel(MarketSetting setting)
+    {
+        var tier = setting.Tier == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $"tier {setting.Tier + 1} ");
+        var term = setting.Term switch
+        {
+            MarketTerm.InitialMargin => "initial margin",
+            MarketTerm.MaintenanceMargin => "maintenance margin",
+            MarketTerm.Start => "start",
+            _ => "open interest cap",
+        };
+        return $"{setting.Market} {tier}{term}";
+    }
+
+    private IEnumerable<string> FormatMissing() => LackingDepth.Any()
+        ? LackingDepth.Select(factor => $"  - the depth of {factor}")
+            .Prepend("missing:  # An assumed depth stands in. State the real one, then delete its line.")
+        : [];
+
+    private IEnumerable<string> FormatFactor(ExchangeFactor factor)
+    {
+        var name = factor.Prefix;
+        var (volatility, assetClass) = factor.IsMajor ? ("80 %/yr", "major") : ("150 %/yr", "long-tail");
+        var (longs, shorts) = factor.Interest;
+        yield return $"# {factor.Name}: longs of {Dollars(longs)} and shorts of {Dollars(shorts)} follow this price.";
+        yield return $"{name}-market: {{kind: merton-jump-market, spot: {ExactDollars(factor.Price)}, "
+            + $"volatility: {volatility}, assetClass: {assetClass}}}  # ASSUMED";
+        yield return $"{name}-feed: {{kind: push-feed, market: {name}-market, heartbeat: 3s, latency: 1s}}  # ASSUMED";
+
+        var venue = $"{name}-book: {{kind: aggregator-venue, market: {name}-market,";
+        var assumed = Dollars(Math.Max(DepthShare * factor.Interest.LargerSide, MinDepth));
+        yield return depths.TryGetValue(factor.Name, out var depth)
+            ? $"{venue} {depth.Format(factor.Price)}}}"
+            : $"{venue} depthAt2Percent: {assumed}}}  # ASSUMED: {Percent(DepthShare)} of the open interest";
+        yield return "";
+    }
+
+    private IEnumerable<string> FormatExchange()
+    {
+        string Connect(string suffix) => FlowMap(_factors.Select(factor => $"{Quote(factor.Name)}: {factor.Prefix}-{suffix}"));
+        yield return "perps:";
+        yield return "  kind: perpetual-margin";
+        yield return $"  oracles: {Connect("feed")}";
+        yield return $"  routers: {Connect("book")}";
+        yield return $"  initialInsuranceFund: {Dollars(Fund)}  # ASSUMED: {Percent(FundShare)} of the open interest";
+        yield return $"  initialBackstop: {Dollars(Backstop)}  # ASSUMED: {Percent(BackstopShare)} of the open interest";
+        bool AllowsLeverage(MarketChange change) =>
+            change is { Loosens: true, Setting.Term: MarketTerm.InitialMargin or MarketTerm.Start };
+        if (proposal?.Changes.Any(AllowsLeverage) == true)
+        {
+            yield return "  tradersAdapt: true  # Traders use the leverage that the proposal allows.";
+        }
+
+        yield return "  positions:";
+        yield return $"    file: {Quote(files.Positions)}";
+        yield return $"    assets: {Quote(files.Assets)}";
+        foreach (var line in files.FormatLayout())
+        {
+            yield return $"    {line}";
+        }
+    }
+
+    private IEnumerable<string> FormatCorrelations()
+    {
+        var pairs =
+            from first in _factors.Index()
+            from second in _factors.Skip(first.Index + 1)
+            select $"[{first.Item.Prefix}-market, {second.Prefix}-market]";
+        var lines = pairs.Select(pair => FormattableString.Invariant($"    - {{between: {pair}, correlation: {Correlation}}}"));
+        return _factors.Count > 1 ? lines.Prepend("  correlations:  # ASSUMED") : [];
+    }
+
+    private IEnumerable<string> FormatStress()
+    {
+        yield return "  stress:  # ASSUMED";
+        foreach (var factor in _factors)
+        {
+            var name = factor.Prefix;
+            yield return $"    - {{at: 30m, name: {name}-move, shock: price-jump, market: {name}-market, "
+                + $"size: {Percent(-GetMove(factor))}, fall: 40m, recovery: 0s}}";
+            yield return $"    - {{at: 30m, name: {name}-flight, shock: liquidity-flight, venue: {name}-book, "
+                + "halfLife: 8m}  # half of the depth leaves";
+        }
+    }
+
+    private IEnumerable<string> FormatCases()
+    {
+        string FormatCase(Func<ExchangeFactor, double> getSize) =>
+            $"    - {FlowMap(_factors.Select(factor => $"{factor.Prefix}-move.size: {Percent(getSize(factor))}"))}";
+
+        var changed = _factors.Where(factor => factor.IsChanged).ToList();
+        yield return "uncertainties:  # ASSUMED: stress cases, in which the limits must hold too";
+        foreach (var factor in changed.DefaultIfEmpty(_factors[0]))
+        {
+            yield return $"  {factor.Prefix}-book.depthScale: [0.5]";
+        }
+
+        yield return "  cases:";
+        yield return "    # A squeeze in all markets.";
+        yield return FormatCase(GetMove);
+        foreach (var alone in changed.Where(_ => _factors.Count > 1))
+        {
+            yield return $"    # {alone.Name} alone falls or rises, so that other positions do not hedge it.";
+            yield return FormatCase(factor => factor == alone ? -GetMove(factor) : 0);
+            yield return FormatCase(factor => factor == alone ? GetMove(factor) : 0);
+        }
+    }
+
+    private static IEnumerable<string> FormatProposal(IReadOnlyList<MarketChange> changes)
+    {
+        static string GetKey(MarketChange change) => Quote($"perps.{change.Setting.Key}").Trim('"');
+        string FormatValues(Func<MarketChange, double> getValue) =>
+            FlowMap(changes.Select(change => $"{GetKey(change)}: {FormatValue(change.Setting, getValue(change))}"));
+
+        yield return "labels:";
+        foreach (var change in changes)
+        {
+            yield return $"  {GetKey(change)}: {GetLabel(change.Setting)}";
+        }
+
+        yield return $"current: {FormatValues(change => change.Current)}";
+        yield return "presets:";
+        yield return $"  proposal: {FormatValues(change => change.Proposed)}";
+    }
+
+    private IEnumerable<string> FormatLimits()
+    {
+        yield return "measures:";
+        yield return "  lossPassedOn: perps.adlLoss + perps.socialisedLoss + perps.unpaidLoss";
+        yield return "objectives:";
+        yield return "  loss: minimise perps.badDebt.es95";
+        yield return "  liquidations: {report: perps.liquidated.mean}";
+        yield return "limits:";
+        yield return $"  - perps.badDebt.p95 < {Dollars(Fund)}  # ASSUMED: the initial insurance fund";
+        yield return $"  - perps.backstopLoss.p95 < {Dollars(BackstopLossShare * Backstop)}  "
+            + $"# ASSUMED: {Percent(BackstopLossShare)} of the vault";
+        yield return $"  - lossPassedOn.p95 < {Dollars(TradersLossShare * _largerSide)}  "
+            + $"# ASSUMED: {Percent(TradersLossShare)} of the open interest";
+        foreach (var factor in _factors.Where(factor => factor.IsLoosened))
+        {
+            yield return $"  - perps.lossRate.{factor.Name}.p95 < 5 %  # ASSUMED: the loss per dollar of its open interest";
+        }
+    }
+}
