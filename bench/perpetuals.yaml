@@ -4,8 +4,8 @@ campaign: perpetuals
 seed: 1
 paths: 256
 scenario:
-  horizon: 1d
-  tick: 1m
+  horizon: 2h
+  tick: 2m
   instances:
     eth: {kind: merton-jump-market, spot: 2000 USD}
     btc: {kind: merton-jump-market, spot: 40000 USD}
@@ -47,12 +47,12 @@ scenario:
       oracles: {ETH: eth-feed, BTC: btc-feed, ALT: link-feed, SOL: sol-feed, HYPE: hype-feed, PAXG: paxg-feed}
       routers: {ETH: eth-pool, BTC: btc-pool, ALT: link-pool, SOL: sol-pool, HYPE: hype-pool, PAXG: paxg-pool}
   stress:
-    - {at: 6h, shock: price-jump, market: eth, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 6h, shock: price-jump, market: btc, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 6h, shock: price-jump, market: link, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 6h, shock: price-jump, market: sol, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 6h, shock: price-jump, market: hype, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 6h, shock: price-jump, market: paxg, size: -30 %, fall: 12h, recovery: 0s}
+    - {at: 20m, shock: price-jump, market: eth, size: -30 %, fall: 40m, recovery: 0s}
+    - {at: 20m, shock: price-jump, market: btc, size: -30 %, fall: 40m, recovery: 0s}
+    - {at: 20m, shock: price-jump, market: link, size: -30 %, fall: 40m, recovery: 0s}
+    - {at: 20m, shock: price-jump, market: sol, size: -30 %, fall: 40m, recovery: 0s}
+    - {at: 20m, shock: price-jump, market: hype, size: -30 %, fall: 40m, recovery: 0s}
+    - {at: 20m, shock: price-jump, market: paxg, size: -30 %, fall: 40m, recovery: 0s}
 objectives:
   lender: minimise lender.badDebt.mean
   exchange: minimise exchange.badDebt.mean

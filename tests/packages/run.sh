@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the NuGet packages as a user receives them. Packs the existing Release build, installs the tool, builds both
 # samples against the packages, and runs the sample component in one process, in the web pages and on a cluster.
-# It also follows the tutorial, two short how-to pages, and any pages given as arguments (paths from the root).
+# It also follows the tutorial, four short how-to pages, and any pages given as arguments (paths from the root).
 # Requires "dotnet build -c Release", curl, jq, Node.js and redis-server.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -80,7 +80,8 @@ expect_output "cells=4"
 step "the commands of the documentation work in an empty folder"
 (cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
   node tests/docs/run-page.mjs --replace "\"$release\"=\"$version\"" \
-  docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in}.md "$@")
+  docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in}.md \
+  docs/how-to/{change-a-margin-or-a-cap,stress-an-options-portfolio}.md "$@")
 
 step "the sample component works in explain and run"
 plugin=(--plugin "$work/build/bin/Cppi/release/Cppi.dll")

@@ -123,7 +123,8 @@ internal static class InheritedBreaches
         }
 
         // A first cap counts as tighter, but it is filled like a higher one.
-        var admitsLoans = change.IsCap && (change.Loosens || change.Current[change.Index] is Quantity.None);
+        var isCap = change.IsCap || change is { IsBound: true, IsTakenUp: true };
+        var admitsLoans = isCap && (change.Loosens || change.Current[change.Index] is Quantity.None);
         return admitsLoans
             ? campaign.IsFilledCap(change.Axis) && ListLossRateKeys(change).All(key => HasLimit(campaign, change, key))
             : change.Tightens || change.IsNeutral;
@@ -135,7 +136,7 @@ internal static class InheritedBreaches
     {
         if (cap.Setting is not { } setting || cap.GetBook(cap.Proposed) is not { } book)
         {
-            return [null];
+            return [cap.Axis.Field.Split('.') is ["assets", var market, _] ? market : null];
         }
 
         var assets = setting.Asset is { } asset

@@ -13,6 +13,9 @@ public sealed record MarketChange(MarketSetting Setting, double Current, double 
 {
     /// <summary>True if the change allows more leverage or more open interest.</summary>
     public bool Loosens => Setting.IsRate ? Proposed < Current : Proposed > Current;
+
+    /// <summary>True if the market had no cap. The new one is filled, like a higher cap.</summary>
+    public bool AddsCap => Setting.Term == MarketTerm.OpenInterestCap && Current is Quantity.None;
 }
 
 /// <summary>The book of an exchange before and after changes of its margins, tiers and caps.</summary>
@@ -22,7 +25,8 @@ public sealed record MarketChange(MarketSetting Setting, double Current, double 
 public sealed record MarginProposal(MarginBook Current, MarginBook Proposed, IReadOnlyList<MarketChange> Changes)
 {
     /// <summary>The indices of the markets whose terms change.</summary>
-    public IEnumerable<int> Markets => Changes.Select(change => Current.IndexOfMarket(change.Setting.Market)).Distinct();
+    public IEnumerable<int> Markets =>
+        Changes.Select(change => Current.IndexOfMarket(change.Setting.Market)).Distinct();
 
     /// <summary>Returns the accounts that the changes make liquidatable before any price moves.</summary>
     public MarginRisk FindLiquidatableAtOnce() =>
@@ -78,7 +82,7 @@ public sealed record MarginProposal(MarginBook Current, MarginBook Proposed, IRe
         {
             var typed = name.Split('.')[0];
             var suggestion = Suggestion.Text(typed, book.Markets.Select(known => known.Name));
-            throw Fail($"unknown market {Diagnostic.Quote(typed)}{suggestion}; add a new market to the file of markets");
+            throw Fail($"unknown market {Diagnostic.Quote(typed)}{suggestion}; list it in the file of markets");
         }
 
         var term = name[(market.Name.Length + 1)..].Replace("tier1.", "", StringComparison.Ordinal);

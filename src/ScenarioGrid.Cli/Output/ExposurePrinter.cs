@@ -63,8 +63,8 @@ internal static class ExposurePrinter
     public static void Print(ExposureSummary summary, Terminal terminal, string? advice = null)
     {
         Print(summary.Title, summary.Sentences, summary.Blocks, terminal);
-        terminal.WriteParagraph(StyledText.Faint(
-            advice ?? "Compare a change with --change instance.parameter=value. For a verdict, use 'scenariogrid run'."));
+        advice ??= "Compare a change with --change instance.parameter=value. For a verdict, use 'scenariogrid run'.";
+        terminal.WriteParagraph(StyledText.Faint(advice));
     }
 
     /// <summary>Prints the title, the tables and the notes of a block, unless it is empty.</summary>

@@ -17,7 +17,9 @@ namespace ScenarioGrid.Engine.DataFormats;
 internal sealed class MarginBookFormat : IDataFormat
 {
     private static readonly string[] Keys =
-        ["file", "assets", "market", "markPrice", "rows", "columns", "assetColumns", "ignoreColumns", "acceptUnderwater"];
+    [
+        "file", "assets", "market", "markPrice", "rows", "columns", "assetColumns", "ignoreColumns", "acceptUnderwater",
+    ];
 
     /// <summary>A campaign decodes its tables several times, and assigning the rows is the slow part.</summary>
     private static readonly ConditionalWeakTable<Table, Decoded> Known = [];
@@ -99,8 +101,10 @@ internal sealed class MarginBookFormat : IDataFormat
             new("liquidatableError", "reduction error, liquidatable value", error.LiquidatableDebt, Fraction.Info),
             new("deficitError", "reduction error, negative equity", error.DebtAboveCollateral, Fraction.Info),
         ];
-        DataFigure[] figures = [.. counts, markets, .. sides, .. margin, .. reduction];
-        return new DataSummary("book of perpetual positions", figures) { Warnings = [.. GetWarnings(positions, error)] };
+        return new DataSummary("book of perpetual positions", [.. counts, markets, .. sides, .. margin, .. reduction])
+        {
+            Warnings = [.. GetWarnings(positions, error)],
+        };
     }
 
     public JsonObject CreateSchema()

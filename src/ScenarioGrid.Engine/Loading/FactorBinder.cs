@@ -121,7 +121,8 @@ internal sealed class FactorBinder(KeyReader keys)
         return result.Markets.SequenceEqual(exchange.Markets) ? result : MarginReduction.Apply(result).Book;
     }
 
-    /// <summary>Returns an exchange's markets as assets, with one account that holds those which need a price.</summary>
+    /// <summary>Returns an exchange's markets as assets, with one account that holds those which need a price.
+    /// </summary>
     private static PositionBook? DescribeMarkets(ComponentKind kind)
     {
         if (kind.Data.OfType<MarginBook>().FirstOrDefault() is not { HasTiers: true } exchange)

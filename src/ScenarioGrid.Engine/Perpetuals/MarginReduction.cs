@@ -46,7 +46,8 @@ internal static class MarginReduction
     public static int ChooseRows(MarginBook book)
     {
         int[] candidates = [ReducedBook.DefaultRows, 192, 256, 384, 512];
-        return candidates.FirstOrDefault(rows => Apply(book with { MaxRows = rows }).Error.IsAcceptable, candidates[^1]);
+        return candidates.FirstOrDefault(
+            rows => Apply(book with { MaxRows = rows }).Error.IsAcceptable, candidates[^1]);
     }
 
     /// <summary>Returns the equivalent book of a lender. Its assets are the price factors, each at 1 USD.</summary>

@@ -15,7 +15,8 @@ public sealed class MarketFile
     private const int MaxMarkets = 5000;
 
     private static readonly FileColumn Market = new("market", "coin", "symbol");
-    private static readonly FileColumn TierStart = new("tierStart", "lowerBound", "notionalFloor") { IsOptional = true };
+    private static readonly FileColumn TierStart =
+        new("tierStart", "lowerBound", "notionalFloor") { IsOptional = true };
     private static readonly FileColumn InitialMargin = new("initialMargin");
     private static readonly FileColumn MaintenanceMargin = new("maintenanceMargin", "maintMarginRatio");
     private static readonly FileColumn Follows = new("follows") { IsOptional = true };

@@ -208,11 +208,14 @@ public sealed class PerpetualFile
     private List<MarginMarket> PriceMarkets(List<PerpetualFileRow> rows, List<MarginMarket> listed)
     {
         var byMarket = rows.ToLookup(row => row.Market);
-        MarginMarket Price(MarginMarket market) =>
-            byMarket.Contains(market.Name) ? market with { MarkPrice = FindMarkPrice([.. byMarket[market.Name]]) } : market;
+        MarginMarket Price(MarginMarket market) => byMarket.Contains(market.Name)
+            ? market with { MarkPrice = FindMarkPrice([.. byMarket[market.Name]]) }
+            : market;
 
         var only = rows[0].Market;
-        var markets = _options.Markets is null ? [new MarginMarket(only, MarkPrice: 1, Factor: $"{only}-PERP")] : listed;
+        var markets = _options.Markets is null
+            ? [new MarginMarket(only, MarkPrice: 1, Factor: $"{only}-PERP")]
+            : listed;
         var selected = markets.Where(market => _options.Market is null || market.Name == _options.Market);
         return [.. selected.Select(Price).OrderBy(market => market.Name, StringComparer.Ordinal)];
     }
@@ -266,8 +269,8 @@ public sealed class PerpetualFile
         {
             Error(row, "MARGIN", $"for {Percent(totals.DifferingShare)} of the value, the liquidation price differs by "
                 + $"over {Percent(Reconciliation.Tolerance)} from the exchange's. Here it is {Price(largest.Computed)} "
-                + $"instead of {Price(row.LiquidationPrice)}. Check the margin tiers, that the file has all positions of "
-                + "each account, and whether 'collateral' already includes the unrealised profit; if so, call it 'equity'");
+                + $"instead of {Price(row.LiquidationPrice)}. Check the margin tiers, and that no position is missing. "
+                + "If 'collateral' already includes the unrealised profit, call it 'equity'");
         }
 
         return totals;

@@ -3,7 +3,8 @@ using ScenarioGrid.Kernel.Margin;
 namespace ScenarioGrid.Engine.Perpetuals;
 
 /// <summary>The comparison of computed liquidation prices with those that the exchange reports.</summary>
-/// <remarks>A position whose equity was derived from its liquidation price is no evidence, and does not count.</remarks>
+/// <remarks>A position whose equity was derived from its liquidation price is no evidence, and does not count.
+/// </remarks>
 /// <param name="Compared">The number of positions that have a reported price.</param>
 /// <param name="Agreeing">The number of them whose computed price is within <see cref="Tolerance"/>.</param>
 /// <param name="DifferingShare">The value of the others as a share of the value of all compared positions.</param>
@@ -36,7 +37,8 @@ public readonly record struct Reconciliation(int Compared, int Agreeing, double 
         return
             from row in account
             where row is { LiquidationPrice: not null, Backing: not Backing.LiquidationPrice }
-            select new ComparedPrice(row, markets[row.Market].FindLiquidationPrice(row.Size, row.MarkPrice, freeMargin));
+            let computed = markets[row.Market].FindLiquidationPrice(row.Size, row.MarkPrice, freeMargin)
+            select new ComparedPrice(row, computed);
     }
 
     /// <summary>A position with its computed liquidation price, which is null if no price liquidates it.</summary>

@@ -162,7 +162,8 @@ internal sealed class JointShocks
 
         if (type == ShockType.IsolatedMoves)
         {
-            return ToUniform(factor.W1) < IsolatedMoveProbability ? MaxIsolatedReturn * (2 * ToUniform(factor.W2) - 1) : 0;
+            var moves = ToUniform(factor.W1) < IsolatedMoveProbability;
+            return moves ? MaxIsolatedReturn * (2 * ToUniform(factor.W2) - 1) : 0;
         }
 
         var size = ToUniform(market.W0);

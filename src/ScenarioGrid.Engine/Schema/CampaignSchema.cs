@@ -311,7 +311,8 @@ public sealed partial class CampaignSchema
         {
             const string AttackAsset = "The asset of the book that attackers pledge.";
             properties["modes"] = TermsOf("modes");
-            properties[FactorPricing.AttackAssetKey] = new JsonObject { ["type"] = "string", ["description"] = AttackAsset };
+            properties[FactorPricing.AttackAssetKey] =
+                new JsonObject { ["type"] = "string", ["description"] = AttackAsset };
         }
     }
 

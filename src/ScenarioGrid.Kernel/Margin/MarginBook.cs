@@ -98,6 +98,9 @@ public sealed record MarginBook(IReadOnlyList<MarginMarket> Markets, IReadOnlyLi
     /// <summary>Returns the accounts of this book that are only liquidatable under the terms of another.</summary>
     /// <param name="proposed">A book with the same markets.</param>
     /// <param name="moves">The moves of the mark prices that come with its terms, or null.</param>
-    public IEnumerable<MarginAccount> FindNewlyLiquidatable(MarginBook proposed, IReadOnlyList<double>? moves = null) =>
-        Accounts.Where(account => !Evaluate(account).IsLiquidatable && proposed.Evaluate(account, moves).IsLiquidatable);
+    public IEnumerable<MarginAccount> FindNewlyLiquidatable(MarginBook proposed, IReadOnlyList<double>? moves = null)
+    {
+        var healthy = Accounts.Where(account => !Evaluate(account).IsLiquidatable);
+        return healthy.Where(account => proposed.Evaluate(account, moves).IsLiquidatable);
+    }
 }

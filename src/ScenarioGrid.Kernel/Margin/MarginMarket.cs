@@ -7,7 +7,8 @@ namespace ScenarioGrid.Kernel.Margin;
 /// <code>
 /// margin(V) = sum over the tiers of (rate - rate of the tier before) * max(V - start, 0)
 /// </code>
-/// <para>Source: the margin tiers of Hyperliquid and Binance, which state the same sum as a rate and a deduction.</para>
+/// <para>Source: the margin tiers of Hyperliquid and Binance, which state the same sum as a rate and a deduction.
+/// </para>
 /// </remarks>
 /// <param name="Name">The name, such as "BTC".</param>
 /// <param name="MarkPrice">The mark price in dollars per token. It is 1 if the market has no positions.</param>

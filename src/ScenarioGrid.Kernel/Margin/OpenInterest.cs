@@ -19,7 +19,9 @@ public readonly record struct OpenInterest(double Longs, double Shorts)
         default(OpenInterest), (sum, market) => new(sum.Longs + market.Longs, sum.Shorts + market.Shorts));
 
     /// <summary>Returns the open interest with a further position of an unsigned value.</summary>
-    public OpenInterest Add(bool isLong, double value) => isLong ? new(Longs + value, Shorts) : new(Longs, Shorts + value);
+    public OpenInterest Add(bool isLong, double value) => isLong
+        ? new(Longs + value, Shorts)
+        : new(Longs, Shorts + value);
 
     /// <summary>Returns what new positions at the highest leverage can lose beyond their margin.</summary>
     /// <remarks>
@@ -29,7 +31,8 @@ public readonly record struct OpenInterest(double Longs, double Shorts)
     /// <para>The first tier applies, because a trader can split a position among accounts.</para>
     /// </remarks>
     /// <param name="market">The terms of the market, with at least one tier.</param>
-    /// <param name="move">The relative price move, or null for the worse direction of <see cref="DefaultMove"/>.</param>
+    /// <param name="move">The relative price move, or null for the worse direction of <see cref="DefaultMove"/>.
+    /// </param>
     /// <returns>Dollars. The amount is infinite if the move exceeds the margin and there is no cap.</returns>
     public double GetOpenRisk(MarginMarket market, double? move = null)
     {

@@ -89,7 +89,8 @@ public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
         // Another oracle can start at another distance from its market.
         static double GetOracleRatio(PerpetualMarket market) => (market.OraclePrice[0] / market.GetMarketPrice(0))[0];
         var present = (ClearingHouse)current;
-        var moves = _markets.Zip(present._markets, (after, before) => GetOracleRatio(after) / GetOracleRatio(before) - 1);
+        var moves =
+            _markets.Zip(present._markets, (after, before) => GetOracleRatio(after) / GetOracleRatio(before) - 1);
 
         var today = present._book.Today;
         var newly = today.FindNewlyLiquidatable(_book.Today, _book.ToMarketMoves([.. moves]));
@@ -211,7 +212,8 @@ public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
         var perNotional = 1 / _book.Interest.Total;
         Liquidations.Liquidated[i] += Backstop.Takeovers[i];
         MarginPerNotional[i] += MarginCalls.MarginAdded[i] * perNotional;
-        CapitalPerNotional[i] = MarginPerNotional[i] + (_p.InitialInsuranceFund + _p.Backstop.InitialBackstop) * perNotional;
+        CapitalPerNotional[i] =
+            MarginPerNotional[i] + (_p.InitialInsuranceFund + _p.Backstop.InitialBackstop) * perNotional;
         FundEmptyTime[i] = Vec.Where(LossAllocation.InsuranceFund[i] <= 0.01 * _p.InitialInsuranceFund, tick.Seconds);
     }
 

@@ -13,8 +13,8 @@ namespace ScenarioGrid.Models.Margin;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A cohort of accounts has the dollar balance Q and positions of signed size s. P is a position's mark (oracle) price, F
-/// the cumulative funding paid per long token, and f the maintenance margin rate. That is initialMargin *
+/// A cohort of accounts has the dollar balance Q and positions of signed size s. P is a position's mark (oracle) price,
+/// F the cumulative funding paid per long token, and f the maintenance margin rate. That is initialMargin *
 /// maintenanceFraction, or the mean over the position's tiers at the start. Z takes equally spaced quantiles of the
 /// standard normal distribution, one per cohort:
 /// </para>
@@ -251,9 +251,10 @@ public sealed class PerpetualMargin : ClearingHouse
             }
 
             var factors = book.FindActiveMarkets().Select(market => book.Markets[market].Factor).Distinct().ToList();
+            var listed = string.Join(", ", factors.Take(MaxListedFactors));
             return book.Pricing is null && factors.Count > 1
-                ? [("oracle", $"the markets follow the price factors {string.Join(", ", factors.Take(MaxListedFactors))}; "
-                    + "replace oracle and router by the maps oracles and routers, with one entry for each factor")]
+                ? [("oracle", $"the markets follow the price factors {listed}; replace oracle and router by the maps "
+                    + "oracles and routers, with one entry for each factor")]
                 : MarketTerms.Check(book, MarketSettings);
         }
 

@@ -171,8 +171,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         {
             if (Positions is { } book && (book.HasTiers || book.Accounts.Any(account => account.Positions.Count > 1)))
             {
-                yield return ("positions", "a pool has one market, no tiers and only isolated positions; remove the key "
-                    + "assets, and give each position its own collateral or equity");
+                yield return ("positions", "a pool has one market, no tiers and only isolated positions; remove the "
+                    + "key assets, and give each position its own collateral or equity");
             }
             else if (InitialProfit >= Pool)
             {

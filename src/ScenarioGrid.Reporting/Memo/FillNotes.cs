@@ -32,7 +32,8 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
                 ? $"{today} under both terms"
                 : $"{today} under the current terms and {then} under the proposed";
             var owners = lenders.Count > 1 ? $" of {NameLenders([.. alike.Select(lender => lender.Item.Name)])}" : "";
-            yield return new MemoNote("Caps", $"{alike.Key} The simulated debt{owners} is {amounts}.");
+            var size = alike.All(holder => HasLoans(holder.Item)) ? "debt" : "exposure";
+            yield return new MemoNote("Caps", $"{alike.Key} The simulated {size}{owners} is {amounts}.");
         }
     }
 
@@ -87,6 +88,8 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     private static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>
         new CaseExposure(plan, cell.Settings).GetLargest([lender]);
 
+    private static bool HasLoans(InstanceSpec instance) => instance.Kind.Family != Family.Margin;
+
     private static string NameLenders(string[] names) =>
         names.Length > 2 ? Prose.Count(names.Length, "lender") : Prose.List(names);
 
@@ -99,12 +102,14 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
 
         EvaluatedCell[] cells = [change.Current, change.Proposal];
         var grows = cells.Any(cell => !Axis.IsSame(GetDebt(unfilled, cell, lender), GetDebt(plan, cell, lender)));
+        var added = HasLoans(spec) ? "loans" : "positions";
         var filling = grows switch
         {
             true when change.Assets.Any(asset => asset.IsListing) => "New accounts fill the cap at the maximum LTV.",
+            true when !HasLoans(spec) => "New positions fill the caps before the simulation starts.",
             true => "Today's loans grow at the same health factors until the caps are full.",
             _ when !spec.FilledCaps.Any() => "The campaign does not fill the caps.",
-            _ => cells.Any(HasCap) ? "The caps add no loans." : "There is no cap to fill.",
+            _ => cells.Any(HasCap) ? $"The caps add no {added}." : "There is no cap to fill.",
         };
         var uncapped = cells.Where(cell => !HasCap(cell)).ToList() is [var open]
             ? $" The {context.GetRole(open).ToLowerInvariant()} terms have no cap to fill."

@@ -26,7 +26,8 @@ public static class MarginSummary
         MemoBlock[] blocks = exposure.Proposal is { } proposal
             ? [.. proposal.Markets.Select(market => DescribeMarket(exposure, proposal, market))]
             : [new("book", "Book", book, []), new("moves", "Price moves", moves, [])];
-        string[] sentences = [.. DescribeResult(exposure), DescribeBook(exposure), Describe(exposure.Reconciliation), Scope];
+        string[] sentences =
+            [.. DescribeResult(exposure), DescribeBook(exposure), Describe(exposure.Reconciliation), Scope];
         return new ExposureSummary(title, sentences, blocks);
     }
 
@@ -123,7 +124,8 @@ public static class MarginSummary
         var rows = new List<string[]>();
         for (var tier = 0; tier < Math.Max(current.Tiers.Count, proposed.Tiers.Count); tier++)
         {
-            rows.Add([$"Tier {tier + 1} (initial / maintenance)", FormatTier(current, tier), FormatTier(proposed, tier)]);
+            rows.Add(
+                [$"Tier {tier + 1} (initial / maintenance)", FormatTier(current, tier), FormatTier(proposed, tier)]);
         }
 
         rows.Add(["Open interest cap", Dollars(current.OpenInterestCap), Dollars(proposed.OpenInterestCap)]);
@@ -131,8 +133,8 @@ public static class MarginSummary
         var (longs, shorts) = exposure.Interests[index];
         var caption = $"Longs are worth {Dollars(longs)}, and shorts {Dollars(shorts)}";
         var move = Percent(Math.Abs(exposure.GetMove(index) ?? OpenInterest.DefaultMove));
-        var note = new MemoNote("Open risk", "The loss beyond their margin if new positions fill the cap at the highest "
-            + $"leverage, and the price then moves against them by {move}.");
+        var note = new MemoNote("Open risk", "The loss beyond their margin if new positions fill the cap at the "
+            + $"highest leverage, and the price then moves against them by {move}.");
         var table = new MemoTable(caption, ["term", "current", "proposed"], rows);
         return new MemoBlock(FormattableString.Invariant($"market-{index}"), current.Name, [table], [note]);
     }

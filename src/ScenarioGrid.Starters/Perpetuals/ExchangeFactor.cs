@@ -17,7 +17,7 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
     /// <summary>True if the proposal changes the market of this name.</summary>
     public bool IsChanged { get; init; }
 
-    /// <summary>True if one of those changes allows more leverage or more open interest.</summary>
+    /// <summary>True if one of those changes allows more leverage or open interest, or is a first cap.</summary>
     public bool IsLoosened { get; init; }
 
     /// <summary>True for Bitcoin and Ether. All other markets are assumed to be thin.</summary>
@@ -33,7 +33,8 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
         ArgumentNullException.ThrowIfNull(book);
         var interests = book.GetOpenInterests();
         var changed = proposal?.Markets.ToList() ?? [];
-        var active = book.FindActiveMarkets().Union(changed).OrderByDescending(index => interests[index].Total).ToList();
+        var active =
+            book.FindActiveMarkets().Union(changed).OrderByDescending(index => interests[index].Total).ToList();
         var separated = active.Where(index => SafeName.IsValid(book.Markets[index].Name)).Take(LargestMarkets)
             .Union(changed).Select(index => book.Markets[index].Name).ToHashSet();
 
@@ -51,7 +52,7 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
             factors.Add(new ExchangeFactor(markets.Key, leads ? book.Markets[own].MarkPrice : 1, interest)
             {
                 IsChanged = leads && changes.Count > 0,
-                IsLoosened = leads && changes.Exists(change => change.Loosens),
+                IsLoosened = leads && changes.Exists(change => change.Loosens || change.AddsCap),
             });
         }
 

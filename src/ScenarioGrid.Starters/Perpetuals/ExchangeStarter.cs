@@ -39,7 +39,7 @@ public sealed class ExchangeStarter(
 
     private const double ThinMove = 0.4;
 
-    private const double Correlation = 0.6;
+    private const string Correlation = "0.6";
 
     private readonly IReadOnlyList<ExchangeFactor> _factors = ExchangeFactor.List(book, proposal);
     private readonly double _largerSide = OpenInterest.Sum(book.GetOpenInterests()).LargerSide;
@@ -105,6 +105,7 @@ public sealed class ExchangeStarter(
     {
         Quantity.None => Quantity.NoneText,
         _ when setting.IsRate => Percent(value),
+        _ when value == QuantityFormat.Rounded(value, 3) => StatedDollars(value),
         _ => ExactDollars(value),
     };
 
@@ -146,13 +147,14 @@ public sealed class ExchangeStarter(
 
     private IEnumerable<string> FormatExchange()
     {
-        string Connect(string suffix) => FlowMap(_factors.Select(factor => $"{Quote(factor.Name)}: {factor.Prefix}-{suffix}"));
+        string Connect(string suffix) =>
+            FlowMap(_factors.Select(factor => $"{Quote(factor.Name)}: {factor.Prefix}-{suffix}"));
         yield return "perps:";
         yield return "  kind: perpetual-margin";
         yield return $"  oracles: {Connect("feed")}";
         yield return $"  routers: {Connect("book")}";
-        yield return $"  initialInsuranceFund: {Dollars(Fund)}  # ASSUMED: {Percent(FundShare)} of the open interest";
-        yield return $"  initialBackstop: {Dollars(Backstop)}  # ASSUMED: {Percent(BackstopShare)} of the open interest";
+        yield return $"  initialInsuranceFund: {Dollars(Fund)}  # ASSUMED: {Percent(FundShare)} of open interest";
+        yield return $"  initialBackstop: {Dollars(Backstop)}  # ASSUMED: {Percent(BackstopShare)} of open interest";
         bool AllowsLeverage(MarketChange change) =>
             change is { Loosens: true, Setting.Term: MarketTerm.InitialMargin or MarketTerm.Start };
         if (proposal?.Changes.Any(AllowsLeverage) == true)
@@ -175,7 +177,7 @@ public sealed class ExchangeStarter(
             from first in _factors.Index()
             from second in _factors.Skip(first.Index + 1)
             select $"[{first.Item.Prefix}-market, {second.Prefix}-market]";
-        var lines = pairs.Select(pair => FormattableString.Invariant($"    - {{between: {pair}, correlation: {Correlation}}}"));
+        var lines = pairs.Select(pair => $"    - {{between: {pair}, correlation: {Correlation}}}");
         return _factors.Count > 1 ? lines.Prepend("  correlations:  # ASSUMED") : [];
     }
 
@@ -247,7 +249,7 @@ public sealed class ExchangeStarter(
             + $"# ASSUMED: {Percent(TradersLossShare)} of the open interest";
         foreach (var factor in _factors.Where(factor => factor.IsLoosened))
         {
-            yield return $"  - perps.lossRate.{factor.Name}.p95 < 5 %  # ASSUMED: the loss per dollar of its open interest";
+            yield return $"  - perps.lossRate.{factor.Name}.p95 < 5 %  # ASSUMED: a share of its open interest";
         }
     }
 }

@@ -60,7 +60,8 @@ public partial class PerpetualMarginTests
 
         rig.Step(94);
         Assert.Equal(
-            rig.ClearingHouse.Liquidations.InFlight.Span[0] * 94 / 20_000 * 500_000, rig.ClearingHouse.Keepers.GasUsed.Span[0],
+            rig.ClearingHouse.Liquidations.InFlight.Span[0] * 94 / 20_000 * 500_000,
+            rig.ClearingHouse.Keepers.GasUsed.Span[0],
             tolerance: 1);
     }
 }

@@ -54,7 +54,8 @@ public partial class PerpetualMarginTests
         Assert.Equal(0, rig.ClearingHouse.Accounts.NearestLiquidation.Span[0], tolerance: 1e-8);
 
         rig.Step(trigger * (1 + priceDirection * 1e-3), ticks: 5);
-        Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated], tolerance: 0.06 * 100e6);
+        Assert.Equal(
+            100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated], tolerance: 0.06 * 100e6);
         var accounts = rig.ClearingHouse.Accounts;
         var losingSideClosed = priceDirection < 0 ? accounts.LongsClosed : accounts.ShortsClosed;
         var winningSideClosed = priceDirection < 0 ? accounts.ShortsClosed : accounts.LongsClosed;
@@ -232,7 +233,8 @@ public partial class PerpetualMarginTests
         }
 
         var house = rig.ClearingHouse;
-        Lane[] pinned = [house.LossAllocation.Waterfall.BadDebt, house.LossAllocation.AdlLoss, house.Accounts.LongsClosed];
+        Lane[] pinned =
+            [house.LossAllocation.Waterfall.BadDebt, house.LossAllocation.AdlLoss, house.Accounts.LongsClosed];
         Assert.Equal([3806736.1290669413, 2715586.0804761318, 0.8125], pinned.Select(lane => lane.Span[0]));
     }
 

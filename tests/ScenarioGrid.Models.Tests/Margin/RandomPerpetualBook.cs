@@ -16,8 +16,10 @@ internal static class RandomPerpetualBook
     /// </summary>
     public static MarginBook CreateCrossMargined(Random random, int accounts)
     {
-        static MarginMarket CreateMarket(string name, double margin) =>
-            new(name, MarkPrice: 100, name) { Tiers = [new(0, 2 * margin, margin), new(2e5, 3 * margin, 1.5 * margin)] };
+        static MarginMarket CreateMarket(string name, double margin) => new(name, MarkPrice: 100, name)
+        {
+            Tiers = [new(0, 2 * margin, margin), new(2e5, 3 * margin, 1.5 * margin)],
+        };
         int[] ChooseMarkets() => [.. random.GetItems<int>([0, 1, 2], 3).Distinct()];
 
         MarginMarket[] markets = [CreateMarket("A", 0.01), CreateMarket("B", 0.02), CreateMarket("C", 0.04)];

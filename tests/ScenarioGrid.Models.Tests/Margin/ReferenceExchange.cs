@@ -5,8 +5,8 @@ namespace ScenarioGrid.Models.Tests.Margin;
 
 /// <summary>
 /// A slow exchange that keeps each account's positions and cash and applies the documented rules one position at a
-/// time. Like <see cref="MarginRig"/>, it fills orders at the next price less slippage. It has no funding, gas or margin
-/// calls. Each market is its own price factor.
+/// time. Like <see cref="MarginRig"/>, it fills orders at the next price less slippage. It has no funding, gas or
+/// margin calls. Each market is its own price factor.
 /// </summary>
 internal sealed class ReferenceExchange
 {

@@ -58,7 +58,7 @@ internal sealed class ExposureCommand
             + "asset's own move takes precedence over that of its factor. "
             + "With --change, it compares cap usage, open credit, liquidatable debt and rates before and after.\n\n"
             + "For perpetuals, --assets names a file of markets and margin tiers. It reconciles the accounts with the "
-            + "exchange's liquidation prices, and shows what a --shock or a --change of margin, tier or cap liquidates.\n\n"
+            + "exchange's liquidation prices, and shows what a --shock or a --change of the terms liquidates.\n\n"
             + "Example: scenariogrid exposure campaign.yaml --change bridge.threshold=13\n\n"
             + "Example: scenariogrid exposure positions.csv --assets assets.csv --shock ETH=-30%\n\n"
             + "Example: scenariogrid exposure --assets assets.csv --modes modes.csv --change rsETH.supplyCap=530000");

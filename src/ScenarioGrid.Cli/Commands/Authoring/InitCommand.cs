@@ -141,16 +141,17 @@ internal sealed class InitCommand
         if (_book.IsGiven(parsed) && new ExchangeInput(_book, parsed) is var exchange
             && (name == Template.Exchange || exchange.IsGiven))
         {
-            CommonOptions.Require(name is null or Template.Exchange, $"a file of markets needs the template {Template.Exchange}");
+            CommonOptions.Require(
+                name is null or Template.Exchange, $"a file of markets needs the template {Template.Exchange}");
             return await WriteForExchangeAsync(parsed, exchange);
         }
 
         if (_book.IsGiven(parsed))
         {
             var protocol = name is null ? LendingProtocol.Unknown : Template.Find(name)?.Lender;
-            var lenders = Template.All.Where(template => template.Lender is not null).Select(template => template.Name);
+            var names = Template.All.Where(template => template.TakesBook).Select(template => template.Name);
             return await WriteForBookAsync(parsed, protocol ?? throw new CommandException(
-                ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}, {Template.Exchange}"));
+                ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", names)}"));
         }
 
         Option[] bookOptions = [_markets, _factors.Depth, _factors.Oracle, _policy.Accept, _policy.MaxBadDebt];

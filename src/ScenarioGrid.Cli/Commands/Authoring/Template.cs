@@ -26,6 +26,9 @@ internal sealed record Template(string Name, string Subject, LendingProtocol? Le
         new("treasury", "The token sales and runway of a treasury"),
     ];
 
+    /// <summary>True if the template can take files of positions and assets.</summary>
+    public bool TakesBook => Lender is not null || Name == Exchange;
+
     /// <summary>Returns the template with a name, or null.</summary>
     public static Template? Find(string name) => All.FirstOrDefault(template => template.Name == name);
 

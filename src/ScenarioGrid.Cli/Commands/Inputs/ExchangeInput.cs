@@ -25,7 +25,8 @@ internal sealed class ExchangeInput(PositionInput input, ParseResult parsed)
         var options = input.GetOptions(parsed);
         var markets = input.GetAssetsPath(parsed);
         var positions = input.GetPath(parsed);
-        CommonOptions.Require(positions is { Length: > 0 }, $"{markets} lists an exchange's markets; also give its positions");
+        CommonOptions.Require(
+            positions is { Length: > 0 }, $"{markets} lists an exchange's markets; also give its positions");
         CommonOptions.Require(
             options is { ModesPath: null, Units: AmountUnits.Unstated },
             "--modes and --units apply only to a lender; remove them");

@@ -3,7 +3,8 @@ using ScenarioGrid.Kernel.Margin;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
-/// <summary>Margin accounts of leveraged traders, summed into rows that have one leg per price factor and side.</summary>
+/// <summary>Margin accounts of leveraged traders, summed into rows that have one leg per price factor and side.
+/// </summary>
 /// <remarks>
 /// <para>
 /// A row has the dollar balance Q. Its leg l has the signed size s_l and the maintenance margin rate f_l. P is the mark
@@ -208,7 +209,8 @@ public sealed class Accounts : Part
     internal void RecordOrder(int leg, Mask isOrdered, int i)
     {
         var isHealthy = !IsBelowMargin(Legs[leg].Row, MarketPrices, i);
-        OrderMarketPrice[leg, i] = Vec.Select(isOrdered, MarketPrices.Gross[Legs[leg].Factor], OrderMarketPrice[leg, i]);
+        OrderMarketPrice[leg, i] =
+            Vec.Select(isOrdered, MarketPrices.Gross[Legs[leg].Factor], OrderMarketPrice[leg, i]);
         OrderIsFalseLiquidation[leg, i] = Mask.Select(isOrdered, isHealthy, OrderIsFalseLiquidation[leg, i]);
     }
 
@@ -271,41 +273,58 @@ public sealed class Accounts : Part
         Vec minDistance = 1;
         Vec totalEquity = 0;
         Vec openLoss = 0;
-        Vec openLongs = 0;
-        Vec openShorts = 0;
         for (var row = 0; row < Rows.Length; row++)
         {
-            var freeMargin = CohortBalance[row, i];
-            var equity = freeMargin;
-            Vec sensitivity = 0;
-            for (var leg = Rows[row].FirstLeg; leg < Rows[row].EndLeg; leg++)
-            {
-                var (factor, isLong, _) = Legs[leg];
-                var size = CohortSize[leg, i];
-                var value = Vec.Abs(size) * MarkPrices.Gross[factor];
-                var maintenance = value * Legs[leg].MaintenanceRate;
-                freeMargin += size * MarkPrices.Net[factor] - maintenance;
-                equity += size * MarketPrices.Net[factor];
-                sensitivity += isLong ? value - maintenance : value + maintenance;
-                ref var open = ref isLong ? ref openLongs : ref openShorts;
-                open += Vec.Abs(size) * Markets[factor].InitialPrice[i];
-            }
-
-            minDistance = Vec.Select(sensitivity > 0, Vec.Clamp(freeMargin / sensitivity, 0, minDistance), minDistance);
+            var (equity, distance) = Assess(row, i);
+            minDistance = Vec.Min(minDistance, distance);
             totalEquity += Vec.Max(equity, 0);
-            openLoss += Vec.Max(-equity, 0);
-            Attribute(row, Vec.Max(-equity, 0), isRealised: false, i);
+            if ((equity < 0).Any)
+            {
+                openLoss += Vec.Max(-equity, 0);
+                Attribute(row, Vec.Max(-equity, 0), isRealised: false, i);
+            }
         }
 
         NearestLiquidation[i] = minDistance;
-        LongsClosed[i] = GetClosedShare(openLongs, _interest.Longs);
-        ShortsClosed[i] = GetClosedShare(openShorts, _interest.Shorts);
+        LongsClosed[i] = GetClosedShare(isLong: true, _interest.Longs, i);
+        ShortsClosed[i] = GetClosedShare(isLong: false, _interest.Shorts, i);
         return (totalEquity, openLoss);
     }
 
-    private static Vec GetClosedShare(Vec open, double initial)
+    /// <summary>Returns a row's equity at the market prices, and the adverse move that makes it liquidatable.</summary>
+    private (Vec Equity, Vec Distance) Assess(int row, int i)
     {
-        var share = initial > 0 ? 1 - open / initial : 0;
+        var equity = CohortBalance[row, i];
+        var freeMargin = equity;
+        Vec sensitivity = 0;
+        for (var index = Rows[row].FirstLeg; index < Rows[row].EndLeg; index++)
+        {
+            var leg = Legs[index];
+            var size = CohortSize[index, i];
+            var value = Vec.Abs(size) * MarkPrices.Gross[leg.Factor];
+            equity += size * MarketPrices.Net[leg.Factor];
+            freeMargin += size * MarkPrices.Net[leg.Factor] - value * leg.MaintenanceRate;
+            sensitivity += value * (leg.IsLong ? 1 - leg.MaintenanceRate : 1 + leg.MaintenanceRate);
+        }
+
+        return (equity, Vec.Select(sensitivity > 0, Vec.Max(freeMargin / sensitivity, 0), 1));
+    }
+
+    private Vec GetClosedShare(bool isLong, double initialValue, int i)
+    {
+        Vec openValue = 0;
+        for (var factor = 0; factor < Markets.Length; factor++)
+        {
+            Vec size = 0;
+            foreach (var leg in GetLegs(factor, isLong))
+            {
+                size += CohortSize[leg, i];
+            }
+
+            openValue += Vec.Abs(size) * Markets[factor].InitialPrice[i];
+        }
+
+        var share = initialValue > 0 ? 1 - openValue / initialValue : 0;
         return Vec.Where(share > NegligibleShare, share);
     }
 

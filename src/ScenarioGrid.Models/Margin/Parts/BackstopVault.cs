@@ -227,7 +227,8 @@ public sealed class BackstopVault(BackstopVaultParameters p, Accounts accounts, 
         return tokens;
     }
 
-    /// <summary>Orders the trade that reduces one side of a factor. It uses the depth that liquidations leave.</summary>
+    /// <summary>Orders the trade that reduces one side of a factor. It uses the depth that liquidations leave.
+    /// </summary>
     internal void Unwind(int factor, bool isLong, Mask canTrade, MarketOrders orders, int i)
     {
         var wanted = Vec.Where(canTrade, GetTokensToUnwind(factor, isLong, i));

@@ -31,6 +31,9 @@ public sealed class Liquidations(
     private readonly MarketOrders[] _orders = [.. accounts.Markets.Select(market => new MarketOrders(market))];
     private readonly RowState[] _rows = new RowState[accounts.Rows.Length];
 
+    /// <summary>True for each side of each factor in which the present pass has a leg to liquidate.</summary>
+    private readonly bool[,] _hasWork = new bool[accounts.Markets.Length, 2];
+
     /// <summary>Size of the liquidation orders whose fill price is not known yet.</summary>
     public Lane<Token> InFlight { get; } = Lane.State<Token>();
 
@@ -59,16 +62,9 @@ public sealed class Liquidations(
         InFlight[i] = 0;
         for (var leg = 0; leg < accounts.Legs.Length; leg++)
         {
-            var (factor, isLong, _) = accounts.Legs[leg];
-            var market = accounts.Markets[factor];
-            var fill = isLong ? market.Sales.Fill[i] : market.Purchases.Fill[i];
-            var tokens = PerpetualLiquidation.SettleOrders(
-                ref accounts.Ordered[leg, i], ref accounts.OrderedEarlier[leg, i], fill, market.Sales.Latency[i]);
-            InFlight[i] += accounts.OrderedEarlier[leg, i];
-            if ((tokens > 0).Any)
+            if ((accounts.Ordered[leg, i] + accounts.OrderedEarlier[leg, i] > 0).Any)
             {
-                var price = isLong ? market.Sales.AveragePrice[i] : market.Purchases.AveragePrice[i];
-                loss += Fill(leg, tokens, price, ref gas, i);
+                loss += Settle(leg, ref gas, i);
             }
         }
 
@@ -79,12 +75,7 @@ public sealed class Liquidations(
     /// <summary>Claims the depth that liquidations and the backstop vault may need in this tick.</summary>
     internal void ClaimDepth(int i)
     {
-        for (var row = 0; row < _rows.Length; row++)
-        {
-            var isBelowMargin = accounts.IsBelowMargin(row, accounts.MarkPrices, i);
-            _rows[row].CanAct = isBelowMargin.Any ? isBelowMargin & accounts.HasAcceptedPrices(row, i) : isBelowMargin;
-        }
-
+        FindCandidates(i);
         for (var factor = 0; factor < _orders.Length; factor++)
         {
             var market = accounts.Markets[factor];
@@ -103,7 +94,7 @@ public sealed class Liquidations(
             orders.Begin(tick, i);
         }
 
-        if (HasLiquidatable(i))
+        if (FindCandidates(i))
         {
             Liquidate(new KeeperRounds(attempts, tick.Uniform(KeeperDraw, i)), i);
         }
@@ -121,17 +112,18 @@ public sealed class Liquidations(
         }
     }
 
-    private bool HasLiquidatable(int i)
+    /// <summary>Finds the rows that are below their margin. Only they are liquidated in this tick.</summary>
+    private bool FindCandidates(int i)
     {
+        Mask found = false;
         for (var row = 0; row < _rows.Length; row++)
         {
-            if (accounts.IsBelowMargin(row, accounts.MarkPrices, i).Any)
-            {
-                return true;
-            }
+            _rows[row].IsCandidate = accounts.IsBelowMargin(row, accounts.MarkPrices, i);
+            _rows[row].EquityChange = 0;
+            found |= _rows[row].IsCandidate;
         }
 
-        return false;
+        return found.Any;
     }
 
     private Vec GetTokensToClose(int factor, bool isLong, int i)
@@ -139,10 +131,28 @@ public sealed class Liquidations(
         var tokens = backstop.GetTokensToUnwind(factor, isLong, i);
         foreach (var leg in accounts.GetLegs(factor, isLong))
         {
-            tokens += Vec.Where(_rows[accounts.Legs[leg].Row].CanAct, accounts.GetUnordered(leg, i));
+            var row = accounts.Legs[leg].Row;
+            if (_rows[row].IsCandidate.Any)
+            {
+                var canAct = _rows[row].IsCandidate & accounts.HasAcceptedPrices(row, i);
+                tokens += Vec.Where(canAct, accounts.GetUnordered(leg, i));
+            }
         }
 
         return Vec.Where(keepers.IsOpen(i) & accounts.Markets[factor].Sales.IsUp[i], tokens);
+    }
+
+    /// <summary>Settles the orders of a leg, and returns the loss in excess of the closed part's margin.</summary>
+    private Vec Settle(int leg, ref Vec totalGas, int i)
+    {
+        var (factor, isLong, _) = accounts.Legs[leg];
+        var market = accounts.Markets[factor];
+        var fill = isLong ? market.Sales.Fill[i] : market.Purchases.Fill[i];
+        var tokens = PerpetualLiquidation.SettleOrders(
+            ref accounts.Ordered[leg, i], ref accounts.OrderedEarlier[leg, i], fill, market.Sales.Latency[i]);
+        InFlight[i] += accounts.OrderedEarlier[leg, i];
+        var price = isLong ? market.Sales.AveragePrice[i] : market.Purchases.AveragePrice[i];
+        return (tokens > 0).Any ? Fill(leg, tokens, price, ref totalGas, i) : 0;
     }
 
     /// <summary>Transfers positions to takers at a fill price and returns the loss in excess of their margin.</summary>
@@ -180,7 +190,6 @@ public sealed class Liquidations(
             CoversGas = keepers.Cost(i) <= p.LiquidationFee * p.PositionSize,
             FundChange = -EstimatePendingLoss(i),
         };
-        Array.Clear(_rows);
         var remaining = rounds.Count;
         for (var index = 0; pass.IsActive.Any; index++)
         {
@@ -229,30 +238,45 @@ public sealed class Liquidations(
     /// <summary>Reads the health of each row after this tick's orders so far.</summary>
     private void ReadRows(in Pass pass, int i)
     {
+        Array.Clear(_hasWork);
         for (var row = 0; row < _rows.Length; row++)
         {
             ref var state = ref _rows[row];
-            var equity = accounts.CohortBalance[row, i] + state.EquityChange;
-            Vec maintenance = 0;
-            for (var leg = accounts.Rows[row].FirstLeg; leg < accounts.Rows[row].EndLeg; leg++)
-            {
-                var factor = accounts.Legs[leg].Factor;
-                equity += accounts.CohortSize[leg, i] * accounts.MarkPrices.Net[factor];
-                maintenance += GetMaintenance(leg, GetRemainingSize(leg, i));
-            }
-
-            state.IsLiquidatable = pass.IsActive & (equity < maintenance) & (maintenance > 0);
+            state.IsLiquidatable = pass.IsActive & state.IsCandidate;
             if (state.IsLiquidatable.Any)
             {
-                state.Health = Vec.Where(state.IsLiquidatable, equity / maintenance);
+                ReadRow(row, ref state, i);
                 state.CanAct = pass.CanAct & accounts.HasAcceptedPrices(row, i);
             }
+        }
+    }
+
+    private void ReadRow(int row, ref RowState state, int i)
+    {
+        var (_, firstLeg, endLeg) = accounts.Rows[row];
+        var equity = accounts.Evaluate(row, accounts.MarkPrices, i).Equity + state.EquityChange;
+        Vec maintenance = 0;
+        for (var leg = firstLeg; leg < endLeg; leg++)
+        {
+            maintenance += GetMaintenance(leg, GetRemainingSize(leg, i));
+        }
+
+        state.IsLiquidatable &= (equity < maintenance) & (maintenance > 0);
+        state.Health = Vec.Where(state.IsLiquidatable, equity / maintenance);
+        for (var leg = firstLeg; leg < endLeg && state.IsLiquidatable.Any; leg++)
+        {
+            _hasWork[accounts.Legs[leg].Factor, accounts.Legs[leg].IsLong ? 0 : 1] = true;
         }
     }
 
     /// <summary>Places the orders for one side of a factor, and auto-deleverages what nobody else can take.</summary>
     private void CloseSide(int factor, bool isLong, ref Pass pass, int i)
     {
+        if (!_hasWork[factor, isLong ? 0 : 1])
+        {
+            return;
+        }
+
         var legs = accounts.GetLegs(factor, isLong);
         Span<Vec> adlSizes = stackalloc Vec[legs.Length];
         Span<Vec> orderSizes = stackalloc Vec[legs.Length];
@@ -281,8 +305,8 @@ public sealed class Liquidations(
     }
 
     /// <summary>
-    /// Offers a leg to the venue, and the backstop vault what the venue cannot absorb. It leaves to auto-deleveraging the
-    /// part whose loss the funds cannot pay, or that is bankrupt and too large for the vault.
+    /// Offers a leg to the venue, and the backstop vault what the venue cannot absorb. It leaves to auto-deleveraging
+    /// the part whose loss the funds cannot pay, or that is bankrupt and too large for the vault.
     /// </summary>
     /// <returns>The tokens to order and to deleverage.</returns>
     private (Vec Ordered, Vec Deleveraged) CloseLeg(int leg, Vec earlierOrders, ref Pass pass, int i)
@@ -373,7 +397,10 @@ public sealed class Liquidations(
         /// <summary>Equity divided by the maintenance margin. It is set only if the row is liquidatable.</summary>
         public Vec Health;
 
-        /// <summary>Paths on which the row is below its maintenance margin.</summary>
+        /// <summary>Paths on which the row was below its maintenance margin before the first pass.</summary>
+        public Mask IsCandidate;
+
+        /// <summary>Those of them on which it still is.</summary>
         public Mask IsLiquidatable;
 
         /// <summary>Paths on which keepers can liquidate the row.</summary>

@@ -5,14 +5,16 @@ namespace ScenarioGrid.Models.Margin.Parts;
 
 /// <summary>The allocation of bankrupt traders' losses to an exchange's funds and its profitable traders.</summary>
 /// <remarks>
-/// <para>A row has the equity E. Its leg l has the signed size s_l and the entry price P0, and P is the mark price:</para>
+/// <para>A row has the equity E. Its leg l has the signed size s_l and the entry price P0, and P is the mark price:
+/// </para>
 /// <code>
 /// profit  clamp(sum of s_l * (P - P0), 0, E)
 /// rank    P / P0 for a long leg and P0 / P for a short one, times |s_l| * P / E
 /// </code>
 /// <para>
-/// Auto-deleveraging closes bankrupt legs against the profitable ones of the same factor, in order of rank, at the price
-/// where their equity is 0. A socialised loss takes the same share of every row's profit, and takers bear any remainder.
+/// Auto-deleveraging closes bankrupt legs against the profitable ones of the same factor, in order of rank, at the
+/// price where their equity is 0. A socialised loss takes the same share of every row's profit, and takers bear any
+/// remainder.
 /// </para>
 /// </remarks>
 /// <param name="accounts">Accounts of the exchange.</param>

@@ -25,7 +25,8 @@ internal sealed class MarketOrders(PerpetualMarket market)
     public Vec Total => _sales.Total + _purchases.Total;
 
     /// <summary>Paths on which the venue has yet to replace some of its depth.</summary>
-    public Mask IsRefilling => _sales.Consumed + _sales.Displacement + _purchases.Consumed + _purchases.Displacement > 0;
+    public Mask IsRefilling =>
+        _sales.Consumed + _sales.Displacement + _purchases.Consumed + _purchases.Displacement > 0;
 
     /// <summary>Starts a tick without orders.</summary>
     public void Begin(in Tick tick, int i)

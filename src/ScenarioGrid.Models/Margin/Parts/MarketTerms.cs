@@ -21,7 +21,8 @@ internal sealed record MarketTerms
     [RiskTerm(Looser.Lower)]
     public double MaintenanceMargin { get; init; }
 
-    /// <summary>Value of a position above which the rates of the tier apply. With none, there is no such tier.</summary>
+    /// <summary>Value of a position above which the rates of the tier apply. With none, there is no such tier.
+    /// </summary>
     [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(PerpetualMargin.Parameters.TradersAdapt))]
     public double Start { get; init; }
 
@@ -93,6 +94,7 @@ internal sealed record MarketTerms
     {
         const string OpenRisk = "The loss beyond their margin if new positions fill the cap at the highest leverage, "
             + "and the price then moves against them by 50 %.";
+        const string Leverage = "The inverse of the first tier's initial margin.";
         const string Interest = "The value of the larger side of the market in the file of positions.";
         var markets = new Lazy<IReadOnlyList<MarginMarket>>(() => Configure(book, p).Markets);
         var interests = new Lazy<OpenInterest[]>(book.GetOpenInterests);
@@ -101,12 +103,13 @@ internal sealed record MarketTerms
             ExactFigure Create(string name, string label, UnitInfo unit, string definition, Func<double?> compute) =>
                 new($"{name}.{market.Name}", $"{label} ({market.Name})", unit, definition, compute);
 
-            yield return Create("openInterest", "open interest", Usd.Info, Interest, () => interests.Value[index].LargerSide);
-            yield return Create(
-                "maxLeverage", "highest leverage", Number.Info, "The inverse of the first tier's initial margin.",
-                () => 1 / markets.Value[index].Tiers[0].InitialMargin);
-            var openRisk = Create(
-                "openRisk", "open risk", Usd.Info, OpenRisk, () => interests.Value[index].GetOpenRisk(markets.Value[index]));
+            double? GetInterest() => interests.Value[index].LargerSide;
+            double? GetLeverage() => 1 / markets.Value[index].Tiers[0].InitialMargin;
+            double? GetOpenRisk() => interests.Value[index].GetOpenRisk(markets.Value[index]);
+
+            yield return Create("openInterest", "open interest", Usd.Info, Interest, GetInterest);
+            yield return Create("maxLeverage", "highest leverage", Number.Info, Leverage, GetLeverage);
+            var openRisk = Create("openRisk", "open risk", Usd.Info, OpenRisk, GetOpenRisk);
             yield return openRisk with { UnboundedRemedy = "Give the market an openInterestCap." };
         }
     }

@@ -71,7 +71,8 @@ internal sealed class OpeningBook
             : new OpeningBook(p);
     }
 
-    /// <summary>Returns the indices of the legs on one side of a factor, by descending leverage of their rows.</summary>
+    /// <summary>Returns the indices of the legs on one side of a factor, by descending leverage of their rows.
+    /// </summary>
     public int[] ListLegs(int factor, bool isLong) => [.. _legsBySide[(factor, isLong)]];
 
     /// <summary>Returns the values of the two sides of a factor.</summary>
@@ -115,7 +116,8 @@ internal sealed class OpeningBook
             var required = SumInitialMargin(terms, account);
             if (stated.HasTiers)
             {
-                return account.Equity > 0 ? account.Equity * (required / SumInitialMargin(stated, account)) : account.Equity;
+                var multiple = required / SumInitialMargin(stated, account);
+                return account.Equity > 0 ? account.Equity * multiple : account.Equity;
             }
 
             var relief = p.BookInitialMargin.IsNone ? 1 : Math.Min(p.InitialMargin / p.BookInitialMargin, 1);

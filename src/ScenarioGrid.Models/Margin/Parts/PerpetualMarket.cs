@@ -22,7 +22,8 @@ public sealed class PerpetualMarket : Part
 
     private readonly PerpetualMargin.Parameters _p;
 
-    /// <summary>Creates the market of a price factor, or the only market of an exchange if the factor is null.</summary>
+    /// <summary>Creates the market of a price factor, or the only market of an exchange if the factor is null.
+    /// </summary>
     internal PerpetualMarket(PerpetualMargin.Parameters p, string? factor)
     {
         _p = p;

@@ -16,7 +16,8 @@ public class PerpetualLiquidationTests
         static Vec Find(double size, double price, double equity, double rate, double otherMargin = 0)
         {
             var market = new MarginMarket("ETH", price, "ETH") { Tiers = [new(0, 2 * rate, rate)] };
-            return market.FindLiquidationPrice(size, price, equity - Math.Abs(size) * price * rate - otherMargin)!.Value;
+            var freeMargin = equity - Math.Abs(size) * price * rate - otherMargin;
+            return market.FindLiquidationPrice(size, price, freeMargin)!.Value;
         }
 
         Check("MA1", Find(size: -3, price: 3000, equity: 1000, rate: 0.05));

@@ -73,7 +73,8 @@ public class AccountsTests
         Assert.Equal(0, rig.Totals[house.Liquidations.Liquidated]);
         Assert.Equal(10e6, house.LossAllocation.Waterfall.BadDebt.Span[0], tolerance: 1);
         Assert.Equal(paid, house.LossAllocation.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
-        Assert.Equal(10e6 - paid, house.LossAllocation.AdlLoss.Span[0] + house.LossAllocation.SocialisedLoss.Span[0], tolerance: 1);
+        Assert.Equal(10e6 - paid, house.LossAllocation.AdlLoss.Span[0] + house.LossAllocation.SocialisedLoss.Span[0],
+            tolerance: 1);
     }
 
     [Theory]
@@ -174,5 +175,6 @@ public class AccountsTests
         return (rig.ClearingHouse.Accounts, rig.ClearingHouse.LossAllocation);
     }
 
-    private static double Equity(Accounts accounts, int row) => accounts.Evaluate(row, accounts.MarkPrices, 0).Equity[0];
+    private static double Equity(Accounts accounts, int row) =>
+        accounts.Evaluate(row, accounts.MarkPrices, 0).Equity[0];
 }

@@ -77,7 +77,8 @@ public sealed class PerpetualBookTests : IDisposable
     public void A_book_is_rejected_if_it_contradicts_the_liquidation_prices(string column, bool isAccepted)
     {
         // 10 * (P - 2000) + 3000 = 2 % * 10 * P. The equity includes a profit of 1000 USD.
-        var file = $"account,market,size,entryPrice,markPrice,{column},liquidationPrice\na,ETH,10,1900,2000,3000,1734.69";
+        var file = $"account,market,size,entryPrice,markPrice,{column},liquidationPrice\n"
+            + "a,ETH,10,1900,2000,3000,1734.69";
 
         var campaign = Load(file, WithMarkets);
 
