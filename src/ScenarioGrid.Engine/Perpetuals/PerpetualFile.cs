@@ -76,6 +76,9 @@ public sealed class PerpetualFile
         return new MarginAccount(rows[0].Account, equity, positions);
     }
 
+    private static string GetSortKey(MarginAccount account) => FormattableString.Invariant(
+        $"{account.Owner.ToUpperInvariant()} {account.Positions[0].Market} {account.Positions[0].IsLong}");
+
     private LoadedMarginBook? CreateBook(List<PerpetualFileRow> all, List<MarginMarket> listed)
     {
         var errorsBefore = _problems.Count;
@@ -93,10 +96,9 @@ public sealed class PerpetualFile
 
         // Sorting by content makes the result independent of the order of the files.
         var indices = markets.Index().ToDictionary(market => market.Item.Name, market => market.Index);
-        var sorted = accounts.ConvertAll(account => (Rows: account, Account: CreateAccount(account, markets, indices)))
-            .OrderByDescending(entry => entry.Rows.Max(row => row.Value)).ThenBy(entry => entry.Account.Equity)
-            .ThenBy(entry => entry.Account.Owner, StringComparer.Ordinal)
-            .ThenBy(entry => (entry.Account.Positions[0].Market, entry.Account.Positions[0].Size)).ToList();
+        var entries = accounts.ConvertAll(group => (Rows: group, Account: CreateAccount(group, markets, indices)));
+        var bySize = entries.OrderByDescending(entry => entry.Rows.Max(row => row.Value));
+        var sorted = bySize.ThenBy(entry => GetSortKey(entry.Account), StringComparer.Ordinal).ToList();
         var book = new MarginBook(markets, sorted.ConvertAll(entry => entry.Account));
         var reconciliation = book.HasTiers ? Reconcile(accounts, markets) : default;
         if (_problems.Count == errorsBefore)

@@ -39,8 +39,8 @@ public static class MarginSummary
 
     private static string Describe(MarginRisk risk) => risk.Accounts == 0
         ? "no account is liquidatable"
-        : $"positions of {Dollars(risk.Value)} in {Whole(risk.Accounts)} account{(risk.Accounts == 1 ? "" : "s")} are "
-            + $"liquidatable, and negative equity is {Dollars(risk.NegativeEquity)}";
+        : $"positions of {Dollars(risk.Value)} in {Prose.Count(risk.Accounts, "account")} are liquidatable, "
+            + $"and negative equity is {Dollars(risk.NegativeEquity)}";
 
     private static IEnumerable<string> DescribeResult(MarginExposure exposure)
     {

@@ -1,7 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Starters.StarterYaml;

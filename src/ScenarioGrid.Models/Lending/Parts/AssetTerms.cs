@@ -49,8 +49,8 @@ internal sealed record AssetTerms
 
     /// <summary>
     /// True if the accounts that pledge the asset grow until its supply cap is full. It is the default if the campaign
-    /// writes that cap, varies frozen, varies the ltv to or from 0, or raises the ltv by more credit than the asset backs
-    /// today. New accounts then take that credit too. The lender's switch overrides that default.
+    /// writes that cap, varies frozen, varies the ltv to or from 0, or raises the ltv by more credit than the asset
+    /// backs today. New accounts then take that credit too. The lender's switch overrides that default.
     /// </summary>
     public bool FillSupplyCap { get; init; }
 
