@@ -15,7 +15,9 @@ scenario:
     rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     # There is no volatility risk premium, so the arbitrageur's profit comes from pricing errors alone.
     # The skew and decay match this price process. Their defaults are fitted to real quotes, and would misprice it.
-    quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %, skew: -0.37, decay: 0.09}
+    # So would a further response to falls, in which this market's own variance already rises. The shock lasts one day.
+    quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %, skew: -0.37, decay: 0.09,
+             fallResponse: 0 /yr, shockTime: 1d}
     # Every trade uses a current signed spot price. Only the surface can be stale.
     taker: {kind: volatility-arbitrageur, market: eth, surface: quotes, oracle: eth, chain: rollup, interval: 30m,
             depth: 1M USD/d}

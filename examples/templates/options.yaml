@@ -39,7 +39,6 @@ scenario:
   stress:
     # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 1h, shock: price-jump, market: underlying, size: -25 %, fall: 40m, recovery: 0s}
-    - {at: 1h, shock: volatility, market: underlying, multiple: 1.8, for: 2h}
     - {at: 1h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}
 current:
   exchange.priceRange: 16 %           # REPLACE: the largest price move in your portfolio margin specification

@@ -5,8 +5,8 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Oracles;
 
 /// <summary>
-/// The implied volatility surface that option market makers quote. The smile follows the market's variance and is
-/// published at a fixed interval.
+/// The implied volatility surface that option market makers quote. It follows the market's variance, rises when the
+/// price falls, and is published at a fixed interval.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -16,17 +16,24 @@ namespace ScenarioGrid.Models.Oracles;
 /// <code>
 /// currentVariance = (1 + premium) * current variance of the market
 /// longRunVariance = (1 + premium) * long-run variance of the market
-/// varianceAdded   = currentVariance * (stress^2 - 1)
+/// gap             = exponential average of ln(price) over fallMemory - ln(price)
+/// fall            = gap, but at least 0 and at most 0.7
+/// varianceAdded   = max(currentVariance * (stress^2 - 1), fallResponse * fall^2)
 /// </code>
 /// <para>
 /// With <c>quotes</c>, the surface starts as it was fitted to them, whatever the market's volatility. Each of the two
 /// variances is then its fitted value times (1 + premium) times the market's relative change since the start.
 /// </para>
 /// <para>
-/// The variance that a shock adds decays with time constant shockTime. For example, half a day at 1.8 times the usual
-/// volatility must not reprice a one-month option as if that level were permanent. The SSVI form gives the
-/// volatility for each expiry and strike. Between publications the surface is constant regardless of the market, which
-/// is what arbitrageurs of stale quotes exploit.
+/// Market makers expect the added variance to decay with time constant shockTime, so it raises short expiries most. The
+/// SSVI form gives the volatility for each expiry and strike. Between publications the surface is constant regardless
+/// of the market, which is what arbitrageurs of stale quotes exploit.
+/// </para>
+/// <para>
+/// The defaults of fallResponse, fallMemory and shockTime were chosen on Deribit quotes during 22 falls of BTC and ETH
+/// up to March 2026. None exceeded 18 %, so the response to a larger fall is extrapolated, and its bound is assumed.
+/// A rally adds no variance. Ordinary price noise adds about 3 % to the mean 30-day variance. In a market whose own
+/// variance rises in a fall, the two responses add up.
 /// </para>
 /// <para>
 /// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014). There is no butterfly arbitrage if
@@ -47,13 +54,21 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("volatility-surface", Family.Oracles)]
 [Slot("market", "Market of the options' underlying asset.")]
 [Slot("chain", "Chain on which updates are published. They stop while it is halted.")]
-[MainParameters("premium", "skew", "curvature", "decay", "interval", "shockTime", "publicationGas")]
+[MainParameters("premium", "skew", "curvature", "decay", "interval", "fallResponse", "shockTime", "publicationGas")]
 [MainMeasures("monthVolatility", "gasPaid")]
 public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Component
 {
     private const double MonthInYears = 30.0 / 365;
 
+    /// <summary>Largest fall of the log price to which the surface responds. It is a fall of 50 %.</summary>
+    private const double MaxFall = 0.7;
+
+    /// <summary>Replaces a price of 0, which has no logarithm.</summary>
+    private const double MinPrice = 1e-300;
+
     private double _publications;
+    private double _gapRetention;
+    private double _moveWeight;
 
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
@@ -71,9 +86,23 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         [DelaysLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(300);
 
-        /// <summary>Mean duration that market makers expect for a volatility shock (assumed, not calibrated).</summary>
+        /// <summary>
+        /// Annualised variance that a recent fall adds, per squared fall of the log price. With 0, the surface ignores
+        /// the price.
+        /// </summary>
+        [DisplayName("response of implied volatility to a fall")]
+        [Sourced("Deribit quotes, 2026", IsEstimate = true)] [Plausible(10, 50)]
+        [Bounds(0, 1000)] public Quantity<PerYear> FallResponse { get; init; } = new(25);
+
+        /// <summary>Time constant of the average price from which a fall is measured.</summary>
         [DelaysNoLosses]
-        [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(86_400);
+        [Sourced("Deribit quotes, 2026", IsEstimate = true)]
+        [Bounds(60, 31_536_000)] public Quantity<Second> FallMemory { get; init; } = new(4 * 86_400);
+
+        /// <summary>Mean duration that market makers expect for the variance that a fall or a shock adds.</summary>
+        [DelaysNoLosses]
+        [Sourced("Deribit quotes, 2026", IsEstimate = true)]
+        [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(15 * 86_400);
 
         /// <summary>Skew of the smile. A negative value makes puts more expensive than calls.</summary>
         [Sourced("Deribit quotes, 2026", IsEstimate = true)]
@@ -111,6 +140,9 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         }
     }
 
+    /// <summary>Price of the underlying.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
+
     /// <summary>Current annualised variance of the market.</summary>
     public Lane<PerYear> MarketCurrentVariance { get; } = Lane.Input<PerYear>("market.currentVariance");
 
@@ -141,7 +173,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Mean-reversion speed of the implied variance.</summary>
     [Bounds(1e-3, 1e7)] public Lane<PerYear> VarianceReversionSpeed { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Annualised variance that a shock adds.</summary>
+    /// <summary>Annualised variance that a fall or a shock adds.</summary>
     [Bounds(0, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
 
     /// <summary>Rate at which market makers expect the shock to decay.</summary>
@@ -169,17 +201,37 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Long-run variance of the market at the start.</summary>
     public Lane<PerYear> InitialMarketLongRunVariance { get; } = Lane.State<PerYear>();
 
+    /// <summary>Logarithm of the price at the end of the last tick.</summary>
+    public Lane<Number> LogPrice { get; } = Lane.State<Number>();
+
+    /// <summary>Distance of the log price below its exponential average. It is negative after a rally.</summary>
+    public Lane<Number> Gap { get; } = Lane.State<Number>();
+
     protected override void Start(in Tick tick, int i)
     {
+        LogPrice[i] = ComputeLogPrice(i);
+        Gap[i] = 0;
         InitialMarketVariance[i] = MarketCurrentVariance[i];
         InitialMarketLongRunVariance[i] = MarketLongRunVariance[i];
         Publish(i, isOpen: true);
     }
 
-    protected override void BeginTick(in Tick tick) => _publications = tick.CountIntervals(p.Interval);
+    protected override void BeginTick(in Tick tick)
+    {
+        _publications = tick.CountIntervals(p.Interval);
+
+        // These weights are exact if the log price moves along a straight line within the tick.
+        var step = tick.Seconds / p.FallMemory;
+        _gapRetention = LaneMath.Exp(-step);
+        _moveWeight = LaneMath.Expm1(-step) / step;
+    }
 
     protected override void Step(in Tick tick, int i)
     {
+        var logPrice = ComputeLogPrice(i);
+        Gap[i] = _gapRetention * Gap[i] + _moveWeight * (logPrice - LogPrice[i]);
+        LogPrice[i] = logPrice;
+
         var isOpen = !Halted.IsOn(i) & ChainIsUp[i];
         GasPaid[i] = 0;
         if (_publications > 0 && isOpen.Any)
@@ -192,6 +244,8 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Returns a fitted volatility's square times the relative change in a variance of the market.</summary>
     private static Vec FollowMarket(double volatility, Vec variance, Vec initialVariance) =>
         volatility * volatility * Vec.Select(initialVariance > 0, variance / initialVariance, 1);
+
+    private Vec ComputeLogPrice(int i) => LaneMath.Log(Vec.Max(MarketPrice[i], MinPrice));
 
     private void Publish(int i, Mask isOpen)
     {
@@ -213,7 +267,9 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         Update(CurrentVariance, premiumFactor * current, 1e-6);
         Update(LongRunVariance, premiumFactor * longRun, 1e-6);
         Update(VarianceReversionSpeed, reversionSpeed, 1e-3);
-        Update(VarianceAdded, premiumFactor * current * (stress * stress - 1), 0);
+        var fall = Vec.Clamp(Gap[i], 0, MaxFall);
+        var stressVariance = premiumFactor * current * (stress * stress - 1);
+        Update(VarianceAdded, Vec.Max(stressVariance, p.FallResponse * fall * fall), 0);
         ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
         var totalVariance = Ssvi.AtTheMoney(
             CurrentVariance[i], LongRunVariance[i], VarianceReversionSpeed[i], VarianceAdded[i], ShockFading[i],

@@ -9,6 +9,8 @@ namespace ScenarioGrid.Models.Tests.Oracles;
 
 public class VolatilitySurfaceTests
 {
+    private const double Day = 86_400;
+
     [Fact]
     public void The_surface_reflects_the_market_at_the_last_publication()
     {
@@ -32,10 +34,55 @@ public class VolatilitySurfaceTests
     [Fact]
     public void A_one_day_shock_has_little_effect_on_a_one_month_option()
     {
-        var surface = new VolatilitySurface(new() { Premium = new(0), Interval = new(60) });
+        var surface = new VolatilitySurface(new() { Premium = new(0), Interval = new(60), ShockTime = new(Day) });
         Run(surface, seconds: 60).Start().Set(surface.MarketStress, 1.8).Step();
         Assert.Equal(0.64 * 2.24, surface.VarianceAdded.Span[0], 1e-12);
         Assert.Equal(Math.Sqrt(0.64 * (1 + 2.24 / 30)), surface.MonthVolatility.Span[0], 1e-6);
+    }
+
+    /// <summary>A log price that falls at the rate r for the time t lies r m (1 - exp(-t / m)) below its average.
+    /// </summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(96)]
+    public void A_steady_fall_adds_the_same_variance_at_any_tick(int ticks)
+    {
+        var surface = new VolatilitySurface(new());
+        var harness = Run(surface, seconds: 2 * Day / ticks).Start();
+        for (var tick = 1; tick <= ticks; tick++)
+        {
+            harness.Set(surface.MarketPrice, 100 * Math.Exp(-0.2 * tick / ticks)).Step();
+        }
+
+        var fall = 0.1 * 4 * (1 - Math.Exp(-0.5));
+        Assert.Equal(25 * fall * fall, surface.VarianceAdded.Span[0], 1e-12);
+    }
+
+    [Theory]
+    [InlineData(150, 1, 0)]
+    [InlineData(1, 1, 25 * 0.7 * 0.7)]
+    [InlineData(99, 2, 3 * 0.64)]
+    public void A_rally_adds_nothing_and_a_fall_adds_a_bounded_variance_that_overlaps_with_a_shock(
+        double price, double stress, double expected)
+    {
+        var surface = new VolatilitySurface(new() { Premium = new(0) });
+        Run(surface, seconds: 300).Start().Set(surface.MarketPrice, price).Set(surface.MarketStress, stress).Step();
+        Assert.Equal(expected, surface.VarianceAdded.Span[0], 1e-12);
+    }
+
+    [Fact]
+    public void A_fall_during_a_halt_reaches_the_surface_afterwards_and_then_fades()
+    {
+        var surface = new VolatilitySurface(new());
+        var harness = Run(surface, seconds: 3600).Start().Set(surface.Halted, 1).Set(surface.MarketPrice, 80).Step();
+        Assert.Equal(0, surface.VarianceAdded.Span[0]);
+
+        harness.Set(surface.Halted, 0).Step();
+        var added = surface.VarianceAdded.Span[0];
+        Assert.InRange(added, 1.2, 1.25);
+
+        harness.Step(48);
+        Assert.Equal(added / Math.E, surface.VarianceAdded.Span[0], 1e-12);
     }
 
     [Fact]
@@ -104,5 +151,5 @@ public class VolatilitySurfaceTests
 
     private static Harness Run(VolatilitySurface surface, double seconds) => new Harness(surface, seconds: seconds)
         .Set(surface.MarketCurrentVariance, 0.64).Set(surface.MarketLongRunVariance, 0.64)
-        .Set(surface.MarketMeanReversion, 3).Set(surface.MarketStress, 1);
+        .Set(surface.MarketMeanReversion, 3).Set(surface.MarketStress, 1).Set(surface.MarketPrice, 100);
 }
