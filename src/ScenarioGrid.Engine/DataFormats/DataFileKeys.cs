@@ -38,6 +38,10 @@ internal sealed class DataFileKeys
     /// <summary>The collector of errors and warnings.</summary>
     public DiagnosticBag Problems => _keys.Problems;
 
+    /// <summary>The sentence that ends messages about the header of the file.</summary>
+    public string ColumnAdvice { get; init; } =
+        $"Name a column with '{ColumnsKey}: {{NAME: HEADER}}', or skip it with '{IgnoreKey}: [HEADER]'";
+
     /// <summary>Whether an error has been reported for the value or its file.</summary>
     public bool HasErrors => Problems.Count > _errorsBefore;
 
@@ -153,7 +157,7 @@ internal sealed class DataFileKeys
         names = names with
         {
             Ignored = [.. names.Ignored, .. redundant],
-            Advice = $"Name a column with '{ColumnsKey}: {{NAME: HEADER}}', or skip it with '{IgnoreKey}: [HEADER]'",
+            Advice = ColumnAdvice,
         };
         return ColumnFile.Open(path, name.Text, columns, Problems, names, MaxRows);
     }

@@ -12,6 +12,7 @@ internal static class DataFormatCatalog
         new PoolTicksFormat(),
         new MarketDepthFormat(),
         new FittedSurfaceFormat(),
+        new OptionDeskFormat(),
     ];
 
     /// <summary>Returns the format of an input, or null if its type is not supported.</summary>

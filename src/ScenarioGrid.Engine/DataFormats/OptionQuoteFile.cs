@@ -1,10 +1,11 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.DataFormats;
 
-/// <summary>The reader of one asset's option quotes on one day, as implied volatilities.</summary>
+/// <summary>The reader of the option quotes of one day, as implied volatilities.</summary>
 internal sealed class OptionQuoteFile
 {
     private static readonly DataKey Asset = new("asset", "the asset whose quotes are used");
@@ -25,18 +26,34 @@ internal sealed class OptionQuoteFile
     /// <summary>The unit of the prices, or null if implied volatilities are read.</summary>
     private readonly string? _priceUnit;
 
-    private OptionQuoteFile(DataFileKeys keys, ColumnFile file)
+    private OptionQuoteFile(DataFileKeys keys, ColumnFile file, bool hasOneAsset)
     {
         _file = file;
-        _selection = new RowSelection(keys, file, (Asset, AssetColumn));
+        _selection = new RowSelection(keys, file, hasOneAsset ? [(Asset, AssetColumn)] : []);
         _priceUnit = keys.Text(PriceUnit);
     }
 
     /// <summary>The options for reading the file.</summary>
     public static IReadOnlyList<DataKey> Keys { get; } = [Asset, RowSelection.TimeKey, PriceUnit];
 
-    /// <summary>Reads the quotes. Returns null after reporting an error.</summary>
+    /// <summary>Reads the quotes of one asset for a fit. Returns null after reporting an error.</summary>
     public static List<VolatilityQuote>? Read(DataFileKeys keys, InputFolders folders)
+    {
+        if (ReadRows(keys, folders, hasOneAsset: true) is not { } rows)
+        {
+            return null;
+        }
+
+        WarnOfUnusedAndRepeatedQuotes(rows, keys.Problems);
+        return [.. rows.Select(row => row.Quote).OfType<VolatilityQuote>()];
+    }
+
+    /// <summary>Reads the rows of all assets, unless the keys select one. Returns null after reporting an error.
+    /// </summary>
+    public static List<OptionQuoteRow>? ReadChain(DataFileKeys keys, InputFolders folders) =>
+        ReadRows(keys, folders, hasOneAsset: keys.Has(Asset));
+
+    private static List<OptionQuoteRow>? ReadRows(DataFileKeys keys, InputFolders folders, bool hasOneAsset)
     {
         FileColumn[] contract = [RowSelection.TimeColumn, AssetColumn, Expiry, Forward, Strike, OptionType];
         using var file = keys.Open(folders, [.. contract, .. Volatilities.All, .. Prices.All], "open_interest");
@@ -58,52 +75,68 @@ internal sealed class OptionQuoteFile
         }
 
         (hasVolatilities ? Volatilities : Prices).WarnIfRedundant(file, keys);
-        var reader = new OptionQuoteFile(keys, file);
-        return keys.HasErrors ? null : reader.ReadRows(keys);
+        var reader = new OptionQuoteFile(keys, file, hasOneAsset);
+        return keys.HasErrors ? null : reader.ReadLatestDay();
     }
 
-    private List<VolatilityQuote>? ReadRows(DataFileKeys keys)
+    private static void WarnOfUnusedAndRepeatedQuotes(List<OptionQuoteRow> rows, DiagnosticBag problems)
     {
-        var rows = new List<Row>();
-        while (_selection.Read())
-        {
-            rows.Add(new Row(_file.Line, _selection.Time, _file.Text(OptionType), ReadQuote()));
-        }
-
-        if (!_selection.Validate())
-        {
-            return null;
-        }
-
-        rows = _selection.KeepLatest(rows, row => Math.Floor(row.Time / RowSelection.Day) * RowSelection.Day);
         if (rows.FindAll(row => row.Quote is null) is [var first, ..] skipped)
         {
-            keys.Problems.Warn(_file.Name, first.Line, 1, "UNUSED_QUOTES", $"{skipped.Count} of {rows.Count} quotes "
+            problems.Warn(first.File, first.Line, 1, "UNUSED_QUOTES", $"{skipped.Count} of {rows.Count} quotes "
                 + "are not used, starting with this one; they lack a bid, an ask or an implied volatility");
         }
 
         var repeated = rows.Where(row => row.Quote is not null)
-            .GroupBy(row => row with { Line = 0 }).FirstOrDefault(group => group.Count() > 1);
+            .GroupBy(row => (row.Time, row.Type, row.Quote)).FirstOrDefault(group => group.Count() > 1);
         if (repeated?.ToList() is [var original, var copy, ..])
         {
-            keys.Problems.Warn(_file.Name, copy.Line, 1, "DUPLICATE_ROW", $"this quote repeats line {original.Line}, "
+            problems.Warn(copy.File, copy.Line, 1, "DUPLICATE_ROW", $"this quote repeats line {original.Line}, "
                 + "and has twice the weight in the fit; remove all repeated quotes");
         }
-
-        return [.. rows.Select(row => row.Quote).OfType<VolatilityQuote>()];
     }
 
-    /// <summary>Returns the quote in the current row, or null if it is invalid or has no implied volatility.</summary>
-    private VolatilityQuote? ReadQuote()
+    private List<OptionQuoteRow>? ReadLatestDay()
     {
-        var years = (_selection.ReadTime(Expiry) - _selection.Time) / Tick.SecondsPerYear;
+        var rows = new List<OptionQuoteRow>();
+        while (_selection.Read())
+        {
+            rows.Add(ReadRow());
+        }
+
+        return _selection.Validate()
+            ? _selection.KeepLatest(rows, row => Math.Floor(row.Time / RowSelection.Day) * RowSelection.Day)
+            : null;
+    }
+
+    /// <summary>Reads the current row. Its numbers have no meaning if an error is reported.</summary>
+    private OptionQuoteRow ReadRow()
+    {
+        var expiry = _selection.ReadTime(Expiry);
+        var years = (expiry - _selection.Time) / Tick.SecondsPerYear;
         if (years <= 0)
         {
             years = _file.Invalid(Expiry, "OUT_OF_RANGE", "it must be after the time of the quote");
         }
 
         var forward = _file.Positive(Forward);
-        var strike = _file.Positive(Strike) / forward;
+        var strike = _file.Positive(Strike);
+        return new OptionQuoteRow(_file.Name, _file.Line, _selection.Time, _file.Text(AssetColumn))
+        {
+            Type = _file.Text(OptionType),
+            Expiry = expiry ?? 0,
+            Forward = forward ?? 0,
+            Strike = strike ?? 0,
+            Quote = ReadQuote(years, forward, strike / forward),
+        };
+    }
+
+    /// <summary>Returns the quote in the current row, or null if it is invalid or has no implied volatility.</summary>
+    /// <param name="years">The time to expiry.</param>
+    /// <param name="forward">The forward in dollars.</param>
+    /// <param name="strike">The strike divided by the forward.</param>
+    private VolatilityQuote? ReadQuote(double? years, double? forward, double? strike)
+    {
         if (strike is < 1e-4 or > 1e4)
         {
             strike = _file.Invalid(Strike, "OUT_OF_RANGE", "write it in the same unit as the forward");
@@ -143,8 +176,6 @@ internal sealed class OptionQuoteFile
             ? SurfaceFit.ImplyVolatility(price, strike, years, isCall)
             : _file.Invalid(Prices.LastIn(_file), "OUT_OF_RANGE", "no option is worth this much, so check priceUnit");
     }
-
-    private sealed record Row(int Line, double Time, string Type, VolatilityQuote? Quote);
 
     /// <summary>The columns of a quantity that is given as a bid and an ask, or as one value.</summary>
     private sealed class QuoteColumns(string single, string bid, string ask)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Options;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
@@ -7,7 +8,8 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Options;
 
 /// <summary>
-/// Vault that sells puts and calls to earn their time decay, and replaces (rolls) them at fixed intervals.
+/// Vault that sells puts and calls to earn their time decay, and replaces (rolls) them at fixed intervals. With a
+/// file of positions, it holds the options of a real desk instead.
 /// </summary>
 /// <remarks>
 /// <para>P is the market price of the underlying, and size the number of options sold of each type:</para>
@@ -25,6 +27,12 @@ namespace ScenarioGrid.Models.Options;
 /// </para>
 /// <para>The exchange settles expired options and checks the margin at the oracle price. The vault trades, hedges and
 /// is valued at the market price P. At the end it also counts as ruined if it is below the margin at P.</para>
+/// <para>
+/// With <c>positions</c>, the vault holds the file's coins, futures and options until they expire, and sells no others.
+/// Each option starts at its own forward and implied volatility. The forward then converges to P, and the volatility
+/// keeps its ratio to that of the surface. The size counts long and short options. A breach of the margin or of
+/// gammaLimit closes the same share of every position. Perpetuals pay no funding.
+/// </para>
 /// <para>
 /// Sources: Ribbon Finance's weekly option auctions (gov.ribbon.finance, RGP-10: bidders failed to take part, and puts
 /// sold at 35 % of their price); Derive for the margin. The failure probability and the spread are assumed, not
@@ -70,8 +78,11 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Calls,
     }
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
+        /// <summary>Options, futures and coins of a real desk, with the quotes by which they are valued.</summary>
+        public OptionDesk? Positions { get; init; }
+
         /// <summary>Types of option that the vault sells.</summary>
         public Side Sells { get; init; }
 
@@ -96,12 +107,12 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
         /// <summary>
         /// Equity that the exchange requires, as a share of the notional value of the puts and calls (Derive: 9 %
-        /// each).
+        /// each). With positions, the default is 0, because a flat rate ignores their hedges.
         /// </summary>
         [Sourced("Derive")] [RiskTerm(Looser.Neither)]
         [Bounds(0, 1)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0.09);
 
-        /// <summary>Initial capital of the vault.</summary>
+        /// <summary>Initial capital of the vault. With positions, the default is the value of their accounts.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Capital { get; init; } = new(40e6);
 
         /// <summary>Notional value sold of each option type, divided by the vault's equity.</summary>
@@ -130,6 +141,20 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         [Bounds(0.01, 1000)] public Quantity<Number> GammaLimit { get; init; } = new(1000);
 
         /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            changes.ExtendRange("capital", Positions!.Equity);
+            changes.SetDefault("capital", Positions.Equity);
+            changes.SetDefault("maintenanceMargin", 0);
+            string[] contracts = ["sells", "tenor", "rollTime", "strikeDistance", "leverage"];
+            string[] auctions = ["failedAuctionShare", "failedAuctionPriceRatio", "reservePrice"];
+            foreach (var name in contracts.Concat(auctions))
+            {
+                changes.Exclude(name, "the vault holds the options of a file and sells no others");
+            }
+        }
+
+        /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
             if (RollTime >= Tenor)
@@ -145,6 +170,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     {
         Expiries = new(1), Strikes = new(2), Tenor = p.Tenor, RollTime = p.RollTime, StrikeSpacing = p.StrikeDistance,
     });
+
+    /// <summary>Positions from a file, which replace the options that the vault would sell.</summary>
+    public DeskPositions Desk => field ??= new(p.Positions?.Holdings, Book.Smile);
 
     /// <summary>Price at which the exchange settles options and checks the margin.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
@@ -162,26 +190,29 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// <summary>Cash of the vault, including hedging profit.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
-    /// <summary>Number of puts, calls or put-call pairs that the vault is short.</summary>
+    /// <summary>
+    /// Number of puts, calls or put-call pairs that the vault is short. With positions, it counts all options.
+    /// </summary>
     [Bounds(0)] public Lane<Token> Size { get; } = Lane.Output<Token>();
 
-    /// <summary>Number of tokens needed to delta-hedge the vault's short options.</summary>
+    /// <summary>Number of tokens needed to delta-hedge the vault's positions.</summary>
     public Lane<Token> Delta { get; } = Lane.Output<Token>();
 
     /// <summary>
-    /// Gamma per option or put-call pair, multiplied by the price: the change in delta per 100 % price move.
+    /// Gamma per option or put-call pair, multiplied by the price: the change in delta per 100 % price move. It is
+    /// positive for short options and negative for long ones.
     /// </summary>
-    [Bounds(0)] public Lane<Number> RelativeGamma { get; } = Lane.Output<Number>();
+    public Lane<Number> RelativeGamma { get; } = Lane.Output<Number>();
 
     /// <summary>Loss on the vault's options per unit increase in volatility.</summary>
-    [Bounds(0)] public Lane<Usd> Vega { get; } = Lane.Output<Usd>();
+    public Lane<Usd> Vega { get; } = Lane.Output<Usd>();
 
-    /// <summary>Change in the vault's dollar delta per 100 % price move, divided by its equity.</summary>
+    /// <summary>Absolute change in the vault's dollar delta per 100 % price move, divided by its equity.</summary>
     [Bounds(0)] public Lane<Number> Gamma { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
-    /// <summary>Time decay (theta) earned on the options sold.</summary>
+    /// <summary>Time decay (theta) earned on the options sold, less that paid on any options held.</summary>
     [DisplayName("decay of the options sold")]
-    [Bounds(0)] public Lane<Usd> Decay { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    public Lane<Usd> Decay { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Performance measures of the vault.</summary>
     public Performance Performance { get; } = new(p.Capital);
@@ -206,7 +237,20 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     public override double? GetExposure(Lane? loss, double horizon) => p.Capital.Value;
 
     /// <inheritdoc/>
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [Book.TickLimit];
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [p.Positions is null ? Book.TickLimit : Desk.GetTickLimit()];
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart()
+    {
+        var price = MarketPrice(0)[0];
+        if (p.Positions?.Holdings.Spot is { } spot && Math.Abs(price / spot - 1) > StartingPrices.OracleTolerance)
+        {
+            yield return FormattableString.Invariant(
+                $"the market starts at {price:G9} USD, but the positions were quoted at {spot:G9} USD; ")
+                + FormattableString.Invariant($"set 'spot: {spot:G9} USD' on it, and use a shock to change the price");
+        }
+    }
 
     protected override void Start(in Tick tick, int i)
     {
@@ -215,13 +259,26 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         IsRuined[i] = false;
         ResetAuctionMeasures(i);
         Performance.Start(i);
+        if (p.Positions is not null)
+        {
+            Desk.Open(tick, i);
+            var desk = Desk.Evaluate(i, MarketPrice(i));
+            Cash[i] -= desk.Value;
+            PublishDesk(tick, i, desk);
+            return;
+        }
+
         Book.Open(tick, i, MarketPrice(i));
         var allPaths = Vec.Zero <= 0;
         RunAuction(i, isOpen: allPaths, isCompetitive: allPaths);
         Publish(tick, i);
     }
 
-    protected override void BeginTick(in Tick tick) => Book.Begin(tick);
+    protected override void BeginTick(in Tick tick)
+    {
+        Book.Begin(tick);
+        Desk.Begin(tick);
+    }
 
     protected override void Step(in Tick tick, int i)
     {
@@ -235,6 +292,12 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i];
         var marketPrice = MarketPrice(i);
         Cash[i] += HedgeProfit[i];
+        if (p.Positions is not null)
+        {
+            StepDesk(tick, i, isOpen);
+            return;
+        }
+
         if (Book.Ends(OnlyExpiry))
         {
             var isBoughtBack = p.RollTime > 0;
@@ -251,13 +314,63 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Publish(tick, i);
         var isRuined = tick.IsLast ? isMarginBreached | IsBelowMargin(i, marketPrice) : isMarginBreached;
         IsRuined[i] |= isRuined;
-        var excessShare = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
-        var bought = Vec.Where(isOpen, Size[i] * Vec.Select(isMarginBreached, 1, excessShare));
+        var bought = Size[i] * ComputeShareToClose(i, isOpen, isMarginBreached);
         if ((bought > 0).Any)
         {
             BuyBack(i, bought, p.Spread);
             Publish(tick, i);
         }
+    }
+
+    /// <summary>Settles, values and, if necessary, closes the positions from a file.</summary>
+    private void StepDesk(in Tick tick, int i, Mask isOpen)
+    {
+        Cash[i] += Desk.Settle(i, OraclePrice[i]);
+        var atOracle = Desk.Evaluate(i, OraclePrice[i]);
+        var isMarginBreached = PriceCheck.IsAccepted(i) & IsDeskBelowMargin(i, atOracle, OraclePrice[i]);
+        var desk = Desk.Evaluate(i, MarketPrice(i));
+        PublishDesk(tick, i, desk);
+        IsRuined[i] |= tick.IsLast ? isMarginBreached | IsDeskBelowMargin(i, desk, MarketPrice(i)) : isMarginBreached;
+
+        var closedShare = Desk.HeldShare[i] * ComputeShareToClose(i, isOpen, isMarginBreached);
+        if ((closedShare > 0).Any)
+        {
+            Cash[i] += closedShare * (desk.Value - p.Spread * desk.GrossOptionValue);
+            Desk.HeldShare[i] -= closedShare;
+            PublishDesk(tick, i, desk);
+        }
+    }
+
+    private Mask IsDeskBelowMargin(int i, in DeskValue desk, Vec price)
+    {
+        var heldShare = Desk.HeldShare[i];
+        return Cash[i] + heldShare * desk.Value < p.MaintenanceMargin * heldShare * Desk.GrossOptions * price;
+    }
+
+    /// <summary>Publishes the measures of a desk, with the signs that they have for short options.</summary>
+    private void PublishDesk(in Tick tick, int i, in DeskValue desk)
+    {
+        var heldShare = Desk.HeldShare[i];
+        Performance.Update(i, Cash[i] + heldShare * desk.Value);
+        Size[i] = heldShare * Desk.GrossOptions;
+        Delta[i] = -heldShare * desk.Delta;
+        RelativeGamma[i] = Desk.GrossOptions > 0 ? -desk.Gamma / Desk.GrossOptions : 0;
+        Vega[i] = -heldShare * desk.Vega;
+        Decay[i] = heldShare * desk.Theta * tick.Years;
+        PublishGamma(i);
+    }
+
+    /// <summary>Returns the share of the positions to close because of the margin or the limit on gamma.</summary>
+    private Vec ComputeShareToClose(int i, Mask isOpen, Mask isMarginBreached)
+    {
+        var excessShare = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
+        return Vec.Where(isOpen, Vec.Select(isMarginBreached, 1, excessShare));
+    }
+
+    private void PublishGamma(int i)
+    {
+        var equity = Vec.Max(Performance.NetAssetValue[i], 0.01 * p.Capital);
+        Gamma[i] = Size[i] * MarketPrice(i) * Vec.Abs(RelativeGamma[i]) / equity;
     }
 
     private void ResetAuctionMeasures(int i)
@@ -327,6 +440,6 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         }
 
         Decay[i] = Size[i] * Vec.Max(-theta, 0) * tick.Years;
-        Gamma[i] = Size[i] * price * RelativeGamma[i] / Vec.Max(Performance.NetAssetValue[i], 0.01 * p.Capital);
+        PublishGamma(i);
     }
 }

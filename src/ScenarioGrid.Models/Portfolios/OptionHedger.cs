@@ -212,8 +212,8 @@ public sealed class OptionHedger : QuotingComponent
         var unhedgedDelta = BookDelta[i] - SumHeld(i, ContractDelta) - Rebalancer.TokensAfterOpenOrders(i, price);
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
         Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], gammaPerOption), price);
-        HasGamma[i] = bookGamma > 0;
-        OpenGamma[i] = Vec.Where(bookGamma > 0, Vec.Min(Vec.Abs(netGamma) / bookGamma, 10));
+        HasGamma[i] = Vec.Abs(bookGamma) > 0;
+        OpenGamma[i] = Vec.Where(HasGamma[i], Vec.Min(Vec.Abs(netGamma / bookGamma), 10));
     }
 
     /// <summary>Returns the sum of a per-contract quantity over the options held.</summary>

@@ -21,6 +21,7 @@ internal sealed class ExposureCommand
 
     private readonly PositionInput _input = new();
     private readonly CampaignArguments _campaign = new();
+    private readonly DeskExposureCommand _desk = new();
     private readonly Option<string> _output = CommonOptions.Output("table", "json");
     private readonly Option<bool> _json = new("--json") { Description = "Print JSON, as --output json does" };
     private readonly Option<bool> _noColor = CommonOptions.NoColor();
@@ -65,6 +66,7 @@ internal sealed class ExposureCommand
         _input.AddTo(command);
         CommonOptions.AddTo(command, _shocks, _top, _campaign.Set, _campaign.Data, _html, _json, _output, _noColor);
         _campaign.Registry.AddTo(command);
+        _desk.AddTo(command);
         command.SetAction(RunAsync);
         return command;
     }
@@ -72,7 +74,12 @@ internal sealed class ExposureCommand
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         CommonOptions.Require(parsed.GetValue(_html) is not ("" or "-"), "--html needs the name of a file");
-        if (_input.GetPath(parsed) is { } path && IsCampaign(path))
+        if (_desk.IsGiven(parsed))
+        {
+            var desk = _desk.Compute(parsed, _input.GetPath(parsed), parsed.GetValue(_shocks) ?? []);
+            Print(parsed, () => DeskJson.Serialise(desk), to => DeskPrinter.Print(desk, to));
+        }
+        else if (_input.GetPath(parsed) is { } path && IsCampaign(path))
         {
             var option = FindGiven(parsed, [.. _input.FileOptions, _shocks, _top]);
             CommonOptions.Require(option is null, $"{option} applies to a book, but {path} is a campaign; remove it");

@@ -11,6 +11,7 @@ using ScenarioGrid.Monitoring.Snapshots;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Starters.Lending;
+using ScenarioGrid.Starters.Options;
 using ScenarioGrid.Starters.Perpetuals;
 using ScenarioGrid.Starters.Systems;
 using ScenarioGrid.Storage;
@@ -25,6 +26,7 @@ internal sealed class InitCommand
     private readonly FactorOptions _factors = new();
     private readonly PolicyOptions _policy = new();
     private readonly SystemInput _system = new();
+    private readonly DeskInput _desk = new();
 
     private readonly Argument<string?> _template = new("template")
     {
@@ -109,6 +111,7 @@ internal sealed class InitCommand
         var command = new Command("init", "Create campaign.yaml from a template or for your own book.\n\n"
             + string.Concat(Template.All.Select(template => $"{template}\n"))
             + "\nWith --positions and --assets, the campaign of a lender or of perps uses your own accounts.\n\n"
+            + "With --positions and --quotes, the template options compares hedging rules for your own desk.\n\n"
             + "With --from, it connects several lenders, their venues and a bridge in one campaign.\n\n"
             + "Example: scenariogrid init --from 'aave-*' 'pool-*' rseth-bridge ./morpho-blue\n\n"
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
@@ -119,6 +122,7 @@ internal sealed class InitCommand
         };
         _book.AddAsOptionsTo(command);
         _system.AddTo(command);
+        command.Options.Add(_desk.Quotes);
         command.SetAction(RunAsync);
         return command;
     }
@@ -130,6 +134,11 @@ internal sealed class InitCommand
         if (name is not null && !ExampleCampaigns.Names.Contains(name))
         {
             throw new CommandException(ExitCode.NotFound, TemplateChoice.DescribeUnknown(name, parsed.GetCatalog()));
+        }
+
+        if (_desk.IsGiven(parsed))
+        {
+            return await WriteForDeskAsync(parsed, name);
         }
 
         if (_system.IsGiven(parsed))
@@ -290,6 +299,19 @@ internal sealed class InitCommand
         var exitCode = WriteStarter(parsed, text, missing.Describe(), paths, added);
         WriteImported(snapshots, folder);
         return exitCode;
+    }
+
+    private async Task<int> WriteForDeskAsync(ParseResult parsed, string? template)
+    {
+        CommonOptions.Require(template == "options", "--quotes needs the template options: init options --quotes FILE");
+        _desk.AllowOnly(parsed, "--positions", _folder.Name);
+        var folder = parsed.GetValue(_folder)!;
+        var book = _desk.Read(parsed, _book.GetPath(parsed), hasOneUnderlying: true, new DiagnosticBag());
+        List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes)];
+        var names = GetLocalNames(paths, folder);
+        var text = DeskStarter.Create(book, names[0], names[1]);
+        await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
+        return WriteStarter(parsed, text, new MissingOptions(), paths);
     }
 
     private string? GetMarkets(ParseResult parsed)

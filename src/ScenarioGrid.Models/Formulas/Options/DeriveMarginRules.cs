@@ -131,6 +131,9 @@ internal sealed record DeriveMarginRules
     /// <summary>Contingency on perpetuals.</summary>
     public DeriveContingency Perpetuals { get; init; } = new(0.015, 0.005);
 
+    /// <summary>Haircuts on collateral in the underlying.</summary>
+    public DeriveContingency Underlying { get; init; } = new(0.015, 0.005);
+
     /// <summary>Contingency on short options that no long option of the same strike and expiry covers.</summary>
     public DeriveContingency NakedShorts { get; init; } = new(0.003, 0.002);
 

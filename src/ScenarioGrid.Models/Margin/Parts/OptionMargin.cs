@@ -104,7 +104,7 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     private const double StandardInitialHaircut = 0.25;
     private const double StandardMaintenanceHaircut = 0.2;
 
-    private static readonly DeriveContingency PortfolioHaircut = new(0.015, 0.005);
+    private static readonly DeriveContingency PortfolioHaircut = new DeriveMarginRules().Underlying;
 
     private readonly StandardMargin _standard = new();
 
