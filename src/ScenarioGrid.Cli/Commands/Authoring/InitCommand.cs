@@ -311,7 +311,7 @@ internal sealed class InitCommand
         var names = GetLocalNames(paths, folder);
         var text = DeskStarter.Create(book, names[0], names[1]);
         await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
-        return WriteStarter(parsed, text, new MissingOptions(), paths);
+        return WriteStarter(parsed, text, advice: null, paths);
     }
 
     private string? GetMarkets(ParseResult parsed)
