@@ -53,6 +53,5 @@ jobs:
           docs/how-to/list-a-collateral.md
           docs/how-to/run-on-a-cluster.md
           docs/how-to/size-a-fund.md
-          docs/how-to/stress-an-options-portfolio.md
           docs/how-to/use-the-library.md
           docs/how-to/write-a-forum-post.md

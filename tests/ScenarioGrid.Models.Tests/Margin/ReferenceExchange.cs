@@ -207,7 +207,9 @@ internal sealed class ReferenceExchange
 
     private void TakeOver(Position position, double offered)
     {
-        var (side, price, bankruptcyPrice) = (position.Side, Price(position), BankruptcyPrice(position));
+        var side = position.Side;
+        var price = Price(position);
+        var bankruptcyPrice = BankruptcyPrice(position);
         var deficitPerToken = Math.Max(side * (bankruptcyPrice - price), 0);
         var own = _vault.Positions[position.Market];
         var leverage = _p.Backstop.BackstopMaxLeverage.Value;
