@@ -1,5 +1,5 @@
 using System.Globalization;
-using ScenarioGrid.Kernel.Components;
+using System.Text.Json;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Margin;
@@ -24,9 +24,14 @@ public sealed record MarketSetting(string Market, MarketTerm Term, int Tier = 0)
     public const double MaxAmount = 1e13;
 
     /// <summary>The name of the term, such as "initialMargin" or "tier2.start".</summary>
-    public string TermName => Tier == 0
-        ? ComponentKind.ToCamelCase(Term.ToString())
-        : string.Create(CultureInfo.InvariantCulture, $"tier{Tier + 1}.{ComponentKind.ToCamelCase(Term.ToString())}");
+    public string TermName
+    {
+        get
+        {
+            var term = JsonNamingPolicy.CamelCase.ConvertName(Term.ToString());
+            return Tier == 0 ? term : string.Create(CultureInfo.InvariantCulture, $"tier{Tier + 1}.{term}");
+        }
+    }
 
     /// <summary>The name of the exchange's parameter, such as "assets.BTC.tier2.start".</summary>
     public string Key => $"assets.{Market}.{TermName}";

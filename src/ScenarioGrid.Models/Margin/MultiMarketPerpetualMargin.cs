@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Margin.Parts;
+using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Margin;
 
@@ -14,15 +15,41 @@ namespace ScenarioGrid.Models.Margin;
 /// </remarks>
 [Slot(FactorPricing.OraclesKey, "Oracle of each price factor, by which the contracts value its markets.")]
 [Slot(FactorPricing.RoutersKey, "Venue or router of each price factor, at which liquidated positions are closed.")]
-internal sealed class MultiMarketPerpetualMargin : ClearingHouse
+internal sealed class MultiMarketPerpetualMargin : Component, IPositionHolder, IDepthClaimant
 {
     public MultiMarketPerpetualMargin(PerpetualMargin.Parameters p)
-        : this(p, new PartMap<PerpetualMarket>(p.Positions!.Pricing!.Factors, factor => new PerpetualMarket(p, factor)))
     {
+        Markets = new PartMap<PerpetualMarket>(p.Positions!.Pricing!.Factors, factor => new PerpetualMarket(p, factor));
+        ClearingHouse = new ClearingHouse(p, [.. Enumerable.Range(0, Markets.Count).Select(factor => Markets[factor])]);
     }
 
-    private MultiMarketPerpetualMargin(PerpetualMargin.Parameters p, PartMap<PerpetualMarket> markets)
-        : base(p, [.. Enumerable.Range(0, markets.Count).Select(factor => markets[factor])]) => Markets = markets;
-
     public PartMap<PerpetualMarket> Markets { get; }
+
+    public ClearingHouse ClearingHouse { get; }
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => ClearingHouse.LargerSide;
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetMarginLimit(blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => ClearingHouse.GetResponseTime(blockSeconds);
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
+        ClearingHouse.GetNewlyLiquidatable(((MultiMarketPerpetualMargin)current).ClearingHouse);
+
+    /// <inheritdoc/>
+    public void ClaimDepth(in Tick tick, int i) => ClearingHouse.ClaimDepth(tick, i);
+
+    /// <inheritdoc/>
+    public void ConfirmClaims(int i) => ClearingHouse.ConfirmClaims(i);
+
+    protected override void Start(in Tick tick, int i) => ClearingHouse.Start(tick, i);
+
+    protected override void BeginTick(in Tick tick) => ClearingHouse.Backstop.Begin(tick);
+
+    protected override void Step(in Tick tick, int i) => ClearingHouse.Step(tick, i);
 }

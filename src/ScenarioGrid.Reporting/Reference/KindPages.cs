@@ -170,7 +170,7 @@ internal static class KindPages
         [
             new FactTable("parameters of each asset of a book", ParameterColumns, [.. parameters]),
             FactTable.FromText(
-                "slots of each price factor, instead of oracle, router and borrowed",
+                "slots of each price factor, instead of those for one asset",
                 SlotColumns, slots.Select(slot => CreateSlotRow(multiAsset, slot, catalog))),
             Ports("further measures with several assets", multiAsset,
                 port => port.Aggregation != Aggregation.None && kind.FindPort(port.Name) is null),

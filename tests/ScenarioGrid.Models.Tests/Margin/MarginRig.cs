@@ -29,10 +29,12 @@ internal sealed class MarginRig
         int paths = 8, double seconds = 60, int count = 1_000_000)
     {
         _slippage = slippage;
-        ClearingHouse = parameters.Positions?.Pricing is null
+        Component exchange = parameters.Positions?.Pricing is null
             ? new PerpetualMargin(parameters)
             : new MultiMarketPerpetualMargin(parameters);
-        _harness = new Harness(ClearingHouse, paths, seconds, count);
+        ClearingHouse =
+            (exchange as PerpetualMargin)?.ClearingHouse ?? ((MultiMarketPerpetualMargin)exchange).ClearingHouse;
+        _harness = new Harness(exchange, paths, seconds, count);
         foreach (var market in Markets)
         {
             _harness.Set(market.PriceCheck.OracleIsValid, 1);
@@ -46,7 +48,7 @@ internal sealed class MarginRig
         Array.ForEach(Markets, market => SetPrices(market, _ => price));
         _harness.Start();
         var kind = BuiltInComponents.Catalog.Components["perpetual-margin"].WithData([parameters.Positions]);
-        Books = new BalanceChecker(ClearingHouse, "usd", _harness.Paths, kind);
+        Books = new BalanceChecker(exchange, "usd", _harness.Paths, kind);
     }
 
     public ClearingHouse ClearingHouse { get; }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Margin;
+using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 
@@ -128,7 +129,7 @@ public partial class PerpetualMarginTests
     public void With_cross_margin_the_whole_balance_backs_the_position()
     {
         // The margin is 15 per token instead of 10, so the trigger is 85 / 0.95 instead of 90 / 0.95.
-        var cross = Plain with { MarginMode = PerpetualMargin.MarginMode.Cross, FreeCollateralShare = new(0.5) };
+        var cross = Plain with { MarginMode = MarginMode.Cross, FreeCollateralShare = new(0.5) };
         var rig = new MarginRig(cross).Step(85 / 0.95 + 0.01, ticks: 5);
         Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidations.Liquidated]);
         Assert.Equal(0.15, rig.ClearingHouse.MarginPerNotional.Span[0], tolerance: 1e-12);

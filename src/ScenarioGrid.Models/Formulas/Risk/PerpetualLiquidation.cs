@@ -11,6 +11,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// Closing changes N by dN and M by dM.
 /// </para>
 /// <code>
+/// distance          = (C - M) / sum of (|N| - sign(N) * m)
 /// rating            = clamp(a * (1 - C / M), 0, 1)
 /// fillable price    = (N - rating * s * m) / size
 /// bankruptcy value  = -dN - C * |dM| / M
@@ -26,6 +27,14 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// </remarks>
 internal static class PerpetualLiquidation
 {
+    /// <summary>Returns the relative price move against all its positions that makes an account liquidatable.</summary>
+    /// <param name="freeMargin">Net collateral less the maintenance requirement of the account, C - M.</param>
+    /// <param name="sensitivity">
+    /// Sum over the moving positions of |N| - m for a long one and |N| + m for a short one. With 0, the result is 1.
+    /// </param>
+    public static Vec DistanceToLiquidation(Vec freeMargin, Vec sensitivity) =>
+        Vec.Select(sensitivity > 0, Vec.Max(freeMargin / sensitivity, 0), 1);
+
     /// <summary>Returns the worst price at which a liquidation order may be filled.</summary>
     /// <param name="size">Signed size of the position, not 0.</param>
     /// <param name="notional">Signed value of the position, N.</param>

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.Margin;
+using ScenarioGrid.Models.Formulas.Risk;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
@@ -307,7 +308,7 @@ public sealed class Accounts : Part
             sensitivity += value * (leg.IsLong ? 1 - leg.MaintenanceRate : 1 + leg.MaintenanceRate);
         }
 
-        return (equity, Vec.Select(sensitivity > 0, Vec.Max(freeMargin / sensitivity, 0), 1));
+        return (equity, PerpetualLiquidation.DistanceToLiquidation(freeMargin, sensitivity));
     }
 
     private Vec GetClosedShare(bool isLong, double initialValue, int i)

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Margin.Parts;
 
 /// <summary>The liquidation orders of an exchange: their size, their limit prices and their settlement.</summary>
 /// <remarks>
-/// The equations are those of <see cref="PerpetualMargin"/>. A pass stands for one or more of keepers' rounds. It reads
+/// The equations are those of the kind perpetual-margin. A pass stands for one or more of keepers' rounds. It reads
 /// the health of every row first, so that a row offers the same share of all its legs.
 /// </remarks>
 /// <param name="p">Parameters.</param>
@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// <param name="backstop">Its backstop vault.</param>
 /// <param name="keepers">The senders of the orders.</param>
 public sealed class Liquidations(
-    PerpetualMargin.Parameters p, Accounts accounts, LossAllocation losses, BackstopVault backstop, Keepers keepers)
+    ClearingHouseParameters p, Accounts accounts, LossAllocation losses, BackstopVault backstop, Keepers keepers)
     : Part
 {
     private const int KeeperDraw = 0;

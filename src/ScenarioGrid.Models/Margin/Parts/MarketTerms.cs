@@ -11,7 +11,7 @@ internal sealed record MarketTerms
     /// Margin required to open a position, as a share of its value. In the first tier, it also raises any lower rate of
     /// a later tier. The default is the value in the file of markets.
     /// </summary>
-    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(PerpetualMargin.Parameters.TradersAdapt))]
+    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(ClearingHouseParameters.TradersAdapt))]
     public double InitialMargin { get; init; }
 
     /// <summary>
@@ -23,7 +23,7 @@ internal sealed record MarketTerms
 
     /// <summary>Value of a position above which the rates of the tier apply. With none, there is no such tier.
     /// </summary>
-    [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(PerpetualMargin.Parameters.TradersAdapt))]
+    [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(ClearingHouseParameters.TradersAdapt))]
     public double Start { get; init; }
 
     /// <summary>Maximum value of the positions on each side. A cap below the present value closes none.</summary>
@@ -58,7 +58,7 @@ internal sealed record MarketTerms
     public static bool IsFilled(MarginMarket market, AddedParameters settings) => settings.Find(GetFillKey(market)) > 0;
 
     /// <summary>Returns a book under the terms of a configuration. Every market of the result has tiers.</summary>
-    public static MarginBook Configure(MarginBook book, PerpetualMargin.Parameters p)
+    public static MarginBook Configure(MarginBook book, ClearingHouseParameters p)
     {
         var flat = new MarginTier(Start: 0, p.InitialMargin, p.InitialMargin * p.MaintenanceFraction);
         MarginMarket Apply(MarginMarket market) => book.HasTiers
@@ -90,7 +90,7 @@ internal sealed record MarketTerms
     }
 
     /// <summary>Returns the exact figures of the markets of a book that has tiers.</summary>
-    public static IEnumerable<ExactFigure> ListFigures(MarginBook book, PerpetualMargin.Parameters p)
+    public static IEnumerable<ExactFigure> ListFigures(MarginBook book, ClearingHouseParameters p)
     {
         const string OpenRisk = "The loss beyond their margin if new positions fill the cap at the highest leverage, "
             + "and the price then moves against them by 50 %.";

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
-/// <summary>The rows with which a <see cref="PerpetualMargin"/> starts, from a file or generated.</summary>
+/// <summary>The rows with which a <see cref="ClearingHouse"/> starts, from a file or generated.</summary>
 /// <remarks>
 /// A row is an account or a sum of accounts. It has at most one leg for each side of each price factor. A leg keeps the
 /// mean margin rates that the tiers give its positions at the start.
@@ -15,7 +15,7 @@ internal sealed class OpeningBook
     private readonly int[] _factorOfMarket;
     private readonly ILookup<(int Factor, bool IsLong), int> _legsBySide;
 
-    private OpeningBook(PerpetualMargin.Parameters p)
+    private OpeningBook(ClearingHouseParameters p)
     {
         var stated = p.Positions ?? Generate(p);
         var terms = MarketTerms.Configure(stated, p);
@@ -63,7 +63,7 @@ internal sealed class OpeningBook
     public double Liquidatable { get; }
 
     /// <summary>Returns the book of a configuration.</summary>
-    public static OpeningBook Get(PerpetualMargin.Parameters p)
+    public static OpeningBook Get(ClearingHouseParameters p)
     {
         double[] margins = [p.InitialMargin, p.MaintenanceFraction, p.BookInitialMargin, p.TradersAdapt ? 1 : 0];
         return p.Positions is { } book
@@ -85,11 +85,11 @@ internal sealed class OpeningBook
     private static OpenInterest SumInterest(IEnumerable<Leg> legs) =>
         legs.Aggregate(default(OpenInterest), (sum, leg) => sum.Add(leg.IsLong, leg.Value));
 
-    private static MarginBook Generate(PerpetualMargin.Parameters p)
+    private static MarginBook Generate(ClearingHouseParameters p)
     {
         var cohorts = (int)p.Cohorts;
         var minMargin = p.TradersAdapt || p.BookInitialMargin.IsNone ? p.InitialMargin : p.BookInitialMargin;
-        var marginMultiple = p.MarginMode == PerpetualMargin.MarginMode.Cross ? 1 + p.FreeCollateralShare : 1;
+        var marginMultiple = p.MarginMode == MarginMode.Cross ? 1 + p.FreeCollateralShare : 1;
         var value = p.OpenInterest / cohorts;
         var accounts = new List<MarginAccount>();
         for (var cohort = 0; cohort < cohorts; cohort++)
@@ -106,7 +106,7 @@ internal sealed class OpeningBook
 
     /// <summary>Gives each account the equity that leaves its multiple of the initial margin unchanged.</summary>
     /// <remarks>Without tiers, the file's own margin is only assumed. A higher one then merely has to be met.</remarks>
-    private static MarginBook Adapt(MarginBook terms, MarginBook stated, PerpetualMargin.Parameters p)
+    private static MarginBook Adapt(MarginBook terms, MarginBook stated, ClearingHouseParameters p)
     {
         static double SumInitialMargin(MarginBook book, MarginAccount account) => account.Positions
             .Sum(position => book.Markets[position.Market].GetInitialMargin(book.GetValue(position)));

@@ -20,11 +20,11 @@ public sealed class PerpetualMarket : Part
 {
     private const double FundingPeriodsPerYear = 1095;
 
-    private readonly PerpetualMargin.Parameters _p;
+    private readonly ClearingHouseParameters _p;
 
     /// <summary>Creates the market of a price factor, or the only market of an exchange if the factor is null.
     /// </summary>
-    internal PerpetualMarket(PerpetualMargin.Parameters p, string? factor)
+    internal PerpetualMarket(ClearingHouseParameters p, string? factor)
     {
         _p = p;
         var oracle = factor is null ? "oracle" : $"{FactorPricing.OraclesKey}.{factor}";

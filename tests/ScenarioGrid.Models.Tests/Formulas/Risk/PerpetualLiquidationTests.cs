@@ -17,7 +17,12 @@ public class PerpetualLiquidationTests
         {
             var market = new MarginMarket("ETH", price, "ETH") { Tiers = [new(0, 2 * rate, rate)] };
             var freeMargin = equity - Math.Abs(size) * price * rate - otherMargin;
-            return market.FindLiquidationPrice(size, price, freeMargin)!.Value;
+            var side = Math.Sign(size);
+            var distance =
+                PerpetualLiquidation.DistanceToLiquidation(freeMargin, Math.Abs(size) * price * (1 - side * rate));
+            var simulated = price * (1 - side * distance);
+            Assert.Equal(simulated[0], market.FindLiquidationPrice(size, price, freeMargin)!.Value, 1e-8);
+            return simulated;
         }
 
         Check("MA1", Find(size: -3, price: 3000, equity: 1000, rate: 0.05));

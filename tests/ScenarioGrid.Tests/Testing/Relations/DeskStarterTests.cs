@@ -24,21 +24,8 @@ public sealed class DeskStarterTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public async Task The_starter_obeys_every_relation_that_applies_to_it()
-    {
-        var checker = new RelationChecker(Load("crash.size=-40 %"), Load("crash.size=-1 %"));
-        List<string> failures = [];
-        foreach (var relation in Enum.GetValues<Relation>())
-        {
-            var expected = Inapplicable.Contains(relation) ? RelationOutcome.NotApplicable : RelationOutcome.Holds;
-            if (await checker.CheckAsync(relation) is var result && result.Outcome != expected)
-            {
-                failures.Add($"{relation} gives {result.Outcome} instead of {expected}. {result.Details}");
-            }
-        }
-
-        Assert.True(failures.Count == 0, string.Join('\n', failures));
-    }
+    public Task The_starter_obeys_every_relation_that_applies_to_it() =>
+        StarterRelations.AssertHoldAsync(Load("crash.size=-40 %"), Load("crash.size=-1 %"), Inapplicable);
 
     /// <summary>Loads the starter's scenario and limit with a daily hedge, without its sweep and its stress cases.
     /// </summary>

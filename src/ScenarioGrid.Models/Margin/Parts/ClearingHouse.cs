@@ -1,25 +1,21 @@
 using ScenarioGrid.Kernel.Margin;
-using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
-namespace ScenarioGrid.Models.Margin;
+namespace ScenarioGrid.Models.Margin.Parts;
 
-/// <summary>The mechanism of <see cref="PerpetualMargin"/>, for any number of price factors.</summary>
+/// <summary>The accounts, liquidations and funds of a perpetual futures exchange with any number of markets.</summary>
+/// <remarks>A tick settles earlier orders, accrues funding, collects margin calls, and then liquidates.</remarks>
 [Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
 [Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
-[MainParameters(
-    "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",
-    "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]
-[MainMeasures("badDebt", "insuranceDraw", "adlLoss", "socialisedLoss", "liquidated")]
-public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
+public sealed class ClearingHouse : Part
 {
-    private readonly PerpetualMargin.Parameters _p;
+    private readonly ClearingHouseParameters _p;
     private readonly OpeningBook _book;
     private readonly PerpetualMarket[] _markets;
     private readonly double[] _largerSides;
     private readonly FactorPrices _salePrices;
 
-    private protected ClearingHouse(PerpetualMargin.Parameters p, PerpetualMarket[] markets)
+    internal ClearingHouse(ClearingHouseParameters p, PerpetualMarket[] markets)
     {
         _p = p;
         _book = OpeningBook.Get(p);
@@ -72,42 +68,37 @@ public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
     /// <summary>Time during which the insurance fund holds at most 1 % of its initial balance.</summary>
     [Bounds(0)] public Lane<Second> FundEmptyTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
-    /// <inheritdoc/>
-    public override double? GetExposure(Lane? loss, double horizon) => _book.Interest.LargerSide;
+    /// <summary>The value of the longs or of the shorts at the start, whichever is larger.</summary>
+    internal double LargerSide => _book.Interest.LargerSide;
 
-    /// <inheritdoc/>
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
-        [LiquidationTicks.GetMarginLimit(blockSeconds)];
-
-    /// <inheritdoc/>
-    public override double GetResponseTime(double blockSeconds) =>
+    /// <inheritdoc cref="Component.GetResponseTime"/>
+    internal double GetResponseTime(double blockSeconds) =>
         Math.Max(LiquidationTicks.CascadeTime, 4 * blockSeconds / _p.ClosePerBlock);
 
-    /// <inheritdoc/>
-    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
+    /// <inheritdoc cref="IPositionHolder.GetNewlyLiquidatable"/>
+    internal (double Liquidatable, double Total) GetNewlyLiquidatable(ClearingHouse current)
     {
         // Another oracle can start at another distance from its market.
         static double GetOracleRatio(PerpetualMarket market) => (market.OraclePrice[0] / market.GetMarketPrice(0))[0];
-        var present = (ClearingHouse)current;
         var moves =
-            _markets.Zip(present._markets, (after, before) => GetOracleRatio(after) / GetOracleRatio(before) - 1);
+            _markets.Zip(current._markets, (after, before) => GetOracleRatio(after) / GetOracleRatio(before) - 1);
 
-        var today = present._book.Today;
+        var today = current._book.Today;
         var newly = today.FindNewlyLiquidatable(_book.Today, _book.ToMarketMoves([.. moves]));
         double SumValue(IEnumerable<MarginAccount> accounts) => accounts.Sum(account => today.Evaluate(account).Value);
         return (SumValue(newly), SumValue(today.Accounts));
     }
 
-    /// <inheritdoc/>
-    public void ClaimDepth(in Tick tick, int i)
+    /// <inheritdoc cref="IDepthClaimant.ClaimDepth"/>
+    internal void ClaimDepth(in Tick tick, int i)
     {
         Backstop.Begin(tick);
         CheckPrices(tick, i);
         Liquidations.ClaimDepth(i);
     }
 
-    /// <inheritdoc/>
-    public void ConfirmClaims(int i)
+    /// <inheritdoc cref="IDepthClaimant.ConfirmClaims"/>
+    internal void ConfirmClaims(int i)
     {
         foreach (var market in _markets)
         {
@@ -115,10 +106,11 @@ public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
         }
     }
 
-    protected override void Start(in Tick tick, int i)
+    /// <summary>Opens the accounts and the funds.</summary>
+    internal void Start(in Tick tick, int i)
     {
         Accounts.Start(i);
-        var responsiveShare = _p.MarginMode == PerpetualMargin.MarginMode.Cross ? 0 : _p.ResponsiveShare.Value;
+        var responsiveShare = _p.MarginMode == MarginMode.Cross ? 0 : _p.ResponsiveShare.Value;
         for (var row = 0; row < _book.Rows.Length; row++)
         {
             var cash = Math.Max(_book.Rows[row].Equity, 0) * _p.FreeCollateralShare;
@@ -131,9 +123,8 @@ public abstract class ClearingHouse : Component, IPositionHolder, IDepthClaimant
         LiquidatableAtStart[i] = _book.Liquidatable;
     }
 
-    protected override void BeginTick(in Tick tick) => Backstop.Begin(tick);
-
-    protected override void Step(in Tick tick, int i)
+    /// <summary>Advances a vector of paths by one tick.</summary>
+    internal void Step(in Tick tick, int i)
     {
         LossAllocation.AdlNotional[i] = 0;
         MarginCalls.MarginAdded[i] = 0;
