@@ -106,7 +106,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         var filling = grows switch
         {
             true when change.Assets.Any(asset => asset.IsListing) => "New accounts fill the cap at the maximum LTV.",
-            true when !HasLoans(spec) => "New positions fill the caps before the simulation starts.",
+            true when !HasLoans(spec) => "New positions fill the caps that the campaign sets.",
             true => "Today's loans grow at the same health factors until the caps are full.",
             _ when !spec.FilledCaps.Any() => "The campaign does not fill the caps.",
             _ => cells.Any(HasCap) ? $"The caps add no {added}." : "There is no cap to fill.",

@@ -20,7 +20,8 @@ public static class MarginSummary
         MemoTable[] book = [TabulateMarkets(exposure), TabulateAccounts(exposure)];
         MemoTable[] moves =
         [
-            TabulateMoves(exposure, "Liquidatable value after a price move, in USD", risk => risk.Value),
+            TabulateMoves(
+                exposure, "Liquidatable positions after a price move, in USD at the moved prices", risk => risk.Value),
             TabulateMoves(exposure, "Negative equity after a price move, in USD", risk => risk.NegativeEquity),
         ];
         MemoBlock[] blocks = exposure.Proposal is { } proposal

@@ -29,9 +29,10 @@ public static class DeskStarter
             # Replace the values that are marked ASSUMED.
             version: 1
             campaign: options-desk
+            draft: true  # Delete this line when the values are your own.
             description: >-
               Which delta-hedging rule keeps this {{market.Name}} desk within its limit in a crash and a rally?
-              Every rule starts with a full hedge. The options are held to expiry, and the exchange calls no margin.
+              Every rule starts with a full hedge. No option is traded, and the exchange calls no margin.
             paths: 256
             scenario:
               horizon: 2d

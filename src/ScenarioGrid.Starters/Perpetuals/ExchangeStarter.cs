@@ -70,7 +70,6 @@ public sealed class ExchangeStarter(
                 $"without a cap, {market} has no size to simulate; give the largest amount that you expect as its cap");
         }
 
-        var subject = proposal is null ? "The exchange is" : "The current and the proposed terms are";
         string[] lines =
         [
             "# yaml-language-server: $schema=./scenariogrid.schema.json",
@@ -78,7 +77,7 @@ public sealed class ExchangeStarter(
             "version: 1",
             "campaign: my-exchange",
             "draft: true  # Delete this line when the values are your own.",
-            $"description: \"{subject} tested against a flash crash and a short squeeze. Traders add no margin.\"",
+            .. FormatDescription(),
             .. FormatMissing(),
             "seed: 1",
             "paths: 256",
@@ -120,6 +119,21 @@ public sealed class ExchangeStarter(
             _ => "open interest cap",
         };
         return $"{setting.Market} {tier}{term}";
+    }
+
+    private IEnumerable<string> FormatDescription()
+    {
+        var subject = proposal is null ? "The exchange is" : "The current and the proposed terms are";
+        yield return "# Reports quote the description as it is. Update it if you change the funds or the stress.";
+        yield return "description: >-";
+        yield return $"  {subject} tested against a flash crash and a short squeeze, with an insurance fund of";
+        yield return $"  {Dollars(Fund)} and a backstop vault of {Dollars(Backstop)}. Traders add no margin.";
+        if (proposal?.Changes.Any(change => change.Setting.Term == MarketTerm.OpenInterestCap) == true)
+        {
+            yield return "  Positions grow to the changed caps, at the highest leverage beyond twice today's size.";
+        }
+
+        yield return "  The mark price is not manipulated, and these liquidations have no backtest.";
     }
 
     private IEnumerable<string> FormatMissing() => LackingDepth.Any()
@@ -196,18 +210,20 @@ public sealed class ExchangeStarter(
 
     private IEnumerable<string> FormatCases()
     {
-        string FormatCase(Func<ExchangeFactor, double> getSize) =>
-            $"    - {FlowMap(_factors.Select(factor => $"{factor.Prefix}-move.size: {Percent(getSize(factor))}"))}";
-
         var changed = _factors.Where(factor => factor.IsChanged).ToList();
-        yield return "uncertainties:  # ASSUMED: stress cases, in which the limits must hold too";
-        foreach (var factor in changed.DefaultIfEmpty(_factors[0]))
+        var halfDepth = changed.DefaultIfEmpty(_factors[0]).Select(factor => $"{factor.Prefix}-book.depthScale: 0.5");
+        string FormatCase(Func<ExchangeFactor, double> getSize)
         {
-            yield return $"  {factor.Prefix}-book.depthScale: [0.5]";
+            // Reports name a case by its first settings, so the markets that move come first.
+            var moves = _factors.OrderBy(factor => getSize(factor) == 0).ThenBy(factor => !factor.IsChanged)
+                .Select(factor => $"{factor.Prefix}-move.size: {Percent(getSize(factor))}");
+            return $"    - {FlowMap(moves.Concat(halfDepth))}";
         }
 
+        yield return "uncertainties:  # ASSUMED: stress cases, in which the limits must hold too";
         yield return "  cases:";
-        yield return "    # A squeeze in all markets.";
+        yield return "    # The crash, and then a squeeze in all markets. Every case has a thinner order book.";
+        yield return $"    - {FlowMap(halfDepth)}";
         yield return FormatCase(GetMove);
         foreach (var alone in changed.Where(_ => _factors.Count > 1))
         {
@@ -241,6 +257,8 @@ public sealed class ExchangeStarter(
         yield return "objectives:";
         yield return "  loss: minimise perps.badDebt.es95";
         yield return "  liquidations: {report: perps.liquidated.mean}";
+        yield return "  fund: {report: perps.insuranceDraw.p95}";
+        yield return "  deleveraging: {report: perps.adlNotional.p95}";
         yield return "limits:";
         yield return $"  - perps.badDebt.p95 < {Dollars(Fund)}  # ASSUMED: the initial insurance fund";
         yield return $"  - perps.backstopLoss.p95 < {Dollars(BackstopLossShare * Backstop)}  "

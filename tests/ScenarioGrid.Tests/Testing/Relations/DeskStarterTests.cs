@@ -39,6 +39,7 @@ public sealed class DeskStarterTests : IDisposable
         var limits = text[text.IndexOf("limits:", StringComparison.Ordinal)..];
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
         File.WriteAllText(path, scenario + limits);
-        return CampaignLoader.Load(path, BuiltInComponents.Catalog, [crash, "hedger.interval=1d", "paths=96"], Cases);
+        string[] settings = [crash, "draft=false", "hedger.interval=1d", "paths=96"];
+        return CampaignLoader.Load(path, BuiltInComponents.Catalog, settings, Cases);
     }
 }
