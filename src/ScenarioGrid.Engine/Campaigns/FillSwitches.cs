@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -23,6 +24,14 @@ internal static class FillSwitches
     /// <summary>Returns the switch of the cap that a parameter moves without being a cap itself, or null.</summary>
     public static string? FindRequired(ComponentKind kind, string parameter)
     {
+        // A market's margin also applies to the positions that its cap still admits.
+        var markets = kind.Data.OfType<MarginBook>().SelectMany(book => book.Markets.Where(book.IsNamed));
+        var settings = markets.SelectMany(market => MarketSetting.List(market.Name));
+        if (settings.FirstOrDefault(candidate => candidate.Key == parameter) is { } setting)
+        {
+            return MarketSetting.GetFillKey(setting.Market);
+        }
+
         var term = kind.IndexOf(parameter) is >= 0 and var index ? kind.Parameters[index].RiskTerm : null;
         return term is { IsBound: false, UsedIf: { } name } && List(kind).Contains(name) ? name : null;
     }

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -132,6 +133,13 @@ public static class InstanceDefinition
 
     private static ComponentKind WithFactorPricing(ComponentKind kind)
     {
+        if (kind.Data.OfType<MarginBook>().FirstOrDefault() is { HasTiers: true } exchange)
+        {
+            var followed = exchange.FindActiveMarkets().Select(market => exchange.Markets[market].Factor).Distinct();
+            var withPrices = exchange with { Pricing = new FactorPricing([.. followed], AttackAsset: null) };
+            return kind.WithData([.. kind.Data.Select(data => data is MarginBook ? withPrices : data)]);
+        }
+
         if (kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book || !book.Accounts.Any(a => a.HasDebt))
         {
             return kind;

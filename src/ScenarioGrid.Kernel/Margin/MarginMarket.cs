@@ -70,6 +70,12 @@ public sealed record MarginMarket(string Name, double MarkPrice, string Factor)
                     + $"{Dollars(Tiers[index - 1].Start)}; each tier must start above the one before");
             }
 
+            var before = Tiers[Math.Max(index - 1, 0)];
+            if (tier.InitialMargin < before.InitialMargin || tier.MaintenanceMargin < before.MaintenanceMargin)
+            {
+                return (index, $"{subject} has a lower margin than the tier before it; rates must rise with the size");
+            }
+
             if (tier.MaintenanceMargin > tier.InitialMargin)
             {
                 return (index, $"the maintenance margin in {subject} is {Percent(tier.MaintenanceMargin)}, above the "

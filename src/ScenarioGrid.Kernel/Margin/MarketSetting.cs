@@ -42,6 +42,9 @@ public sealed record MarketSetting(string Market, MarketTerm Term, int Tier = 0)
     /// <summary>The unit of the values.</summary>
     public UnitInfo Unit => IsRate ? Fraction.Info : Usd.Info;
 
+    /// <summary>Returns the name of the switch that fills the cap of a market.</summary>
+    public static string GetFillKey(string market) => $"assets.{market}.fillOpenInterestCap";
+
     /// <summary>Returns the settings of a market's cap and of its first tiers.</summary>
     public static IEnumerable<MarketSetting> List(string market, int tiers = MaxTiers)
     {

@@ -6,12 +6,30 @@ namespace ScenarioGrid.Starters.Options;
 /// <summary>The first campaign for an options desk, which compares rules for its delta hedge.</summary>
 public static class DeskStarter
 {
+    /// <summary>The delta in dollars, as a share of the equity, above which a desk is not hedged (assumed).</summary>
+    private const double MaxOpenDelta = 0.25;
+
+    /// <summary>Returns the reason why the campaign cannot pass if the desk is far from hedged, or null.</summary>
+    /// <remarks>Every rule starts with a full hedge, which would hide the desk's directional risk.</remarks>
+    /// <param name="book">The desk.</param>
+    /// <param name="delta">Its delta in dollars.</param>
+    public static string? DescribeMissing(DeskBook book, double delta)
+    {
+        ArgumentNullException.ThrowIfNull(book);
+        return Math.Abs(delta) > MaxOpenDelta * book.Equity
+            ? $"The desk has a delta of {Dollars(delta)} on equity of {Dollars(book.Equity)}, but every hedging rule "
+                + "starts with a full hedge. The campaign cannot pass until the positions include that hedge. "
+                + "'scenariogrid exposure' shows the losses without it."
+            : null;
+    }
+
     /// <summary>Returns the text of the campaign.</summary>
     /// <param name="book">The desk, which has one underlying.</param>
+    /// <param name="delta">Its delta in dollars.</param>
     /// <param name="positionsName">The name of the file of positions, relative to the campaign.</param>
     /// <param name="quotesName">The name of the file of quotes, relative to the campaign.</param>
     /// <exception cref="ArgumentException">The desk has several underlyings, or no quotes.</exception>
-    public static string Create(DeskBook book, string positionsName, string quotesName)
+    public static string Create(DeskBook book, double delta, string positionsName, string quotesName)
     {
         ArgumentNullException.ThrowIfNull(book);
         if (book.Markets is not [{ MonthVolatility: { } volatility } market])
@@ -24,12 +42,15 @@ public static class DeskStarter
         var isMajor = market.Name is "BTC" or "ETH";
         var assetClass = isMajor ? "major" : "long-tail";
         var liquidity = isMajor ? "20B USD" : "1B USD";
+        var missing = DescribeMissing(book, delta) is null
+            ? ""
+            : "\nmissing: [the hedge of the desk's present delta]  # Delete this line once it is in place.";
         var scenario = $$"""
             # yaml-language-server: $schema=scenariogrid.schema.json
             # Replace the values that are marked ASSUMED.
             version: 1
             campaign: options-desk
-            draft: true  # Delete this line when the values are your own.
+            draft: true  # Delete this line when the values are your own.{{missing}}
             description: >-
               Which delta-hedging rule keeps this {{market.Name}} desk within its limit in a crash and a rally?
               Every rule starts with a full hedge. No option is traded, and the exchange calls no margin.

@@ -34,6 +34,9 @@ public sealed class ExchangeStarter(
     /// <summary>The share of the book's larger side that other traders may lose.</summary>
     private const double TradersLossShare = 0.001;
 
+    /// <summary>The share of the book's larger side that a new margin may liquidate at once.</summary>
+    private const double LiquidatedShare = 0.01;
+
     /// <summary>The sizes of the crash and the squeeze, for BTC and ETH and for other markets.</summary>
     private const double MajorMove = 0.2;
 
@@ -53,12 +56,31 @@ public sealed class ExchangeStarter(
         .Where(factor => factor is { IsLoosened: true, IsMajor: false } && !depths.ContainsKey(factor.Name))
         .Select(factor => factor.Name);
 
+    /// <summary>The thin markets whose margin the proposal lowers, and in which no cap bounds new positions.</summary>
+    private IEnumerable<string> LackingCap => _factors.Where(factor => factor is { IsLoosened: true, IsMajor: false })
+        .Select(factor => factor.Name)
+        .Where(name => proposal!.Proposed.Markets[book.IndexOfMarket(name)].OpenInterestCap is Quantity.None);
+
     /// <summary>Returns what the campaign lacks in order to pass, with options that can be pasted, or null.</summary>
-    public string? DescribeMissing() => LackingDepth.Any()
-        ? $"The campaign cannot pass without the depth of {string.Join(", ", LackingDepth)}: the dollars in the order "
-            + "book within 2 % of the mid price, on its thinner side. Also check its assetClass in the campaign.\n"
-            + $"Add: {string.Join(' ', LackingDepth.Select(factor => $"--depth {factor}=AMOUNT"))}"
-        : null;
+    public string? DescribeMissing()
+    {
+        List<string> lines = [];
+        if (LackingDepth.Any())
+        {
+            lines.Add($"The campaign cannot pass without the depth of {string.Join(", ", LackingDepth)}: the dollars "
+                + "in the order book within 2 % of the mid price. Also check its assetClass in the campaign.");
+        }
+
+        if (LackingCap.Any())
+        {
+            lines.Add($"The campaign cannot pass while no cap bounds new positions in {string.Join(", ", LackingCap)}. "
+                + "Give the largest open interest that you expect.");
+        }
+
+        var options = LackingDepth.Select(factor => $"--depth {factor}=AMOUNT")
+            .Concat(LackingCap.Select(market => $"--change {market}.openInterestCap=AMOUNT"));
+        return lines.Count == 0 ? null : string.Join('\n', lines.Append($"Add: {string.Join(' ', options)}"));
+    }
 
     /// <summary>Returns the YAML.</summary>
     /// <exception cref="FormatException">The proposal removes a cap, so that there is no size to simulate.</exception>
@@ -128,18 +150,20 @@ public sealed class ExchangeStarter(
         yield return "description: >-";
         yield return $"  {subject} tested against a flash crash and a short squeeze, with an insurance fund of";
         yield return $"  {Dollars(Fund)} and a backstop vault of {Dollars(Backstop)}. Traders add no margin.";
-        if (proposal?.Changes.Any(change => change.Setting.Term == MarketTerm.OpenInterestCap) == true)
+        if (proposal?.Markets.Any(market => proposal.Proposed.Markets[market].OpenInterestCap < Quantity.None) == true)
         {
-            yield return "  Positions grow to the changed caps, at the highest leverage beyond twice today's size.";
+            yield return "  The changed markets grow to their caps, at the highest leverage beyond twice today's size.";
         }
 
         yield return "  The mark price is not manipulated, and these liquidations have no backtest.";
     }
 
-    private IEnumerable<string> FormatMissing() => LackingDepth.Any()
-        ? LackingDepth.Select(factor => $"  - the depth of {factor}")
-            .Prepend("missing:  # An assumed depth stands in. State the real one, then delete its line.")
-        : [];
+    private IEnumerable<string> FormatMissing()
+    {
+        var items = LackingDepth.Select(factor => $"  - the depth of {factor}")
+            .Concat(LackingCap.Select(market => $"  - the open interest cap of {market}")).ToList();
+        return items.Count == 0 ? [] : items.Prepend("missing:  # State each of these, then delete its line.");
+    }
 
     private IEnumerable<string> FormatFactor(ExchangeFactor factor)
     {
@@ -265,6 +289,14 @@ public sealed class ExchangeStarter(
             + $"# ASSUMED: {Percent(BackstopLossShare)} of the vault";
         yield return $"  - lossPassedOn.p95 < {Dollars(TradersLossShare * _largerSide)}  "
             + $"# ASSUMED: {Percent(TradersLossShare)} of the open interest";
+        if (proposal?.Changes.Any(change => change.Setting.Term != MarketTerm.OpenInterestCap) == true)
+        {
+            // Filled caps can double the positions that are liquidatable today.
+            var allowed = 2 * MarginRisk.Compute(book).Value + LiquidatedShare * _largerSide;
+            yield return $"  - perps.liquidatableAtStart.mean < {Dollars(allowed)}  "
+                + $"# ASSUMED: the change may liquidate {Percent(LiquidatedShare)} of the open interest at once";
+        }
+
         foreach (var factor in _factors.Where(factor => factor.IsLoosened))
         {
             yield return $"  - perps.lossRate.{factor.Name}.p95 < 5 %  # ASSUMED: a share of its open interest";

@@ -309,9 +309,10 @@ internal sealed class InitCommand
         var book = _desk.Read(parsed, _book.GetPath(parsed), hasOneUnderlying: true, new DiagnosticBag());
         List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes)];
         var names = GetLocalNames(paths, folder);
-        var text = DeskStarter.Create(book, names[0], names[1]);
+        var delta = new DeskExposure(book, []).ComputeDollarDelta();
+        var text = DeskStarter.Create(book, delta, names[0], names[1]);
         await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
-        return WriteStarter(parsed, text, advice: null, paths);
+        return WriteStarter(parsed, text, DeskStarter.DescribeMissing(book, delta), paths);
     }
 
     private string? GetMarkets(ParseResult parsed)

@@ -18,8 +18,8 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     public MarginBook? Positions { get; init; }
 
     /// <summary>
-    /// Whether traders have adapted to initialMargin before the start, so that they use a lower one and meet a
-    /// higher one. If false, the positions stay as they are when the margin parameters change.
+    /// Whether traders have adapted to initialMargin before the start, so that they use a lower one. Without a
+    /// file of markets, they also meet a higher one. If false, the positions stay as they are when the margins change.
     /// </summary>
     public bool TradersAdapt { get; init; }
 

@@ -32,7 +32,7 @@ internal sealed record MarketTerms
 
     /// <summary>
     /// True if the market's positions grow until the larger side reaches openInterestCap. It is the default if the
-    /// campaign writes that cap.
+    /// campaign writes that cap, or varies any term of the market.
     /// </summary>
     public bool FillOpenInterestCap { get; init; }
 
@@ -49,13 +49,14 @@ internal sealed record MarketTerms
             }
 
             changes.Add(new ParameterInfo(
-                GetFillKey(market), Unit: null, Low: 0, High: 1, IsInteger: true, Choices: null, Default: 0,
-                typeof(MarketTerms).GetProperty(nameof(FillOpenInterestCap))!));
+                MarketSetting.GetFillKey(market.Name), Unit: null, Low: 0, High: 1, IsInteger: true, Choices: null,
+                Default: 0, typeof(MarketTerms).GetProperty(nameof(FillOpenInterestCap))!));
         }
     }
 
     /// <summary>Returns true if a configuration fills the cap of a market.</summary>
-    public static bool IsFilled(MarginMarket market, AddedParameters settings) => settings.Find(GetFillKey(market)) > 0;
+    public static bool IsFilled(MarginMarket market, AddedParameters settings) =>
+        settings.Find(MarketSetting.GetFillKey(market.Name)) > 0;
 
     /// <summary>Returns a book under the terms of a configuration. Every market of the result has tiers.</summary>
     public static MarginBook Configure(MarginBook book, ClearingHouseParameters p)
@@ -113,8 +114,6 @@ internal sealed record MarketTerms
             yield return openRisk with { UnboundedRemedy = "Give the market an openInterestCap." };
         }
     }
-
-    private static string GetFillKey(MarginMarket market) => $"assets.{market.Name}.fillOpenInterestCap";
 
     private static Dictionary<MarketSetting, double> FindChanges(MarginMarket market, AddedParameters settings)
     {

@@ -9,19 +9,20 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// position = (1 + g) * position, with as much more equity as keeps the account's leverage
 /// </code>
 /// <para>
-/// Today's traders stand for at most as much again (assumed). Ten new accounts on each side take any further room at
-/// the highest leverage that the tiers allow, because a cap exists to bound such traders.
+/// Today's traders stand for at most as much again (assumed). New traders on each side take any further room at the
+/// highest leverage, because a cap exists to bound them. They split their positions, so only the first tier applies.
 /// </para>
 /// </remarks>
 internal static class OpenInterestFill
 {
     private const double MaxGrowth = 1;
-    private const int NewAccounts = 10;
 
-    /// <summary>Returns a book in which the caps of some markets are full. New accounts follow today's.</summary>
+    /// <summary>Returns a book in which the caps of some markets are full.</summary>
+    /// <remarks>The new accounts follow today's. They hold copies of their markets, which have only one tier.</remarks>
     public static MarginBook Apply(MarginBook book, Predicate<MarginMarket> isFilled)
     {
         var growths = new double[book.Markets.Count];
+        var markets = book.Markets.ToList();
         var added = new List<MarginAccount>();
         foreach (var (index, interest) in book.GetOpenInterests().Index())
         {
@@ -31,11 +32,13 @@ internal static class OpenInterestFill
             {
                 var taken = Math.Min(room, MaxGrowth * interest.LargerSide);
                 growths[index] = taken > 0 ? taken / interest.LargerSide : 0;
-                added.AddRange(CreateAccounts(market, index, room - taken));
+                markets.Add(market with { Tiers = [market.Tiers[0]] });
+                added.AddRange(CreateAccounts(markets[^1], markets.Count - 1, room - taken));
             }
         }
 
-        return book with { Accounts = [.. book.Accounts.Select(account => Grow(book, account, growths)), .. added] };
+        var grown = book.Accounts.Select(account => Grow(book, account, growths));
+        return book with { Markets = markets, Accounts = [.. grown, .. added] };
     }
 
     /// <summary>Returns a book with one market in which all accounts have grown alike up to a limit.</summary>
@@ -58,17 +61,11 @@ internal static class OpenInterestFill
         return account with { Equity = equity, Positions = [.. positions] };
     }
 
-    private static IEnumerable<MarginAccount> CreateAccounts(MarginMarket market, int index, double valuePerSide)
+    /// <summary>Returns one account for all new traders on each side, who are identical.</summary>
+    private static IEnumerable<MarginAccount> CreateAccounts(MarginMarket market, int index, double value)
     {
-        var value = valuePerSide / NewAccounts;
-        var equity = market.GetInitialMargin(value);
-        foreach (var side in value > 0 ? new[] { 1, -1 } : [])
-        {
-            var position = new MarginPosition(index, side * value / market.MarkPrice, market.MarkPrice);
-            for (var number = 0; number < NewAccounts; number++)
-            {
-                yield return new MarginAccount("", equity, [position]);
-            }
-        }
+        MarginAccount Create(double size) =>
+            new("", market.GetInitialMargin(value), [new(index, size, market.MarkPrice)]);
+        return value > 0 ? [Create(value / market.MarkPrice), Create(-value / market.MarkPrice)] : [];
     }
 }

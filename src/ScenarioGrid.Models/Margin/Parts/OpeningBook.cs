@@ -20,11 +20,11 @@ internal sealed class OpeningBook
         var stated = p.Positions ?? Generate(p);
         var terms = MarketTerms.Configure(stated, p);
         Today = p.TradersAdapt && p.Positions is not null ? Adapt(terms, stated, p) : terms;
+        var filled = OpenInterestFill.Apply(Today, market => MarketTerms.IsFilled(market, p.MarketSettings));
         var factors = stated.Pricing?.Factors.ToList();
-        _factorOfMarket = [.. stated.Markets.Select(market => factors?.IndexOf(market.Factor) ?? 0)];
+        _factorOfMarket = [.. filled.Markets.Select(market => factors?.IndexOf(market.Factor) ?? 0)];
 
         // The order decides which random numbers a row gets, so it must not depend on the order of the file.
-        var filled = OpenInterestFill.Apply(Today, market => MarketTerms.IsFilled(market, p.MarketSettings));
         var sums = filled.ListRows().Select(accounts => Sum(filled, [.. accounts]))
             .OrderBy(sum => sum.Legs.Sum(leg => leg.SignedValue) < 0).ThenBy(sum => sum.MarginRatio).ToList();
         var legs = new List<Leg>();
@@ -104,22 +104,23 @@ internal sealed class OpeningBook
         return new MarginBook([new MarginMarket("", MarkPrice: 1, Factor: "")], accounts);
     }
 
-    /// <summary>Gives each account the equity that leaves its multiple of the initial margin unchanged.</summary>
-    /// <remarks>Without tiers, the file's own margin is only assumed. A higher one then merely has to be met.</remarks>
+    /// <summary>Lets each account use any lower initial margin, by withdrawing the same share of its equity.</summary>
+    /// <remarks>Without tiers, accounts also receive the margin that they lack under a higher rate.</remarks>
     private static MarginBook Adapt(MarginBook terms, MarginBook stated, ClearingHouseParameters p)
     {
-        static double SumInitialMargin(MarginBook book, MarginAccount account) => account.Positions
-            .Sum(position => book.Markets[position.Market].GetInitialMargin(book.GetValue(position)));
+        static double GetMargin(MarginBook book, MarginPosition position) =>
+            book.Markets[position.Market].GetInitialMargin(book.GetValue(position));
 
         double GetEquity(MarginAccount account)
         {
-            var required = SumInitialMargin(terms, account);
             if (stated.HasTiers)
             {
-                var multiple = required / SumInitialMargin(stated, account);
-                return account.Equity > 0 ? account.Equity * multiple : account.Equity;
+                var today = account.Positions.Sum(position => GetMargin(stated, position));
+                var lowest = account.Positions.Sum(held => Math.Min(GetMargin(stated, held), GetMargin(terms, held)));
+                return Math.Min(account.Equity * (lowest / today), account.Equity);
             }
 
+            var required = account.Positions.Sum(position => GetMargin(terms, position));
             var relief = p.BookInitialMargin.IsNone ? 1 : Math.Min(p.InitialMargin / p.BookInitialMargin, 1);
             return Math.Max(account.Equity * relief, required);
         }

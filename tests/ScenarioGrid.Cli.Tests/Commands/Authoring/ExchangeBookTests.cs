@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
@@ -104,6 +106,7 @@ public sealed class ExchangeBookTests : IDisposable
     [InlineData("--change MEME.openInterestCap=1.1M", "the depth of MEME")]
     [InlineData("--change MEME.openInterestCap=100M", "✗ Do not adopt")]
     [InlineData("--change MEME.initialMargin=2% --change MEME.maintenanceMargin=1% --depth MEME=10k", "✗ Do not")]
+    [InlineData($"{HigherBitcoinMargin} --depth BTC=1B", "✗ Do not adopt")]
     public async Task The_starter_adopts_only_a_sound_change_whose_inputs_are_known(string options, string verdict)
     {
         string[] files = ["--positions", GetCase("small/positions.csv"), "--assets", GetCase("small/markets.csv")];
@@ -114,6 +117,38 @@ public sealed class ExchangeBookTests : IDisposable
 
         Assert.Contains(verdict, string.Join(' ', run.OutLines), StringComparison.Ordinal);
         Assert.Equal(verdict == "✓ Adopt", run.Exit == ExitCode.Ok);
+    }
+
+    [Theory]
+    [InlineData("MEME,0,0.2,0.1,ALT,50000000", "perps.assets.MEME.fillOpenInterestCap", true)]
+    [InlineData("MEME,0,0.2,0.1,ALT,", "the open interest cap of MEME", false)]
+    public async Task A_lower_margin_in_a_thin_market_fills_its_cap_or_needs_one(string row, string text, bool isFilled)
+    {
+        var markets = (await File.ReadAllLinesAsync(GetCase("small/markets.csv")))[..^1].Append(row);
+        await File.WriteAllLinesAsync(_folder["markets.csv"], markets);
+        string[] files = ["--positions", GetCase("small/positions.csv"), "--assets", _folder["markets.csv"]];
+        string[] change = ["--change", "MEME.initialMargin=10%", "--depth", "MEME=100k", "--dir", _folder.Path];
+
+        (await ConsoleRun.RunAsync(["init", "perps", .. files, .. change])).Expect(ExitCode.Ok);
+
+        var campaign = CampaignLoader.Load(_folder["campaign.yaml"], BuiltInComponents.Catalog);
+        var exchange = campaign.Instances.Single(instance => instance.Name == "perps");
+        var evidence = isFilled ? exchange.FilledCaps.Select(key => $"perps.{key}") : campaign.MissingInputs;
+        Assert.Equal(text, Assert.Single(evidence));
+    }
+
+    [Fact]
+    public async Task A_book_with_several_price_factors_can_be_registered()
+    {
+        const string Definition = "{kind: perpetual-margin, positions: {file: positions.csv, assets: markets.csv}}";
+        File.Copy(GetCase("small/positions.csv"), _folder["positions.csv"]);
+        File.Copy(GetCase("small/markets.csv"), _folder["markets.csv"]);
+        await File.WriteAllTextAsync(_folder["exchange.yaml"], Definition);
+        string[] registry = ["--time", "2026-01-01T00:00:00Z", "--cluster", "none", "--state", _folder["state"]];
+
+        var pushed = await ConsoleRun.RunAsync(["instance", "push", "exchange", _folder["exchange.yaml"], .. registry]);
+
+        pushed.Expect(ExitCode.Ok);
     }
 
     private static string GetCase(string name) => Repository.Path("tests", "cases", "perpetuals", name);

@@ -97,6 +97,19 @@ public sealed class OptionDeskTests : IDisposable
         (await ConsoleRun.RunAsync([.. validate, "--set", "desk.leverage=3"])).Expect(ExitCode.Usage);
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("other,ETH-PERPETUAL,5000,3000,100000", true)]
+    public async Task The_starter_cannot_pass_a_desk_that_is_far_from_hedged(string row, bool isMissing)
+    {
+        await AppendAsync("desk.csv", row);
+
+        (await ConsoleRun.RunAsync(Init)).Expect(ExitCode.Ok);
+
+        var campaign = await File.ReadAllLinesAsync(Path.Combine(_folder["starter"], "campaign.yaml"));
+        Assert.Equal(isMissing, campaign.Any(line => line.StartsWith("missing:", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task A_calm_surface_keeps_the_volatility_of_its_market() =>
         Assert.InRange(await RunAsync("calm-surface.yaml", "surface.monthVolatility.mean"), 0.599, 0.61);

@@ -57,6 +57,7 @@ public sealed class PerpetualBookTests : IDisposable
     [Theory]
     [InlineData("BTC,0,0.025,0.0125,BTC", "positions.csv", 2, "UNKNOWN_MARKET")]
     [InlineData(Tiers + "ETH,2e6,0.1,0.05,\nETH,1e6,0.2,0.1,\nETH,3e6,0.3,0.2,", "markets.csv", 5, "MARGIN")]
+    [InlineData(Tiers + "ETH,1e6,0.03,0.02,", "markets.csv", 4, "MARGIN")]
     [InlineData(Tiers + "SOL,1e6,0.1,0.05,SOL", "markets.csv", 4, "MARGIN")]
     [InlineData(Tiers + "SOL,0,0.05,0.1,SOL", "markets.csv", 4, "MARGIN")]
     [InlineData(Tiers + "SOL,0,0.1,0,SOL", "markets.csv", 4, "OUT_OF_RANGE")]
@@ -124,6 +125,7 @@ public sealed class PerpetualBookTests : IDisposable
     [InlineData("openInterestCap: 10k USD", 9500.0 / 90_000)]
     [InlineData("openInterestCap: 40k USD", (9500 + 2000 + 1500) / 120_000.0)]
     [InlineData("openInterestCap: 140k USD", (13_000 + 0.04 * 200_000) / 320_000)]
+    [InlineData("openInterestCap: 140k USD, tier2: {start: 45k USD, initialMargin: 100 %}", 21_000 / 320_000.0)]
     [InlineData("openInterestCap: 140k USD, fillOpenInterestCap: false", 9500.0 / 90_000)]
     public void A_written_cap_is_filled_by_doubling_the_positions_and_then_at_the_highest_leverage(
         string terms, double marginPerNotional)
@@ -131,6 +133,18 @@ public sealed class PerpetualBookTests : IDisposable
         var campaign = Load(Export, WithMarkets, $"{CrossMargined}, assets: {{ETH: {{{terms}}}}}")!;
 
         Assert.Equal(marginPerNotional, Run(campaign, cell: 0)("perps.marginPerNotional"), 1e-9);
+    }
+
+    [Theory]
+    [InlineData("20 %", 9500.0)]
+    [InlineData("2 %", 8000 * 1900 / 2300.0 + 750)]
+    public void Traders_adapt_to_a_lower_tier_but_receive_no_equity_under_a_higher_one(string margin, double equity)
+    {
+        var kind = $"{CrossMargined}, tradersAdapt: true, assets: {{ETH: {{initialMargin: {margin}}}}}";
+
+        var mean = Run(Load(Export, WithMarkets, kind)!, cell: 0);
+
+        Assert.Equal(equity / 90_000, mean("perps.marginPerNotional"), 1e-9);
     }
 
     [Theory]
