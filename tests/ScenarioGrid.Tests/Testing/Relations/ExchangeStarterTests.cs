@@ -18,7 +18,7 @@ public sealed class ExchangeStarterTests : IDisposable
 
     /// <summary>The relations for which the starter has no variant.</summary>
     private static readonly Relation[] Inapplicable =
-        [Relation.ScaleMoney, Relation.Split, Relation.EndBeforeLoss, Relation.AddTinyCut, Relation.RaiseHazards];
+        [Relation.ScaleMoney, Relation.Split, Relation.EndBeforeLoss, Relation.RaiseHazards];
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scenariogrid-test-");
 
@@ -39,7 +39,7 @@ public sealed class ExchangeStarterTests : IDisposable
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
         var starter = new ExchangeStarter(book, proposal: null, files, new Dictionary<string, StarterDepth>());
         File.WriteAllText(path, starter.Format());
-        string[] settings = [crash, "btc-move.fall=0s", "draft=false", "uncertainties={}", "paths=96"];
+        string[] settings = [crash, "btc-move.fall=2m", "draft=false", "uncertainties={}", "paths=96"];
         return CampaignLoader.Load(path, BuiltInComponents.Catalog, settings, Cases);
     }
 }
