@@ -26,6 +26,7 @@ public sealed class MarketFile
     private readonly ColumnFile _file;
     private readonly OrderedDictionary<string, MarginMarket> _markets = [];
     private readonly HashSet<string> _invalid = [];
+    private readonly Dictionary<string, string> _spellings = new(StringComparer.OrdinalIgnoreCase);
 
     private MarketFile(ColumnFile file) => _file = file;
 
@@ -124,6 +125,8 @@ public sealed class MarketFile
         {
             { Factor: BookAsset.DollarFactor } => $"{name} follows USD, so it could never move; name another factor",
             { Tiers.Count: > MarketSetting.MaxTiers } => $"{name} has more than {MarketSetting.MaxTiers} tiers",
+            _ when FindOtherSpelling(market) is { } clash =>
+                $"{clash.Written} differs from {clash.Known} only in case; use one spelling",
             _ when first is null && _markets.Count == MaxMarkets => $"the file has more than {MaxMarkets} markets",
             _ when first is not null && (first.Factor != factor || first.OpenInterestCap != cap) =>
                 $"'follows' or 'openInterestCap' differs from the first tier of {name}; repeat it or leave it empty",
@@ -136,6 +139,20 @@ public sealed class MarketFile
         }
 
         return market;
+    }
+
+    /// <summary>Finds a name or a factor of an earlier row that differs from a market's only in case.</summary>
+    private (string Written, string Known)? FindOtherSpelling(MarginMarket market)
+    {
+        foreach (var written in new[] { market.Name, market.Factor })
+        {
+            if (!_spellings.TryAdd(written, written) && _spellings[written] != written)
+            {
+                return (written, _spellings[written]);
+            }
+        }
+
+        return null;
     }
 
     private double? ReadCap(double ifEmpty)

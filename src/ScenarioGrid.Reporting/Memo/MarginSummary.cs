@@ -50,6 +50,11 @@ public static class MarginSummary
             yield return $"As a result of the change alone, {Describe(proposal.FindLiquidatableAtOnce())}.";
         }
 
+        if (exposure.Book.Accounts.Count > 1 && OpenInterest.Sum(exposure.Interests).Shorts == 0)
+        {
+            yield return "All positions are long. Shorts need a negative size or a column 'side'.";
+        }
+
         var when = exposure.Shock is null ? "At today's prices" : "After the shock";
         yield return $"{when} and under today's terms, {Describe(exposure.AfterShock)}.";
         if (exposure is { Shock: not null, AfterChange: { } proposed })

@@ -221,13 +221,13 @@ public sealed class ExchangeStarter(
 
     private IEnumerable<string> FormatStress()
     {
-        yield return "  stress:  # ASSUMED";
+        yield return "  stress:  # ASSUMED. It starts at once, before ordinary moves close the riskiest positions.";
         foreach (var factor in _factors)
         {
             var name = factor.Prefix;
-            yield return $"    - {{at: 30m, name: {name}-move, shock: price-jump, market: {name}-market, "
+            yield return $"    - {{at: 1m, name: {name}-move, shock: price-jump, market: {name}-market, "
                 + $"size: {Percent(-GetMove(factor))}, fall: 40m, recovery: 0s}}";
-            yield return $"    - {{at: 30m, name: {name}-flight, shock: liquidity-flight, venue: {name}-book, "
+            yield return $"    - {{at: 1m, name: {name}-flight, shock: liquidity-flight, venue: {name}-book, "
                 + "halfLife: 8m}  # half of the depth leaves";
         }
     }

@@ -309,7 +309,10 @@ internal sealed class InitCommand
         var book = _desk.Read(parsed, _book.GetPath(parsed), hasOneUnderlying: true, new DiagnosticBag());
         List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes)];
         var names = GetLocalNames(paths, folder);
-        var delta = new DeskExposure(book, []).ComputeDollarDelta();
+
+        // The accounts have separate margin, so their deltas do not offset each other.
+        var accounts = book.Accounts.Select(account => new DeskExposure(book with { Accounts = [account] }, []));
+        var delta = accounts.Sum(account => Math.Abs(account.ComputeDollarDelta()));
         var text = DeskStarter.Create(book, delta, names[0], names[1]);
         await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         return WriteStarter(parsed, text, DeskStarter.DescribeMissing(book, delta), paths);

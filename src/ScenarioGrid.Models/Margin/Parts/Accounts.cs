@@ -41,6 +41,7 @@ public sealed class Accounts : Part
         MarkPrices = new FactorPrices(markets.Length);
         MarketPrices = new FactorPrices(markets.Length);
         CohortBalance = Lane.State<Usd>(0, Rows.Length);
+        SafeMove = Lane.State<Number>(0, Rows.Length);
         CohortSize = Lane.State<Token>(0, Legs.Length);
         Ordered = Lane.State<Token>(0, Legs.Length);
         OrderedEarlier = Lane.State<Token>(0, Legs.Length);
@@ -55,6 +56,12 @@ public sealed class Accounts : Part
 
     /// <summary>Quote balance of each row, excluding funding: its margin less the signed entry values.</summary>
     [Balance("usd")] public Lane<Usd> CohortBalance { get; }
+
+    /// <summary>
+    /// Relative move of the mark prices since the previous tick that cannot make a row liquidatable. Whatever lowers a
+    /// row's equity or changes its positions must set it to 0.
+    /// </summary>
+    public Lane<Number> SafeMove { get; }
 
     /// <summary>Size of each leg's liquidation order in the previous tick.</summary>
     public Lane<Token> Ordered { get; }
@@ -131,6 +138,22 @@ public sealed class Accounts : Part
             MarkPrices.Set(factor, market.OraclePrice[i], market.Funding[i]);
             MarketPrices.Set(factor, market.GetMarketPrice(i), market.Funding[i]);
         }
+    }
+
+    /// <summary>Returns the largest relative move of any mark price since the previous tick, including funding.
+    /// </summary>
+    internal Vec GetLargestMove(int i)
+    {
+        Vec largest = 0;
+        for (var factor = 0; factor < Markets.Length; factor++)
+        {
+            var market = Markets[factor];
+            var priceMove = Vec.Abs(MarkPrices.Gross[factor] - market.PreviousPrice[i]);
+            var funding = Vec.Abs(market.Funding[i] - market.PreviousFunding[i]);
+            largest = Vec.Max(largest, (priceMove + funding) / market.PreviousPrice[i]);
+        }
+
+        return largest;
     }
 
     /// <summary>Returns the legs on one side of a factor, by descending initial leverage.</summary>
@@ -228,6 +251,7 @@ public sealed class Accounts : Part
         var equityLost = closed * (marketPrice - market.Funding[i]) - (quote - fee);
         ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsFalseLiquidation[leg, i], i);
         CohortSize[leg, i] -= closed;
+        SafeMove[Legs[leg].Row, i] = 0;
 
         // Adding the change, instead of recomputing the balance, leaves paths that close nothing bit-for-bit unchanged.
         CohortBalance[Legs[leg].Row, i] += quote - fee;
@@ -242,6 +266,7 @@ public sealed class Accounts : Part
         var quote = share * GetBalance(leg, i);
         CohortBalance[Legs[leg].Row, i] -= quote;
         CohortSize[leg, i] -= share * CohortSize[leg, i];
+        SafeMove[Legs[leg].Row, i] = 0;
         return quote;
     }
 
@@ -286,6 +311,12 @@ public sealed class Accounts : Part
             }
         }
 
+        foreach (var market in Markets)
+        {
+            market.PreviousPrice[i] = market.OraclePrice[i];
+            market.PreviousFunding[i] = market.Funding[i];
+        }
+
         NearestLiquidation[i] = minDistance;
         LongsClosed[i] = GetClosedShare(isLong: true, _interest.Longs, i);
         ShortsClosed[i] = GetClosedShare(isLong: false, _interest.Shorts, i);
@@ -298,6 +329,7 @@ public sealed class Accounts : Part
         var equity = CohortBalance[row, i];
         var freeMargin = equity;
         Vec sensitivity = 0;
+        Vec total = 0;
         for (var index = Rows[row].FirstLeg; index < Rows[row].EndLeg; index++)
         {
             var leg = Legs[index];
@@ -305,9 +337,12 @@ public sealed class Accounts : Part
             var value = Vec.Abs(size) * MarkPrices.Gross[leg.Factor];
             equity += size * MarketPrices.Net[leg.Factor];
             freeMargin += size * MarkPrices.Net[leg.Factor] - value * leg.MaintenanceRate;
+            total += value;
             sensitivity += value * (leg.IsLong ? 1 - leg.MaintenanceRate : 1 + leg.MaintenanceRate);
         }
 
+        // A move changes the equity and the maintenance margin each by at most its share of the positions' value.
+        SafeMove[row, i] = Vec.Select(total > 0, freeMargin / (2 * total), Vec.Where(freeMargin >= 0, 1));
         return (equity, PerpetualLiquidation.DistanceToLiquidation(freeMargin, sensitivity));
     }
 

@@ -34,6 +34,9 @@ public sealed class Liquidations(
     /// <summary>True for each side of each factor in which the present pass has a leg to liquidate.</summary>
     private readonly bool[,] _hasWork = new bool[accounts.Markets.Length, 2];
 
+    /// <summary>True for each row that has an order which is not settled.</summary>
+    public FlagLane HasOrders { get; } = FlagLane.State(false, accounts.Rows.Length);
+
     /// <summary>Size of the liquidation orders whose fill price is not known yet.</summary>
     public Lane<Token> InFlight { get; } = Lane.State<Token>();
 
@@ -60,11 +63,18 @@ public sealed class Liquidations(
 
         Vec loss = 0;
         InFlight[i] = 0;
-        for (var leg = 0; leg < accounts.Legs.Length; leg++)
+        for (var row = 0; row < _rows.Length; row++)
         {
-            if ((accounts.Ordered[leg, i] + accounts.OrderedEarlier[leg, i] > 0).Any)
+            if (HasOrders[row, i].None)
+            {
+                continue;
+            }
+
+            HasOrders[row, i] = false;
+            for (var leg = accounts.Rows[row].FirstLeg; leg < accounts.Rows[row].EndLeg; leg++)
             {
                 loss += Settle(leg, ref gas, i);
+                HasOrders[row, i] |= accounts.OrderedEarlier[leg, i] > 0;
             }
         }
 
@@ -75,12 +85,12 @@ public sealed class Liquidations(
     /// <summary>Claims the depth that liquidations and the backstop vault may need in this tick.</summary>
     internal void ClaimDepth(int i)
     {
-        FindCandidates(i);
+        var hasCandidates = FindCandidates(i);
         for (var factor = 0; factor < _orders.Length; factor++)
         {
             var market = accounts.Markets[factor];
-            var purchases = GetTokensToClose(factor, isLong: false, i) * market.Sales.Spot[i];
-            market.VenueClaims.Set(GetTokensToClose(factor, isLong: true, i), purchases, i);
+            var purchases = GetTokensToClose(factor, isLong: false, hasCandidates, i) * market.Sales.Spot[i];
+            market.VenueClaims.Set(GetTokensToClose(factor, isLong: true, hasCandidates, i), purchases, i);
         }
     }
 
@@ -116,9 +126,11 @@ public sealed class Liquidations(
     private bool FindCandidates(int i)
     {
         Mask found = false;
+        var move = accounts.GetLargestMove(i);
         for (var row = 0; row < _rows.Length; row++)
         {
-            _rows[row].IsCandidate = accounts.IsBelowMargin(row, accounts.MarkPrices, i);
+            var isSafe = (move < accounts.SafeMove[row, i]).All;
+            _rows[row].IsCandidate = isSafe ? false : accounts.IsBelowMargin(row, accounts.MarkPrices, i);
             _rows[row].EquityChange = 0;
             found |= _rows[row].IsCandidate;
         }
@@ -126,10 +138,10 @@ public sealed class Liquidations(
         return found.Any;
     }
 
-    private Vec GetTokensToClose(int factor, bool isLong, int i)
+    private Vec GetTokensToClose(int factor, bool isLong, bool hasCandidates, int i)
     {
         var tokens = backstop.GetTokensToUnwind(factor, isLong, i);
-        foreach (var leg in accounts.GetLegs(factor, isLong))
+        foreach (var leg in hasCandidates ? accounts.GetLegs(factor, isLong) : [])
         {
             var row = accounts.Legs[leg].Row;
             if (_rows[row].IsCandidate.Any)
@@ -375,6 +387,7 @@ public sealed class Liquidations(
         state.EquityChange += Vec.Where(isOrdered, closed * fillPrice - markValue - fundChange);
         pass.FundChange += Vec.Where(isOrdered, fundChange);
         accounts.Ordered[leg, i] += tokens;
+        HasOrders[accounts.Legs[leg].Row, i] |= isOrdered;
     }
 
     /// <summary>Returns the unsigned size of a leg after this tick's orders so far.</summary>

@@ -92,6 +92,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
         for (var row = 0; row < accounts.Rows.Length; row++)
         {
             accounts.CohortBalance[row, i] -= haircut * GetProfit(row, prices, i);
+            accounts.SafeMove[row, i] = 0;
         }
 
         SocialisedLoss[i] += paid;
@@ -195,6 +196,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
             var closed = sign * (closable[k] - remaining[k]);
             accounts.CohortBalance[accounts.Legs[legs[k]].Row, i] += closed * price;
             accounts.CohortSize[legs[k], i] -= closed;
+            accounts.SafeMove[accounts.Legs[legs[k]].Row, i] = 0;
         }
 
         var market = accounts.Markets[factor];

@@ -61,6 +61,12 @@ public sealed class PerpetualMarket : Part
     /// <summary>Cumulative funding paid per long token.</summary>
     public Lane<UsdPerToken> Funding { get; } = Lane.State<UsdPerToken>();
 
+    /// <summary>Mark price in the previous tick.</summary>
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Cumulative funding at the end of the previous tick.</summary>
+    public Lane<UsdPerToken> PreviousFunding { get; } = Lane.State<UsdPerToken>();
+
     /// <summary>Net signed size of the takers, which took over liquidated positions on the venue.</summary>
     public Lane<Token> TakerSize { get; } = Lane.State<Token>();
 

@@ -100,6 +100,7 @@ public sealed class OptionDeskTests : IDisposable
     [Theory]
     [InlineData("", false)]
     [InlineData("other,ETH-PERPETUAL,5000,3000,100000", true)]
+    [InlineData("long,ETH-PERPETUAL,5000,3000,100000\nshort,ETH-PERPETUAL,-5000,3000,100000", true)]
     public async Task The_starter_cannot_pass_a_desk_that_is_far_from_hedged(string row, bool isMissing)
     {
         await AppendAsync("desk.csv", row);

@@ -58,6 +58,7 @@ public sealed class PerpetualBookTests : IDisposable
     [InlineData("BTC,0,0.025,0.0125,BTC", "positions.csv", 2, "UNKNOWN_MARKET")]
     [InlineData(Tiers + "ETH,2e6,0.1,0.05,\nETH,1e6,0.2,0.1,\nETH,3e6,0.3,0.2,", "markets.csv", 5, "MARGIN")]
     [InlineData(Tiers + "ETH,1e6,0.03,0.02,", "markets.csv", 4, "MARGIN")]
+    [InlineData(Tiers + "SOL,0,0.1,0.05,eth", "markets.csv", 4, "MARGIN")]
     [InlineData(Tiers + "SOL,1e6,0.1,0.05,SOL", "markets.csv", 4, "MARGIN")]
     [InlineData(Tiers + "SOL,0,0.05,0.1,SOL", "markets.csv", 4, "MARGIN")]
     [InlineData(Tiers + "SOL,0,0.1,0,SOL", "markets.csv", 4, "OUT_OF_RANGE")]
