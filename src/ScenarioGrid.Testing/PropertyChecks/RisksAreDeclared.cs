@@ -59,11 +59,17 @@ internal sealed class RisksAreDeclared : ComponentProperty
                 $"{parameter.Name} resembles a bound; state its direction, or Looser.Neither, with [RiskTerm]",
             { IsBound: true, Looser: Looser.Neither or Looser.Neutral } when parameter.Choices is null =>
                 $"{parameter.Name} has IsBound without a direction; state the direction or remove IsBound",
-            { UsedIf: null } when declaredSwitch is not null =>
+            { UsedIf: null } when declaredSwitch is not null && !IsAddedWithData(kind, declaredSwitch) =>
                 $"{parameter.Name} is used if '{declaredSwitch}', which is not a switch of the kind; correct UsedIf",
             _ => null,
         };
     }
+
+    /// <summary>Returns true if a nested type of a kind describes a switch that only its input data adds.</summary>
+    private static bool IsAddedWithData(ComponentKind kind, string property) => kind.DataInputs.Count > 0
+        && Array.Exists(
+            kind.Type.GetNestedTypes(BindingFlags.NonPublic),
+            type => type.GetProperty(property)?.PropertyType == typeof(bool));
 
     /// <summary>Returns true for a protocol's quantity that can be none, or that is named like a bound.</summary>
     private static bool ResemblesBound(ComponentKind kind, ParameterInfo parameter)

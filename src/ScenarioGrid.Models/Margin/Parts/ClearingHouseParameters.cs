@@ -6,7 +6,10 @@ using ScenarioGrid.Models.Parts.Prices;
 namespace ScenarioGrid.Models.Margin.Parts;
 
 /// <summary>Parameters of <see cref="ClearingHouse"/>.</summary>
-/// <remarks>Defaults follow a large dYdX v4 market where dYdX defines a value.</remarks>
+/// <remarks>
+/// Defaults follow a large dYdX v4 market where dYdX defines a value. Traders' leverage is estimated from the
+/// liquidations of 10 October 2025.
+/// </remarks>
 public abstract record ClearingHouseParameters : IDataDependentParameters, IConstrainedParameters, IExactFigures
 {
     private const int MaxListedFactors = 12;

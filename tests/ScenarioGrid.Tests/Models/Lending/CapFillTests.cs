@@ -60,7 +60,9 @@ public class CapFillTests
         var rig = Create(
             ("modes.eth.collateral.WETH", 1), ("modes.eth.borrowable.USDC", 1), ("assets.WETH.fillSupplyCap", 1));
 
-        Assert.Equal(800_000 + 1_000_000 * 0.93 / 0.8, rig["debt"], 1e-3);
+        // The mode also frees more credit on the deposits of WETH than they back, which new accounts take.
+        const double FreedCredit = 4000 * 2000 * (0.9 - 0.75);
+        Assert.Equal(800_000 + 1_000_000 * 0.93 / 0.8 + FreedCredit, rig["debt"], 1e-3);
     }
 
     [Theory]
