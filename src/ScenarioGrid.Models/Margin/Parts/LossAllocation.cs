@@ -92,7 +92,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
         for (var row = 0; row < accounts.Rows.Length; row++)
         {
             accounts.CohortBalance[row, i] -= haircut * GetProfit(row, prices, i);
-            accounts.SafeMove[row, i] = 0;
+            accounts.SafeMove[row, i] = Vec.Select(haircut > 0, 0, accounts.SafeMove[row, i]);
         }
 
         SocialisedLoss[i] += paid;
