@@ -113,7 +113,9 @@ public sealed class ExchangeBookTests : IDisposable
         var init = await ConsoleRun.RunAsync(["init", "perps", .. files, "--dir", _folder.Path, .. options.Split(' ')]);
         init.Expect(ExitCode.Ok);
 
-        var run = await RunAsync(_folder.Path, "--set", "draft=false", "--paths", "96");
+        // A clear breach needs fewer paths than the starter has.
+        string[] paths = verdict.StartsWith('✗') ? ["--paths", "96"] : [];
+        var run = await RunAsync(_folder.Path, ["--set", "draft=false", .. paths]);
 
         Assert.Contains(verdict, string.Join(' ', run.OutLines), StringComparison.Ordinal);
         Assert.Equal(verdict == "✓ Adopt", run.Exit == ExitCode.Ok);
