@@ -21,7 +21,7 @@ internal static class FillSwitches
         return hasSeveralAssets && IsTermOfBook(parameter) && !IsTermOfBook(name) ? null : name;
     }
 
-    /// <summary>Returns the switch of the cap that a parameter moves without being a cap itself, or null.</summary>
+    /// <summary>Returns the switch of the cap that must be filled if a related parameter varies, or null.</summary>
     public static string? FindRequired(ComponentKind kind, string parameter)
     {
         // A market's margin also applies to the positions that its cap still admits.

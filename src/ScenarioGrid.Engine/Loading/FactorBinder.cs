@@ -117,7 +117,7 @@ internal sealed class FactorBinder(KeyReader keys)
         var markets = exchange.Markets.Zip(priced.Assets, (market, asset) => market with { Factor = asset.Factor });
         var result = exchange with { Markets = [.. markets], Pricing = priced.Pricing };
 
-        // Accounts that only a separated market tells apart must not share a row.
+        // A market with its own price changes which accounts fail together, so the rows are assigned again.
         return result.Markets.SequenceEqual(exchange.Markets) ? result : MarginReduction.Apply(result).Book;
     }
 

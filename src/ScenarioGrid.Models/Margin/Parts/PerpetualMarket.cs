@@ -86,8 +86,8 @@ public sealed class PerpetualMarket : Part
     public Lane<PerYear> FundingRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>
-    /// Loss that the market causes to others than its losing traders, as a share of its larger side at the start. It is
-    /// their negative equity plus the backstop vault's loss on the positions that it took over.
+    /// Losses beyond traders' margin in this market, as a share of its larger side at the start. They are the traders'
+    /// negative equity plus the backstop vault's loss on the positions that it took over.
     /// </summary>
     [Peak] [CreditLoss] [LossRate]
     [HasExposure] [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
