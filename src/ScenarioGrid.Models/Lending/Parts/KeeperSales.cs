@@ -87,7 +87,8 @@ public abstract class KeeperSales(string slot) : Part
     public void SendSales(in Tick tick, int i)
     {
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
-        Sales.Slice(tick, i, Slices[i], SaleClaim.GetShare(i));
+        var lacking = (Slices[i] > 1).Any ? GetLackingInLaterSlices(Sales.Refills(tick, i), i) : 0;
+        Sales.Slice(tick, i, Slices[i], SaleClaim.GetShare(i), lacking);
     }
 
     /// <summary>Returns the profit in dollars that unsettled sales would make at a price.</summary>
@@ -109,7 +110,7 @@ public abstract class KeeperSales(string slot) : Part
         var multiple = slices * SaleClaim.GetShare(i);
         baseReserve = Vec.Select(hasLadder, equivalentReserve, baseReserve) * multiple;
         quoteReserve = Vec.Select(hasLadder, equivalentReserve * Sales.Spot[i] / debtCost, quoteReserve) * multiple;
-        var unsold = Unsold[i] - Vec.Min((slices - 1) * GetRestored(i), MaxRestoredShare * baseReserve);
+        var unsold = Unsold[i] - Vec.Min(GetRestoredInLaterSlices(slices, i), MaxRestoredShare * baseReserve);
         var baseAfterSales = baseReserve + unsold * (1 - Sales.Fee[i]);
         var hasUnsold = Vec.Abs(unsold) > 0;
         var quoteAfterSales = Vec.Select(hasUnsold, baseReserve * quoteReserve / baseAfterSales, quoteReserve);
@@ -120,14 +121,34 @@ public abstract class KeeperSales(string slot) : Part
     /// Returns the tokens by which keepers' share of a refilled venue is deeper than it is now. After a sale,
     /// arbitrageurs restore a pool only to the lower edge of its fee band, so the result can be negative.
     /// </summary>
-    public Vec GetRestored(int i)
+    public Vec GetRestored(int i) => (Sales.Consumed[i] - GetWithinFeeBand(i)) * SaleClaim.GetShare(i);
+
+    /// <summary>Returns the tokens that the slices after the first add to the present depth, in all.</summary>
+    private Vec GetRestoredInLaterSlices(Vec slices, int i) =>
+        (slices - 1) * Sales.Consumed[i] * SaleClaim.GetShare(i) - GetLackingInLaterSlices(slices, i);
+
+    /// <summary>Returns the tokens that the slices after the first lack because of the fee band, in all.</summary>
+    /// <remarks>
+    /// Only the first slice gets the depth within the band, which a falling market keeps opening. Arbitrageurs absorb
+    /// those tokens as slowly as any others, so the next block also lacks the part that they have not yet absorbed.
+    /// </remarks>
+    private Vec GetLackingInLaterSlices(Vec slices, int i)
+    {
+        var refilledShare = Vec.Clamp(Sales.BlockInterval[i] / Vec.Max(Sales.RefillTime[i], 1e-9), 1e-9, 1);
+        var withinBand = GetWithinFeeBand(i);
+        var hasNextBlock = Vec.Min((slices - 1) / refilledShare, 1);
+        var unabsorbed = Vec.Min(hasNextBlock * (1 - refilledShare) * withinBand, (slices - 1) * Sales.Consumed[i]);
+        return ((slices - 1) * withinBand + unabsorbed) * SaleClaim.GetShare(i);
+    }
+
+    /// <summary>Returns the sales that a pool takes before its price leaves the fee band.</summary>
+    private Vec GetWithinFeeBand(int i)
     {
         var feeFactor = 1 - Sales.Fee[i];
         var reserve = Sales.Reserve[i];
         var refilled = reserve - Sales.Consumed[i] * feeFactor;
         var atEdge = Vec.Sqrt(reserve * ReserveQuote[i] / (VenueMarketPrice[i] * feeFactor));
         var hasBand = !Sales.HasLadder[i] & (VenueMarketPrice[i] > 0) & (refilled > 0);
-        var withinBand = Vec.Where(hasBand, Vec.Clamp(atEdge, refilled, refilled / feeFactor) - refilled);
-        return (Sales.Consumed[i] - withinBand / feeFactor) * SaleClaim.GetShare(i);
+        return Vec.Where(hasBand, Vec.Clamp(atEdge, refilled, refilled / feeFactor) - refilled) / feeFactor;
     }
 }

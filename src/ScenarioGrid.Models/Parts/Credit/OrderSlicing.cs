@@ -10,7 +10,9 @@ internal static class OrderSlicing
     /// Divides this tick's order into slices. The first slice sets the limit price, and the rest follows as fast as the
     /// venue refills the sender's share of its depth up to that price.
     /// </summary>
-    public static void Slice<TInput>(this Orders<TInput> orders, in Tick tick, int i, Vec slices, Vec depthShare)
+    /// <remarks>The later blocks lack <paramref name="lacking"/> of the depth that the first slice implies.</remarks>
+    public static void Slice<TInput>(
+        this Orders<TInput> orders, in Tick tick, int i, Vec slices, Vec depthShare, Vec lacking = default)
         where TInput : IUnit
     {
         if (((slices > 1) & (orders.Order[i] > 0)).None)
@@ -20,7 +22,8 @@ internal static class OrderSlicing
         }
 
         var first = orders.Order[i] / Vec.Max(slices, 1);
-        var later = (orders.Refills(tick, i) - 1) * (first + orders.Consumed[i] * depthShare);
+        var refilled = (orders.Refills(tick, i) - 1) * (first + orders.Consumed[i] * depthShare);
+        var later = Vec.Max(refilled - lacking, 0);
         orders.SetLimit(tick, i, Vec.Where(slices > 1, orders.Order[i]), new TickDepth(first, later));
     }
 

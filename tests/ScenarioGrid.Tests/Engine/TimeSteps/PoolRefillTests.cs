@@ -29,6 +29,15 @@ public class PoolRefillTests
         Assert.Equal(expected, Run("1m", "15m")("vaults.badDebt"), 0.1 * expected);
     }
 
+    /// <summary>The pool is the bottleneck, so 1 % more sales would lower the bad debt by 3 %.</summary>
+    [Fact]
+    public void A_pool_with_the_default_refill_takes_as_much_in_ticks_of_one_minute_as_in_blocks()
+    {
+        var expected = Run("12s", "1m")("vaults.liquidated");
+
+        Assert.Equal(expected, Run("1m", "1m")("vaults.liquidated"), 0.01 * expected);
+    }
+
     private static Func<string, double> Run(string tick, string refillTime)
     {
         var path = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Engine", "TimeSteps", "pool-refill.yaml");
