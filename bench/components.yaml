@@ -76,6 +76,6 @@ scenario:
     hedger: {kind: delta-hedger, book: vault, chain: chain, router: constant}
     makers: {kind: option-market-maker, market: merton, surface: surface}
     buyer: {kind: option-hedger, book: vault, desk: makers, chain: chain, router: constant}
-    balanced: {kind: balanced-portfolio, oracle: feed, market: merton, router: constant, chain: chain}
+    balanced: {kind: balanced-portfolio, oracle: feed, router: constant, chain: chain}
     parity: {kind: risk-parity-portfolio, venues: [constant, constant2, weighted, concentrated], interval: 1h}
     protocol: {kind: treasury, router: constant, ownRouter: weighted}

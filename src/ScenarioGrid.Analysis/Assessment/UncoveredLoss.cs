@@ -1,6 +1,7 @@
 using System.Reflection;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assessment;
@@ -31,6 +32,21 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
         && campaign.Sweep.Axes.All(axis => !axis.HasOwner(venue.Name))
         && campaign.CriterionStatistics().All(criterion => campaign.Measures[criterion.Measure].Instance != instance);
 
+    /// <summary>Returns the value of a parameter in a cell, or of the exact figure that replaces it.</summary>
+    private static double GetAmount(Campaign campaign, EvaluatedCell cell, InstanceSpec owner, string name)
+    {
+        var index = owner.Kind.IndexOf(name);
+        if (owner.Kind.Parameters[index].ExclusionReason is not null)
+        {
+            var analysis = new ExactAnalysis(new ScenarioPlan(campaign), [.. cell.Settings]);
+            return analysis.FindFigure(owner.Name, name)?.Compute() ?? owner.Values[index];
+        }
+
+        return Axis.Assign(campaign.Sweep.Axes, cell.Settings)
+            .Where(pair => pair.Axis.Name == $"{owner.Name}.{name}").Select(pair => pair.Value)
+            .FirstOrDefault(owner.Values[index]);
+    }
+
     private static UncoveredLoss? Evaluate(ResultLookup results, EvaluatedCell cell, MeasureSpec measure)
     {
         var campaign = results.Campaign;
@@ -42,10 +58,8 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
             return null;
         }
 
-        double GetSetting(string name) => Axis.Assign(campaign.Sweep.Axes, cell.Settings)
-            .Where(pair => pair.Axis.Name == $"{owner.Name}.{name}").Select(pair => pair.Value)
-            .FirstOrDefault(owner.Values[owner.Kind.IndexOf(name)]);
-        var scale = loss.ShareOf.Where(name => owner.Kind.IndexOf(name) >= 0).Select(GetSetting).FirstOrDefault(1);
+        var scale = loss.ShareOf.Where(name => owner.Kind.IndexOf(name) >= 0)
+            .Select(name => GetAmount(campaign, cell, owner, name)).FirstOrDefault(1);
         var mean = scale * results.GetValue(cell.Index, measure.Name, "mean") ?? 0;
         var tail = scale * results.GetValue(cell.Index, measure.Name, "es99") ?? mean;
         return tail >= MinLoss ? new UncoveredLoss(measure, loss.Bearer, mean, tail) : null;

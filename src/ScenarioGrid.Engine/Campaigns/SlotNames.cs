@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -30,6 +31,23 @@ internal static class SlotNames
         typed.Contains('.', StringComparison.Ordinal)
             ? instances.SelectMany(i => i.Slots.Keys.Select(slot => $"{i.Name}.{slot}"))
             : instances.Select(i => i.Name);
+
+    /// <summary>Returns the names in a slot. An omitted market is that of the first of the instance's venues.</summary>
+    /// <param name="owner">The instance, whose slot references are resolved.</param>
+    /// <param name="slot">The name of the slot.</param>
+    /// <param name="find">Returns the instance of a name, or null if there is none.</param>
+    public static IReadOnlyList<string> Follow(InstanceSpec owner, string slot, Func<string, InstanceSpec?> find)
+    {
+        if (owner.Slots.TryGetValue(slot, out var names) || slot != WellKnownNames.Slots.Market)
+        {
+            return names ?? [];
+        }
+
+        var hasMarketSlot = owner.Kind.Slots.Any(declared => declared.Name == slot);
+        return hasMarketSlot && owner.Slots.GetValueOrDefault(WellKnownNames.Slots.Venues) is [var venue, ..]
+            ? find(venue)?.Slots.GetValueOrDefault(slot) ?? []
+            : [];
+    }
 
     /// <summary>Replaces slot references with instance names. Unresolved references are left unchanged.</summary>
     /// <param name="instances">The instances.</param>

@@ -143,6 +143,8 @@ public sealed class Wiring
                 [.. s.Value.Select(n => n == replaced ? by : n)], StringComparer.Ordinal),
         })];
 
+    private InstanceSpec? Find(string name) => _index.TryGetValue(name, out var index) ? _instances[index] : null;
+
     private bool IsTable(LaneAddress lane) => _instances[lane.Instance].Kind.Ports[lane.Port].IsTable;
 
     private int CountInitialisationPasses()
@@ -277,7 +279,10 @@ public sealed class Wiring
         for (var step = followed; step < info.Route!.Slots.Count; step++)
         {
             var slots = info.Route.Slots[step].Split('|');
-            var next = reached.SelectMany(i => slots.SelectMany(slot => GetSlotTargets(_instances[i], slot)))
+            var isOwnSlot = step == 0;
+            IReadOnlyList<string> GetNames(InstanceSpec owner, string slot) =>
+                isOwnSlot ? GetSlotTargets(owner, slot) : SlotNames.Follow(owner, slot, Find);
+            var next = reached.SelectMany(i => slots.SelectMany(slot => GetNames(_instances[i], slot)))
                 .Where(_index.ContainsKey).Select(n => _index[n]).ToList();
             if (next.Count == 0)
             {

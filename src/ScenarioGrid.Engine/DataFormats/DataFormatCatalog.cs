@@ -13,6 +13,7 @@ internal static class DataFormatCatalog
         new MarketDepthFormat(),
         new FittedSurfaceFormat(),
         new OptionDeskFormat(),
+        new FundHoldingsFormat(),
     ];
 
     /// <summary>Returns the format of an input, or null if its type is not supported.</summary>

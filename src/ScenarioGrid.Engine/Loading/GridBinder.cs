@@ -66,7 +66,7 @@ internal sealed class GridBinder
         }
 
         CheckShocks(scheduler, scheduled, system);
-        WarnAboutLimits(scheduler, scheduled);
+        CheckLimits(scheduler, scheduled);
         var added = scheduled.Grid.Count - Math.Round(scheduled.Grid.Horizon / tick);
         if (scheduled.IsOverBudget)
         {
@@ -145,14 +145,21 @@ internal sealed class GridBinder
         }
     }
 
-    /// <summary>Warns once about each instance for which the tick or the stress tick is too long.</summary>
-    private void WarnAboutLimits(GridScheduler scheduler, ScheduledGrid scheduled)
+    /// <summary>Reports once each instance for which the tick or the stress tick is too long.</summary>
+    private void CheckLimits(GridScheduler scheduler, ScheduledGrid scheduled)
     {
         var grid = scheduled.Grid;
         foreach (var needs in scheduler.Needs.Instances)
         {
             var isReplayed = scheduler.ReplaysPrices && !needs.Instance.Kind.IsAttack;
-            if ((isReplayed ? needs.StressLimit : needs.Limit) is { } limit
+            if (needs.RequiredLimit is { } required && !TickLengths.Fits(grid.LongestTick, required.LongestTick))
+            {
+                var fitting = TickLengths.FormatSetting(TickLengths.FindDivisor(grid.Horizon, required.LongestTick));
+                var isAffordable = grid.Horizon / required.LongestTick <= GridScheduler.MaxTicks;
+                var remedy = isAffordable ? $"set tick to {fitting}" : $"shorten the horizon and set tick to {fitting}";
+                _problems.Add(Locate(TickKey), "TICK", $"{Describe(needs, required, when: "")}; {remedy}");
+            }
+            else if ((isReplayed ? needs.StressLimit : needs.Limit) is { } limit
                 && !TickLengths.Fits(grid.LongestTick, limit.LongestTick))
             {
                 var when = limit.AppliesOnlyUnderStress ? " while recorded prices are replayed" : "";
@@ -168,7 +175,10 @@ internal sealed class GridBinder
     }
 
     private void Warn(InstanceNeeds needs, TickLimit limit, string when, string key, double fitting) =>
-        _problems.Warn(Locate(key), "TICK",
-            $"{needs.Instance.Name} needs ticks of at most {TickLengths.Format(limit.LongestTick)}{when}, because "
-            + $"{limit.Reason}; set {key} to {TickLengths.FormatSetting(fitting)}");
+        _problems.Warn(
+            Locate(key), "TICK", $"{Describe(needs, limit, when)}; set {key} to {TickLengths.FormatSetting(fitting)}");
+
+    private static string Describe(InstanceNeeds needs, TickLimit limit, string when) =>
+        $"{needs.Instance.Name} needs ticks of at most {TickLengths.Format(limit.LongestTick)}{when}, because "
+        + limit.Reason;
 }

@@ -177,8 +177,9 @@ internal sealed class WiringChecks(
     private void CheckSameInstance(IReadOnlyList<InstanceSpec> instances)
     {
         var byName = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
-        IEnumerable<string> Follow(IEnumerable<string> start, string[] slots) => slots.Aggregate(
-            start, (names, slot) => names.SelectMany(name => byName[name].Slots.GetValueOrDefault(slot, [])));
+        IEnumerable<string> Step(IEnumerable<string> names, string slot) =>
+            names.SelectMany(name => SlotNames.Follow(byName[name], slot, byName.GetValueOrDefault));
+        IEnumerable<string> Follow(IEnumerable<string> start, string[] slots) => slots.Aggregate(start, Step);
 
         foreach (var instance in instances)
         {

@@ -10,9 +10,8 @@ public sealed class ExactAnalysis
 
     /// <summary>Analyses instances at their own values. A slot that names any other instance counts as empty.</summary>
     public ExactAnalysis(params IReadOnlyList<InstanceSpec> instances)
+        : this(instances, correlations: [])
     {
-        _views = WiredInstance.Connect(instances, InitialState.Start);
-        Instances = [.. instances.Select(instance => _views[instance.Name])];
     }
 
     /// <summary>Analyses a campaign with the values, slots and substitutes that some settings select.</summary>
@@ -21,8 +20,14 @@ public sealed class ExactAnalysis
     /// The settings of a cell, which those of a stress case may follow. Without any, the scenario applies as written.
     /// </param>
     public ExactAnalysis(ScenarioPlan plan, double[] settings)
-        : this(Configure(plan, settings))
+        : this(Configure(plan, settings), plan.GetCorrelations(settings))
     {
+    }
+
+    private ExactAnalysis(IReadOnlyList<InstanceSpec> instances, CorrelationSpec[] correlations)
+    {
+        _views = WiredInstance.Connect(instances, system => InitialState.Start(system, correlations));
+        Instances = [.. instances.Select(instance => _views[instance.Name])];
     }
 
     /// <summary>All instances, in the given order or in tick order.</summary>

@@ -12,10 +12,14 @@ internal static class InitialState
 
     /// <summary>Starts a component on one vector of paths.</summary>
     /// <param name="system">The instance to start, followed by all that it reaches through slots.</param>
+    /// <param name="correlations">The correlations of the campaign, which may name other markets too.</param>
     /// <returns>The component, or null if the instances do not fit their slots or reject their inputs.</returns>
-    public static Component? Start(IReadOnlyList<InstanceSpec> system)
+    public static Component? Start(IReadOnlyList<InstanceSpec> system, IReadOnlyList<CorrelationSpec> correlations)
     {
-        var plan = new ScenarioPlan(CreateCampaign(system), Vec.MaxWidth);
+        var names = system.Select(spec => spec.Name).ToHashSet();
+        var pairs = correlations.Where(pair => names.Contains(pair.First) && names.Contains(pair.Second));
+        var campaign = CreateCampaign(system) with { Correlations = [.. pairs] };
+        var plan = new ScenarioPlan(campaign, Vec.MaxWidth) { HasProvisionalGrid = true };
         if (plan.WiringVariants.Declared.Errors.Count > 0)
         {
             return null;

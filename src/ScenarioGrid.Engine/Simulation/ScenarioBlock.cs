@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Sharing;
+using ScenarioGrid.Engine.TimeSteps;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -133,7 +134,7 @@ public sealed class ScenarioBlock
 
         foreach (var instance in _instances)
         {
-            if (instance.Component.CheckStart().FirstOrDefault() is { } message)
+            if ((instance.Component.CheckStart().FirstOrDefault() ?? CheckTick(instance.Component)) is { } message)
             {
                 throw new ScenarioFaultException("rule", instance.Name, "start", Locate(0, tick: 0), message);
             }
@@ -148,6 +149,18 @@ public sealed class ScenarioBlock
         {
             measure?.Clear();
         }
+    }
+
+    /// <summary>Returns an error if the ticks are too long for a component with these settings, or else null.</summary>
+    /// <remarks>Loading a campaign checks only some combinations of its settings.</remarks>
+    private string? CheckTick(Component component)
+    {
+        var tick = _plan.Campaign.Grid.LongestTick;
+        var exceeded = component.GetTickLimits(ComponentNeeds.DefaultBlockSeconds)
+            .FirstOrDefault(limit => limit.IsRequired && !TickLengths.Fits(tick, limit.LongestTick));
+        return exceeded is null || _plan.HasProvisionalGrid
+            ? null
+            : $"tick must be at most {TickLengths.Format(exceeded.LongestTick)}, because {exceeded.Reason}";
     }
 
     /// <summary>

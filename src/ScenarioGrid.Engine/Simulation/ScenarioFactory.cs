@@ -67,6 +67,11 @@ public static class ScenarioFactory
             instances[i].Create(values, onset, spec.Series, plan.WiringVariants.Declared.ListCounts[i]);
         }
 
+        foreach (var observer in instances.Select(instance => instance.Component).OfType<IMarketObserver>())
+        {
+            new ObservedMarkets(plan, settings, instances).Inform(observer);
+        }
+
         Lane LaneAt(LaneAddress at) => instances[at.Instance].Lanes[at.Port][at.Item];
         foreach (var (lane, template) in plan.WiringVariants.GetWiring(settings).Tables)
         {

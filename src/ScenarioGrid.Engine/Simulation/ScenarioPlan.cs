@@ -105,6 +105,9 @@ public sealed class ScenarioPlan
     /// <summary>The stress case in which <see cref="PathTrace"/> replays paths, or null for the base case.</summary>
     public StressCase? TracedCase { get; init; }
 
+    /// <summary>True if the plan is only started and never stepped, so that the length of its ticks is free.</summary>
+    internal bool HasProvisionalGrid { get; init; }
+
     /// <summary>The block whose values are the result of the only cell, or null to compute statistics.</summary>
     internal BlockRequest? Block { get; init; }
 
@@ -131,17 +134,22 @@ public sealed class ScenarioPlan
     /// <summary>Returns the Cholesky factor of a cell's correlation matrix.</summary>
     public double[][] GetCholeskyFactor(double[] settings)
     {
+        var isChanged = Axes.Take(settings.Length).Any(axis => axis.Target == AxisTarget.Correlation);
+        return isChanged || WiringVariants.HasSubstitutes(settings)
+            ? ComputeCholeskyFactor(GetCorrelations(settings), settings)
+            : _cholesky;
+    }
+
+    /// <summary>Returns the correlations between the markets in a cell.</summary>
+    internal CorrelationSpec[] GetCorrelations(double[] settings)
+    {
         var pairs = Campaign.Correlations.ToArray();
-        var isChanged = false;
         foreach (var (axis, value) in Axes.Zip(settings).Where(a => a.First.Target == AxisTarget.Correlation))
         {
             pairs[axis.Parameter] = pairs[axis.Parameter] with { Value = value };
-            isChanged = true;
         }
 
-        return isChanged || WiringVariants.HasSubstitutes(settings)
-            ? ComputeCholeskyFactor(pairs, settings)
-            : _cholesky;
+        return pairs;
     }
 
     private double[][] ComputeCholeskyFactor(IReadOnlyList<CorrelationSpec> pairs, double[] settings) =>

@@ -119,6 +119,9 @@ internal sealed class InstanceNeeds(InstanceSpec instance)
     /// <summary>The shortest limit that applies under stress, or null. It may be <see cref="Limit"/>.</summary>
     public TickLimit? StressLimit { get; private set; }
 
+    /// <summary>The shortest limit that must not be exceeded, or null.</summary>
+    public TickLimit? RequiredLimit { get; private set; }
+
     /// <summary>The longest tick under stress in seconds. Infinite if there is no limit.</summary>
     public double LongestStressTick => StressLimit?.LongestTick ?? double.PositiveInfinity;
 
@@ -139,6 +142,7 @@ internal sealed class InstanceNeeds(InstanceSpec instance)
 
         foreach (var limit in component.GetTickLimits(blockSeconds).Where(limit => limit.LongestTick > 0))
         {
+            RequiredLimit = limit.IsRequired ? GetShorter(RequiredLimit, limit) : RequiredLimit;
             StressLimit = GetShorter(StressLimit, limit);
             Limit = limit.AppliesOnlyUnderStress || component is Attack ? Limit : GetShorter(Limit, limit);
         }

@@ -31,7 +31,10 @@ internal sealed class GridScheduler
     {
         _campaign = campaign;
         _horizon = campaign.Grid.Horizon;
-        var plan = new ScenarioPlan(campaign with { RareEvent = null, Measures = [] }, Vec.MaxWidth);
+        var plan = new ScenarioPlan(campaign with { RareEvent = null, Measures = [] }, Vec.MaxWidth)
+        {
+            HasProvisionalGrid = true,
+        };
         var values = new SettingValues(plan);
         var variants = new StressVariants(plan, values);
         Needs = new ComponentNeeds(plan, values);

@@ -17,7 +17,7 @@ public sealed class BorneByAttribute(string bearer, params string[] coveredBy) :
 
     /// <summary>
     /// For a loss that is a fraction, the parameter in dollars that it refers to. A part that several kinds share lists
-    /// the name that each kind uses.
+    /// the name that each kind uses. If the instance's data replace the parameter, an exact figure has its name.
     /// </summary>
     public string[] ShareOf { get; init; } = [];
 }

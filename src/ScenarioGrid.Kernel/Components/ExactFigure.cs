@@ -21,6 +21,9 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>The advice that ends the error message if a campaign uses the figure while it is unknown.</summary>
     public string Remedy { get; init; } = "state the inputs that it needs";
 
+    /// <summary>The place of the figure in a table by subject, or null to list it with the other figures.</summary>
+    public FigureCell? Cell { get; init; }
+
     /// <summary>True if a limit on all subjects of the figure, such as "failureLoss.*", leaves this one out.</summary>
     public bool IsExemptFromWildcard { get; init; }
 

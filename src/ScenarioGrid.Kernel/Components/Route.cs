@@ -3,7 +3,8 @@ namespace ScenarioGrid.Kernel.Components;
 /// <summary>The source of an input or the destination of a push.</summary>
 /// <param name="Slots">
 /// Chain of slots to follow. The first slot belongs to the component itself. A later one may list alternatives, as in
-/// "venue|venues". Of a list slot after the first, the route follows the first instance.
+/// "venue|venues". Of a list slot after the first, the route follows the first instance. If a router omits its
+/// market, the route follows that of its first venue.
 /// </param>
 /// <param name="Port">Name of the port on the instance at the end of the chain.</param>
 public sealed record Route(IReadOnlyList<string> Slots, string Port)

@@ -12,4 +12,10 @@ public sealed record TickLimit(double LongestTick, string Reason)
     /// True if the limit applies only while a shock or an attack acts. For an attack, this means its own window.
     /// </summary>
     public bool AppliesOnlyUnderStress { get; init; }
+
+    /// <summary>
+    /// True if a longer tick is an error instead of a warning, because the model then omits the mechanism that decides
+    /// the result. A required limit applies at all times.
+    /// </summary>
+    public bool IsRequired { get; init; }
 }

@@ -168,5 +168,8 @@ public static class WellKnownNames
 
         /// <summary>The venue that an instance reads or trades on.</summary>
         public const string Venue = "venue";
+
+        /// <summary>The venues among which an instance chooses.</summary>
+        public const string Venues = "venues";
     }
 }

@@ -105,6 +105,26 @@ public sealed class PriceSeries
         return [.. series.Select(s => new PriceSeries(s, ranking))];
     }
 
+    /// <summary>Returns the correlation of the returns with those of another series.</summary>
+    /// <returns>Null if the bars differ in number or length, or a price is constant.</returns>
+    public double? FindCorrelation(PriceSeries other)
+    {
+        ArgumentNullException.ThrowIfNull(other);
+        var varianceProduct = (MeanSquare - Mean * Mean) * (other.MeanSquare - other.Mean * other.Mean);
+        if (other.Count != Count || other.BarSeconds != BarSeconds || varianceProduct <= 0)
+        {
+            return null;
+        }
+
+        var covariance = 0.0;
+        for (var bar = 0; bar < Count; bar++)
+        {
+            covariance += (Returns[bar] - Mean) * (other.Returns[bar] - other.Mean) / Count;
+        }
+
+        return Math.Clamp(covariance / Math.Sqrt(varianceProduct), -1, 1);
+    }
+
     /// <summary>Returns the log return, log high and log low of a bar.</summary>
     public PriceBar this[int bar] => new(Returns[bar], Highs[bar], Lows[bar]);
 

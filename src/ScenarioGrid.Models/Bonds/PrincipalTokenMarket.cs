@@ -109,6 +109,9 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     public Lane<PerYear> UnderlyingVariance { get; } =
         Lane.Input<PerYear>("underlying.diffusionVariance?", fallback: 0);
 
+    /// <summary>Risk of the underlying asset, which is part of the token's own.</summary>
+    public UnderlyingRisk UnderlyingRisk { get; } = new();
+
     /// <summary>Initial price of the underlying.</summary>
     public Lane<UsdPerToken> InitialUnderlyingPrice { get; } = Lane.State<UsdPerToken>(1);
 
@@ -155,6 +158,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     {
         var logValue = -p.Yield * p.Maturity / Tick.SecondsPerYear;
         MarketPrice.Start(i, Risk, logValue);
+        UnderlyingRisk.AddTo(MarketPrice, i);
         Rate[i] = p.Yield;
         Yield[i] = p.Yield;
         FaceValue[i] = p.Market.Spot;

@@ -26,8 +26,8 @@ namespace ScenarioGrid.Models.Bonds;
 /// constant-product pool gives this average price for a sale that lowers its spot price by u.
 /// </para>
 /// <para>
-/// Initially, principal tokens make up half of the pool by face value. During the last day before maturity and
-/// afterwards, the curve uses a time to maturity of one day (assumed).
+/// To enter a real pool, set principalShare and scalarRoot from the state of its contract. During the last day before
+/// maturity and afterwards, the curve uses a time to maturity of one day (assumed).
 /// </para>
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol @e8c2cca4.</para>
 /// </remarks>
@@ -39,7 +39,9 @@ namespace ScenarioGrid.Models.Bonds;
 /// </code></example>
 [Component("principal-token-venue", Family.Venues)]
 [Protocol("Pendle", "Notional", Scope = "Models the pool in which principal tokens trade.")]
-[MainParameters("liquidity", "maxYield", "fee", "reserveShare", "refillTime", "turnover", "arbitrage")]
+[MainParameters(
+    "liquidity", "principalShare", "scalarRoot", "maxYield", "fee", "reserveShare", "refillTime", "turnover",
+    "arbitrage")]
 [MainMeasures("slippage", "impliedYield", "unfilled", "lpReturn")]
 public sealed class PrincipalTokenVenue : Venue
 {
@@ -60,7 +62,7 @@ public sealed class PrincipalTokenVenue : Venue
     }
 
     /// <inheritdoc cref="PoolParameters"/>
-    public sealed record Parameters : PoolParameters
+    public sealed record Parameters : PoolParameters, IConstrainedParameters
     {
         /// <summary>
         /// Sets a fee of 0.1 % per year to maturity. Liquidity providers also earn the asset's yield and require no
@@ -82,6 +84,33 @@ public sealed class PrincipalTokenVenue : Venue
         /// <summary>Share of the fee that goes to the protocol instead of the pool (Pendle).</summary>
         [Sourced("Pendle")]
         [Bounds(0, 1)] public Quantity<Fraction> ReserveShare { get; init; } = new(0.8);
+
+        /// <summary>
+        /// Initial share of principal tokens in the pool, by face value. In Pendle, it is totalPt divided by the sum of
+        /// totalPt and the value of totalSy in the asset.
+        /// </summary>
+        [RiskTerm(Looser.Neither)]
+        [Bounds(0.01, 0.96)] public Quantity<Fraction> PrincipalShare { get; init; } = new(0.5);
+
+        /// <summary>
+        /// Flatness of the curve, which is Pendle's scalarRoot divided by 1e18. With none, it follows from maxYield.
+        /// </summary>
+        [RiskTerm(Looser.Neither)]
+        [Bounds(0.1, 1e4, AllowsNone = true)] public Quantity<Number> ScalarRoot { get; init; } = new(Quantity.None);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check()
+        {
+            if (ScalarRoot.IsNone && PrincipalShare.Value is <= 0.1 or >= 0.9)
+            {
+                yield return ("principalShare", "maxYield gives the slope of the curve only if principalShare is "
+                    + "between 10 % and 90 %; set scalarRoot to the value in the pool's contract");
+            }
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Reason)> GetOverridden() =>
+            ScalarRoot.IsNone ? [] : [("maxYield", "scalarRoot sets the slope of the curve")];
     }
 
     /// <summary>Trading and liquidity provision on the curve.</summary>
@@ -136,9 +165,13 @@ public sealed class PrincipalTokenVenue : Venue
         PreviousAssetValue[i] = AssetValue[i];
         AssetRevaluation[i] = 0;
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
-        ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.MaxYield * years), years);
-        HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
-        HeldBase[i] = HeldQuote[i] / FaceValue[i];
+        var highestRate = LaneMath.Exp(_p.MaxYield * years);
+        ScalarRoot[i] = _p.ScalarRoot.IsNone
+            ? NotionalCurve.ComputeScalarRoot(1 / discountFactor, highestRate, years, _p.PrincipalShare)
+            : _p.ScalarRoot.Value;
+        var principalPerAsset = _p.PrincipalShare / (1 - _p.PrincipalShare);
+        HeldQuote[i] = _p.Liquidity / (1 + principalPerAsset * discountFactor);
+        HeldBase[i] = principalPerAsset * HeldQuote[i] / FaceValue[i];
         VenuePorts.ReserveQuote[i] = HeldQuote[i];
         VenuePorts.ReserveBase[i] = HeldBase[i];
         LiquidityPool.Start(i, new Curve(this, i) { Gamma = 1 - _p.Fee });

@@ -48,7 +48,8 @@ internal static class WiredAssets
             return [];
         }
 
-        string[] slots = [WellKnownNames.Slots.Market, WellKnownNames.Slots.Venue, "venues", "sources"];
+        string[] slots =
+            [WellKnownNames.Slots.Market, WellKnownNames.Slots.Venue, WellKnownNames.Slots.Venues, "sources"];
         return slots.SelectMany(instance.GetTargets);
     }
 

@@ -229,6 +229,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     public Lane<PerYear> UnderlyingVariance { get; } =
         Lane.Input<PerYear>("underlying.diffusionVariance?", fallback: 0);
 
+    /// <summary>Risk of the underlying asset, which is part of the token's own.</summary>
+    public UnderlyingRisk UnderlyingRisk { get; } = new();
+
     /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>
     public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", fallback: 1);
 
@@ -319,6 +322,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     protected override void Start(in Tick tick, int i)
     {
         MarketPrice.Start(i, Risk);
+        UnderlyingRisk.AddTo(MarketPrice, i);
         Supply[i] = p.Supply;
         SeigniorageTokenPrice[i] = p.SeigniorageTokenInitialPrice;
         SeigniorageTokenSupply[i] = p.SeigniorageTokenInitialSupply;

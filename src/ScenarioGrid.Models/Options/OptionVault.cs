@@ -215,7 +215,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     public Lane<Usd> Decay { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Performance measures of the vault.</summary>
-    public Performance Performance { get; } = new(p.Capital);
+    public Performance Performance { get; } = new();
 
     /// <summary>Premium received from option buyers.</summary>
     [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -258,7 +258,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Size[i] = 0;
         IsRuined[i] = false;
         ResetAuctionMeasures(i);
-        Performance.Start(i);
+        Performance.Start(i, p.Capital);
         if (p.Positions is not null)
         {
             Desk.Open(tick, i);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Oracles;
@@ -32,14 +33,15 @@ namespace ScenarioGrid.Models.Oracles;
 /// <example><code>
 /// instances:
 ///   pt: {kind: principal-token-market}
-///   usdc: {kind: peg-market}
-///   usdc-feed: {kind: push-feed, market: usdc}
-///   oracle: {kind: discount-oracle, market: pt, feed: usdc-feed,
+///   pool: {kind: principal-token-venue, market: pt}
+///   twap: {kind: twap-oracle, venue: pool}
+///   oracle: {kind: discount-oracle, market: pt, feed: twap,
 ///     discount: linear, maxYield: 30 %/yr}
 /// </code></example>
 [Component("discount-oracle", Family.Oracles)]
 [Protocol("Pendle", Scope = "Models the discount oracles with which lenders price principal tokens.")]
-[Slot("feed", "Oracle of the underlying asset.")]
+[FeedPricesMarket]
+[Slot("feed", "Oracle of the principal token itself, from whose price the yield is derived.")]
 [Slot("market", "Market of the principal token that is priced.")]
 [MainParameters("discount", "maxYield", "isPegged", "updateInterval", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]

@@ -40,10 +40,8 @@ namespace ScenarioGrid.Models.Portfolios;
 ///     value: 10M USD, weight: 50 %, rule: band, width: 5 %}
 /// </code></example>
 [Component("balanced-portfolio", Family.Portfolios)]
-[SameInstance("market", "oracle/market")]
 [SameInstance("oracle/market", "router/market")]
 [Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("market", "Market of the token, which gives the initial estimate of its variance.")]
 [Slot("oracle", "Source of the price by which the portfolio decides to rebalance.")]
 [Slot("router", "Venue or router at which the portfolio trades the token.")]
 [MainParameters(
@@ -107,7 +105,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     public Rebalancer Rebalancer { get; } = new(p.Rebalancing);
 
     /// <summary>Performance measures of the portfolio.</summary>
-    public Performance Performance { get; } = new(p.Value);
+    public Performance Performance { get; } = new();
 
     /// <summary>Schedule of the returns in the volatility estimate.</summary>
     public ReturnSampler ReturnSampler { get; } = new(p.Rebalancing.Interval, p.Lookback);
@@ -151,8 +149,8 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     [DisplayName("liquidation of the portfolio", IsEvent = true)]
     public FlagLane IsLiquidated { get; } = FlagLane.Output(false, Aggregation.Final);
 
-    /// <summary>Long-run annual variance of the market, used as the initial estimate.</summary>
-    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.longRunVariance", fallback: 0.64);
+    /// <summary>Long-run annual variance of the traded market, used as the initial estimate.</summary>
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("router/market.longRunVariance");
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
@@ -166,7 +164,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         Variance[i] = MarketVariance[i];
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
         SampledPrice[i] = PreviousPrice[i];
-        Performance.Start(i);
+        Performance.Start(i, p.Value);
         var target = ComputeTargetWeight(i);
         Target[i] = target;
         Rebalancer.Tokens[i] = target * p.Value / PreviousPrice[i];

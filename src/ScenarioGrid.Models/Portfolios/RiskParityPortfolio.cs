@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Routing;
@@ -7,7 +8,7 @@ using ScenarioGrid.Models.Portfolios.Parts;
 namespace ScenarioGrid.Models.Portfolios;
 
 /// <summary>
-/// Portfolio of several tokens that rebalances to risk-based weights, trading each token on its own venue.
+/// Portfolio of several tokens that rebalances to stated or risk-based weights, trading each token on its own venue.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -19,15 +20,21 @@ namespace ScenarioGrid.Models.Portfolios;
 /// next S(i, j)          = decay * S(i, j) + (1 - decay) * r(i) * r(j) / dt
 /// risk contribution i   = w(i) * sum over j of S(i, j) * w(j)
 /// volatility            = sqrt(sum of the risk contributions)
-/// share held in tokens  = min(1, targetVolatility / volatility), or 1 if targetVolatility is none
+/// share held in tokens  = min(1 - target of cash, targetVolatility / volatility)
 /// </code>
 /// <para>
 /// At each interval the portfolio sells the tokens that are above their target. In the next tick it spends the
 /// available dollars on those below their target.
 /// </para>
 /// <para>
-/// The portfolio does not borrow and earns no interest on dollars. It observes market prices directly. Initially, all
-/// pairs of tokens have the same correlation.
+/// Without holdings, the portfolio starts at its targets. With holdings, it starts with the tokens and the cash of that
+/// file, and first rebalances at the end of the first tick. The file has the columns asset, amount (in tokens) or value
+/// (in USD), and optionally target. Each asset has the name of a market, ignoring case, or the name cash. The targets
+/// become the parameters targets.ASSET, and must sum to 100 %.
+/// </para>
+/// <para>
+/// The portfolio does not borrow and earns no interest on dollars. It observes market prices directly. S starts from
+/// the long-run variances, the correlations and the systemic jumps of the scenario's markets.
 /// </para>
 /// <para>Sources: S. Maillard, T. Roncalli and J. Teiletche, "The properties of equally weighted risk contribution
 /// portfolios" (2010); covariance: RiskMetrics, "Technical document" (1996).</para>
@@ -44,13 +51,21 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("risk-parity-portfolio", Family.Portfolios)]
 [MaxCount("venues", MaxTokens)]
 [Slot("venues", "Venues at which the portfolio trades, one for each asset.")]
-[MainParameters("value", "weights", "targetVolatility", "interval", "lookback", "initialCorrelation")]
+[MainParameters("value", "weights", "targetVolatility", "interval", "lookback")]
 [MainMeasures("netAssetValue", "drawdown", "tradingCost", "largestRisk")]
-public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component
+public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component, IMarketObserver
 {
-    private const int MaxTokens = RiskBudget.MaxTokens;
+    private const int MaxTokens = FundHoldings.MaxAssets;
     private const double MinVariance = 1e-8;
 
+    private readonly double _cashTarget = StatedTargets.Get(p.TargetWeights, FundHoldings.CashName);
+
+    /// <summary>The row of the holdings for each venue, or null if it has none.</summary>
+    private FundAsset?[] _assets = [];
+
+    private double[] _statedWeights = [];
+    private IReadOnlyList<string> _markets = [];
+    private double[][] _correlations = [];
     private bool _isSellTick;
     private bool _isBuyTick;
 
@@ -65,10 +80,22 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
         /// <summary>Every token has the same weight.</summary>
         EqualWeight,
+
+        /// <summary>The weights are the targets in the file of holdings.</summary>
+        Stated,
+
+        /// <summary>The portfolio keeps its holdings and never trades.</summary>
+        Hold,
     }
 
-    public sealed record Parameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters, IExactFigures
     {
+        /// <summary>Tokens and cash that the fund holds today, and optionally their target weights.</summary>
+        public FundHoldings? Holdings { get; init; }
+
+        /// <summary>The target weights that a file of holdings adds.</summary>
+        public AddedParameters TargetWeights { get; init; } = AddedParameters.None;
+
         /// <summary>Initial value of the portfolio.</summary>
         [Bounds(100, 1e12)] public Quantity<Usd> Value { get; init; } = new(10e6);
 
@@ -77,7 +104,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
         /// <summary>
         /// Maximum volatility of the portfolio, which holds dollars to stay below it. With 0 it holds only dollars, and
-        /// with none it is always fully invested.
+        /// with none it is always fully invested. The default is none if holdings are given.
         /// </summary>
         [Bounds(0, 5, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<Volatility> TargetVolatility { get; init; } = new(0.3);
@@ -87,13 +114,49 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(30 * 86_400);
 
         /// <summary>
-        /// Initial estimate of the correlation between every pair of tokens (assumed, not calibrated).
+        /// Initial estimate of the correlation between every pair of tokens. With none, the estimates are the
+        /// correlations of the scenario.
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> InitialCorrelation { get; init; } = new(0.7);
+        [RiskTerm(Looser.Neither)]
+        [Bounds(0, 1, AllowsNone = true)]
+        public Quantity<Fraction> InitialCorrelation { get; init; } = new(Quantity.None);
 
         /// <summary>Time between rebalancings.</summary>
         [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(7 * 86_400);
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            changes.Exclude("value", "the holdings give the value");
+            changes.SetDefault("targetVolatility", Quantity.None);
+            changes.SetDefault("weights", (int)(Holdings!.TargetSum > 0 ? Rule.Stated : Rule.EqualRisk));
+            StatedTargets.Add(changes, Holdings);
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check()
+        {
+            if (Holdings is null && Weights is (Rule.Stated or Rule.Hold))
+            {
+                yield return ("weights", "the weights stated and hold need holdings; name a file with the columns "
+                    + "asset, amount and target");
+            }
+            else if (Weights == Rule.Stated && StatedTargets.CheckSum(TargetWeights) is { } message)
+            {
+                yield return ("targets", message);
+            }
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Remedy)> GetInactive()
+        {
+            var unused = Weights == Rule.Stated ? [] : Holdings?.Assets ?? [];
+            return unused.Select(asset => (StatedTargets.GetName(asset.Name), "set weights: stated"));
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => new FundFigures(self, Holdings).List();
     }
 
     /// <summary>Sell orders on each token's venue.</summary>
@@ -103,7 +166,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public VenueLegs<Usd> Purchases { get; } = new("venues");
 
     /// <summary>Performance measures of the portfolio.</summary>
-    public Performance Performance { get; } = new(p.Value);
+    public Performance Performance { get; } = new();
 
     /// <summary>Schedule of the returns in the covariance estimate.</summary>
     public ReturnSampler ReturnSampler { get; } = new(p.Interval, p.Lookback);
@@ -113,6 +176,9 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
     /// <summary>Long-run annual variance of each market, used as the initial estimate.</summary>
     public LaneList<PerYear> MarketVariances { get; } = Lane.Inputs<PerYear>("venues/market.longRunVariance");
+
+    /// <summary>Annual volatility of each market from systemic jumps.</summary>
+    public LaneList<Number> SystemicRisks { get; } = Lane.Inputs<Number>("venues/market.systemicRisk?", fallback: 0);
 
     /// <summary>Holding of each token.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>(rows: MaxTokens);
@@ -146,8 +212,46 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     [DisplayName("cost of rebalancing")]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    LaneList IMarketObserver.ObservedPrices => Prices;
+
     /// <inheritdoc/>
-    public override double? GetExposure(Lane? loss, double horizon) => p.Value.Value;
+    public void Observe(IReadOnlyList<string> names, double[][] correlations)
+    {
+        FundAsset? FindAsset(string market) =>
+            p.Holdings?.Assets.FirstOrDefault(asset => asset.Name.Equals(market, StringComparison.OrdinalIgnoreCase));
+
+        _markets = names;
+        _assets = [.. names.Select(FindAsset)];
+        _statedWeights = [.. _assets.Select(asset => StatedTargets.Get(p.TargetWeights, asset?.Name ?? ""))];
+        _correlations = correlations;
+    }
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart()
+    {
+        foreach (var asset in p.Holdings?.Assets ?? [])
+        {
+            var venues = _assets.Count(traded => traded == asset);
+            if (venues == 0)
+            {
+                yield return $"the asset {asset.Name} has no market; add a market of that name and a venue for it, and "
+                    + $"list the venue under venues (their markets are {string.Join(", ", _markets)})";
+            }
+            else if (venues > 1)
+            {
+                yield return $"{venues} of the venues trade {asset.Name}; list only one of them";
+            }
+        }
+
+        if (p.Holdings is not null && Array.IndexOf(_assets, null) is >= 0 and var unlisted)
+        {
+            yield return $"a venue trades {_markets[unlisted]}, which has no row in the holdings; add a row with the "
+                + "amount 0, or remove the venue from venues";
+        }
+    }
+
+    /// <inheritdoc/>
+    public override double? GetExposure(Lane? loss, double horizon) => Performance.InitialValue[0][0];
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [ReturnSampler.TickLimit];
@@ -158,31 +262,37 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         Span<Vec> covariance = stackalloc Vec[n * n];
         for (var k = 0; k < n * n; k++)
         {
-            var row = k / n;
-            var column = k % n;
-            double correlation = row == column ? 1 : p.InitialCorrelation;
-            var volatilityProduct = Vec.Sqrt(MarketVariances[row][i] * MarketVariances[column][i]);
-            covariance[k] = correlation * Vec.Max(volatilityProduct, MinVariance);
+            covariance[k] = ComputeInitialCovariance(i, k / n, k % n);
             Covariances[k, i] = covariance[k];
-            Targets[row, i] = 1;
         }
 
-        Performance.Start(i);
-        UpdateTargets(i, covariance);
-        Cash[i] = p.Value;
         for (var a = 0; a < n; a++)
         {
             PreviousPrices[a, i] = Prices[a][i];
             SampledPrices[a, i] = Prices[a][i];
-            Tokens[a, i] = Targets[a, i] * p.Value / Prices[a][i];
-            Cash[i] -= Targets[a, i] * p.Value;
+            Targets[a, i] = 1;
+        }
+
+        if (p.Holdings is { } holdings)
+        {
+            StartFromHoldings(i, holdings.Cash);
+            UpdateTargets(i, covariance);
+        }
+        else
+        {
+            UpdateTargets(i, covariance);
+            StartAtTargets(i);
         }
     }
 
     protected override void BeginTick(in Tick tick)
     {
-        _isSellTick = tick.CompletesInterval(p.Interval);
-        _isBuyTick = !tick.IsFirst && Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
+        var startsOffTarget = p.Holdings is not null;
+        var followsInterval = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
+        var sells = tick.CompletesInterval(p.Interval) || (startsOffTarget && tick.IsFirst);
+        var buys = !tick.IsFirst && (followsInterval || (startsOffTarget && tick.PreviousStart == 0));
+        _isSellTick = sells && p.Weights != Rule.Hold;
+        _isBuyTick = buys && p.Weights != Rule.Hold;
     }
 
     protected override void Step(in Tick tick, int i)
@@ -206,6 +316,52 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         }
 
         Trade(i);
+    }
+
+    private Vec ComputeInitialCovariance(int i, int first, int second)
+    {
+        var firstVariance = Vec.Max(MarketVariances[first][i], MinVariance);
+        var secondVariance = Vec.Max(MarketVariances[second][i], MinVariance);
+        if (first == second)
+        {
+            return firstVariance;
+        }
+
+        if (!p.InitialCorrelation.IsNone)
+        {
+            return p.InitialCorrelation * Vec.Sqrt(firstVariance * secondVariance);
+        }
+
+        var firstSystemic = SystemicRisks[first][i];
+        var secondSystemic = SystemicRisks[second][i];
+        var firstOwn = Vec.Max(firstVariance - firstSystemic * firstSystemic, 0);
+        var secondOwn = Vec.Max(secondVariance - secondSystemic * secondSystemic, 0);
+        var correlation = _correlations.Length > 0 ? _correlations[first][second] : 0;
+        return correlation * Vec.Sqrt(firstOwn * secondOwn) + firstSystemic * secondSystemic;
+    }
+
+    private void StartFromHoldings(int i, double cash)
+    {
+        Cash[i] = cash;
+        var value = Cash[i];
+        for (var a = 0; a < _assets.Length; a++)
+        {
+            Tokens[a, i] = _assets[a] is { } asset ? asset.Amount + asset.Value / Prices[a][i] : 0;
+            value += Tokens[a, i] * Prices[a][i];
+        }
+
+        Performance.Start(i, value);
+    }
+
+    private void StartAtTargets(int i)
+    {
+        Performance.Start(i, p.Value);
+        Cash[i] = p.Value;
+        for (var a = 0; a < Prices.Count; a++)
+        {
+            Tokens[a, i] = Targets[a, i] * p.Value / Prices[a][i];
+            Cash[i] -= Targets[a, i] * p.Value;
+        }
     }
 
     private void Settle(int i)
@@ -265,7 +421,14 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         Span<Vec> weights = stackalloc Vec[n];
         for (var a = 0; a < n; a++)
         {
-            weights[a] = p.Weights is Rule.InverseVolatility ? 1 / Vec.Sqrt(covariance[a * n + a]) : Targets[a, i];
+            weights[a] = p.Weights switch
+            {
+                Rule.EqualRisk => Vec.Select(Targets[a, i] > 0, Targets[a, i], 1),
+                Rule.InverseVolatility => 1 / Vec.Sqrt(covariance[a * n + a]),
+                Rule.Stated => _statedWeights[a],
+                Rule.Hold => Tokens[a, i] * Prices[a][i] / Performance.NetAssetValue[i],
+                _ => 1,
+            };
         }
 
         if (p.Weights is Rule.EqualRisk)
@@ -275,14 +438,21 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             RiskBudget.Solve(covariance, budgets, weights);
         }
 
-        var sum = VecReduce.Sum(weights);
-        var exposure = p.TargetVolatility.IsNone
-            ? 1
-            : Vec.Min(p.TargetVolatility * sum / RiskBudget.Volatility(covariance, weights), 1);
+        var scale = p.Weights == Rule.Hold ? 1 : ComputeScale(covariance, weights);
         for (var a = 0; a < n; a++)
         {
-            Targets[a, i] = exposure * weights[a] / sum;
+            Targets[a, i] = scale * weights[a];
         }
+    }
+
+    /// <summary>Returns the factor that turns relative weights into shares of the portfolio's value.</summary>
+    private Vec ComputeScale(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
+    {
+        var sum = VecReduce.Sum(weights);
+        var investedScale = Vec.Where(sum > 0, (1 - _cashTarget) / sum);
+        return p.TargetVolatility.IsNone
+            ? investedScale
+            : Vec.Min(investedScale, p.TargetVolatility / Vec.Max(RiskBudget.Volatility(covariance, weights), 1e-12));
     }
 
     private void Trade(int i)

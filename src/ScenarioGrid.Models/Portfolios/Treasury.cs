@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;
 
@@ -38,6 +38,7 @@ namespace ScenarioGrid.Models.Portfolios;
 public sealed class Treasury(Treasury.Parameters p) : Component
 {
     private const double Month = Tick.SecondsPerYear / 12;
+    private const double MinPrice = 1e-12;
 
     private double _expensesDue;
     private double _saleShareInTick;
@@ -73,10 +74,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     }
 
     /// <summary>Sales of ether.</summary>
-    public Orders<Token> EtherSales { get; } = new("router");
+    public PricedOrders<Token> EtherSales { get; } = new("router");
 
     /// <summary>Sales of native tokens.</summary>
-    public Orders<Token> NativeSales { get; } = new("ownRouter");
+    public PricedOrders<Token> NativeSales { get; } = new("ownRouter");
 
     /// <summary>Time that sale proceeds need to cross the bridge.</summary>
     public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
@@ -100,13 +101,13 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Initial number of native tokens.</summary>
     public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
 
-    /// <summary>Expenses that are due but unpaid.</summary>
-    [BorneBy("the treasury's payees", "isInsolvent")] [Peak(nameof(Overdue))]
+    /// <summary>Expenses that are due.</summary>
+    public Lane<Usd> Owed { get; } = Lane.State<Usd>();
+
+    /// <summary>Expenses that are due, except those that have just fallen due and that the reserves cover.</summary>
+    [BorneBy("the treasury's payees", "isInsolvent")] [Peak]
     [Loss] [DisplayName("expenses not paid")]
     [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
-
-    /// <summary>Unpaid expenses, except those that have just fallen due and that a sale of ether can cover.</summary>
-    [Bounds(0)] public Lane<Usd> Overdue { get; } = Lane.Output<Usd>();
 
     /// <summary>True once dollars and ether were not enough to pay the expenses due.</summary>
     [DisplayName("treasury out of dollars and ether", IsEvent = true)]
@@ -116,15 +117,15 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     [DisplayName("time that dollars and ether last")]
     [Bounds(0)] public Lane<Second> SurvivalTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
-    /// <summary>Fees and price impact paid on sales.</summary>
+    /// <summary>Value of the tokens sold, at the venue's price when they were sent, less the proceeds.</summary>
     [DisplayName("cost of selling")]
-    [Bounds(0)] public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value of dollars, ether and native tokens at the venues' prices.</summary>
+    /// <summary>Value of dollars, ether and native tokens at the venues' prices, less the expenses due.</summary>
     [Peak(IsLowest = true)]
-    [Bounds(0)] public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Value of dollars and ether, excluding native tokens.</summary>
+    /// <summary>Value of dollars and ether, less the expenses due. It excludes native tokens.</summary>
     [Peak(IsLowest = true)]
     [Bounds(0)] public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -135,8 +136,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     {
         Cash[i] = p.Dollars;
         InTransit[i] = 0;
-        EtherHeld[i] = p.Ether / Vec.Max(EtherSales.Spot[i], 1e-12);
-        NativeHeld[i] = p.OwnTokens / Vec.Max(NativeSales.Spot[i], 1e-12);
+        EtherHeld[i] = p.Ether / GetEtherPrice(i);
+        NativeHeld[i] = p.OwnTokens / GetNativePrice(i);
         InitialNativeTokens[i] = NativeHeld[i];
     }
 
@@ -149,10 +150,11 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var (etherSold, etherProceeds, _) = EtherSales.Settle(i);
-        var (nativeSold, nativeProceeds, _) = NativeSales.Settle(i);
+        var (etherSold, etherProceeds, etherCost) = EtherSales.Settle(i);
+        var (nativeSold, nativeProceeds, nativeCost) = NativeSales.Settle(i);
         EtherHeld[i] = Vec.Max(EtherHeld[i] - etherSold, 0);
         NativeHeld[i] = Vec.Max(NativeHeld[i] - nativeSold, 0);
+        SaleCost[i] = etherCost + nativeCost;
         InTransit[i] += etherProceeds + nativeProceeds;
         var arrivedShare = Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
         var arrived = InTransit[i] * arrivedShare;
@@ -162,44 +164,53 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Pay(i);
         SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
         Sell(tick, i);
-        LiquidReserves[i] = Cash[i] + InTransit[i] + EtherHeld[i] * EtherSales.Spot[i];
-        NetAssetValue[i] = LiquidReserves[i] + NativeHeld[i] * NativeSales.Spot[i];
+        var netReserves = Cash[i] + GetExpectedDollars(i) - Owed[i];
+        LiquidReserves[i] = Vec.Max(netReserves, 0);
+        NetAssetValue[i] = netReserves + NativeHeld[i] * GetNativePrice(i);
     }
 
-    /// <summary>Pays expenses from cash. Any unpaid amount is carried forward until sale proceeds arrive.</summary>
+    /// <summary>Pays expenses from cash. The rest is owed until sale proceeds arrive.</summary>
     private void Pay(int i)
     {
-        var owed = Unpaid[i] + _expensesDue;
-        var paid = Vec.Min(owed, Cash[i]);
+        var due = Owed[i] + _expensesDue;
+        var paid = Vec.Min(due, Cash[i]);
         Cash[i] -= paid;
-        Unpaid[i] = owed - paid;
+        Owed[i] = due - paid;
 
         // A sale takes one tick, so even a solvent treasury without dollars pays one tick late.
-        var awaitingSale = Vec.Min(EtherHeld[i] * EtherSales.Spot[i], _expensesDue);
-        Overdue[i] = Vec.Max(Unpaid[i] - awaitingSale, 0);
+        var earlierBills = Vec.Max(Owed[i] - _expensesDue, 0);
+        var uncovered = Owed[i] - GetExpectedDollars(i);
+        Unpaid[i] = Vec.Max(earlierBills, uncovered);
 
         // The tolerance of one dollar keeps rounding errors from counting as insolvency.
-        var isShort = Unpaid[i] > InTransit[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
-        IsInsolvent[i] |= isShort;
+        IsInsolvent[i] |= uncovered > 1;
     }
 
     private void Sell(in Tick tick, int i)
     {
         var isOpen = !Halted.IsOn(i);
-        var expectedCash = Cash[i] + InTransit[i] + EtherSales.Open[i] * EtherSales.Spot[i];
+        var etherPrice = GetEtherPrice(i);
+        var openEther = EtherSales.Orders.Open[i];
+        var expectedCash = Cash[i] + InTransit[i] + openEther * etherPrice;
         var buffer = p.Expenses * p.Runway;
-        var shortfall = Unpaid[i] + Vec.Where(expectedCash - Unpaid[i] < 0.5 * buffer, buffer) - expectedCash;
-        EtherSales.Send(i, Vec.Where(isOpen & (shortfall > 0),
-            Vec.Min(shortfall / Vec.Max(EtherSales.Spot[i], 1e-12), EtherHeld[i] - EtherSales.Open[i])));
+        var shortfall = Owed[i] + Vec.Where(expectedCash - Owed[i] < 0.5 * buffer, buffer) - expectedCash;
+        EtherSales.Send(i, Vec.Where(isOpen, Vec.Min(shortfall / etherPrice, EtherHeld[i] - openEther)), etherPrice);
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
-        var available = NativeHeld[i] - NativeSales.Open[i];
-        var uncovered = Unpaid[i] - InTransit[i] - EtherHeld[i] * EtherSales.Spot[i];
-        var forced = Vec.Where(IsInsolvent[i], uncovered / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
+        var nativePrice = GetNativePrice(i);
+        var openNative = NativeSales.Orders.Open[i];
+        var uncovered = Owed[i] - GetExpectedDollars(i);
+        var forced = Vec.Where(IsInsolvent[i], Vec.Max(uncovered / nativePrice - openNative, 0));
         var planned = _saleShareInTick * InitialNativeTokens[i];
-        var sent = NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(planned + Vec.Max(forced, 0), available)));
-        NativeSales.SetSteady(tick, i, Vec.Min(planned, sent));
-        SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)
-            + NativeSales.Order[i] * NativeSales.Spot[i] * NativeSales.RelativeCost(i);
+        var order = Vec.Where(isOpen, Vec.Min(planned + forced, NativeHeld[i] - openNative));
+        var sent = NativeSales.Send(i, order, nativePrice);
+        NativeSales.Orders.SetSteady(tick, i, Vec.Min(planned, sent));
     }
+
+    /// <summary>Returns the proceeds in transit plus the value of the ether.</summary>
+    private Vec GetExpectedDollars(int i) => InTransit[i] + EtherHeld[i] * GetEtherPrice(i);
+
+    private Vec GetEtherPrice(int i) => Vec.Max(EtherSales.Orders.Spot[i], MinPrice);
+
+    private Vec GetNativePrice(int i) => Vec.Max(NativeSales.Orders.Spot[i], MinPrice);
 }

@@ -23,6 +23,11 @@ namespace ScenarioGrid.Models.Services;
 /// gamma distribution with the mean and variance of the requests in a moving window of length latencyWindow.
 /// </para>
 /// <para>
+/// The mean-field model gives all servers the same load. It is therefore rejected for unequal servers (speedSpread)
+/// under a policy that sends requests to busy servers regardless of their queues, and for geo-nearest routing if a
+/// region's share of the requests exceeds its share of the servers.
+/// </para>
+/// <para>
 /// For an RPC gateway, use servers 16, serviceVariability 4 and hedge 5 %, which sends a second copy of the slowest 5 %
 /// of requests. For a matching engine, use servers 1, serviceRate 100000/s, serviceVariability 0.25 and priority
 /// cancels-first. For a sequencer, use servers 1, standby true and a serviceRate of gas per second divided by gas per
@@ -99,16 +104,10 @@ public sealed class ServicePool : Component
     public enum QueueModel
     {
         /// <summary>
-        /// Simulates individual requests up to 128 service phases per server and tick, and uses the mean-field model
-        /// above that.
-        /// </summary>
-        Auto,
-
-        /// <summary>
         /// Simulates individual requests up to 1280 service phases per server and tick, and uses the mean-field model
         /// above that.
         /// </summary>
-        Exact,
+        Auto,
 
         /// <summary>
         /// Always uses the mean-field model, which tracks the share of servers with at least k requests.
@@ -116,7 +115,7 @@ public sealed class ServicePool : Component
         MeanField,
     }
 
-    public sealed record Parameters
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>
         /// Tail probability of the latency quantiles p99, criticalP99 and criticalP99Max. Set it to 0.1 % to report
@@ -147,6 +146,37 @@ public sealed class ServicePool : Component
         public ServerFleetParameters Fleet { get; init; } = new();
 
         public LoadBalancerParameters Dispatch { get; init; } = new();
+
+        /// <summary>True if individual requests are simulated, provided that the tick is short enough.</summary>
+        internal bool AllowsRequests => Resolution == QueueModel.Auto && Fleet.MaxSize <= ServerFleet.MaxRows;
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check()
+        {
+            if (!AllowsRequests && FindUnevenLoad() is var (parameter, cause))
+            {
+                var remedy = Fleet.MaxSize > ServerFleet.MaxRows
+                    ? $"model a part of the pool with at most {ServerFleet.MaxRows} servers and its share of the load"
+                    : "remove resolution";
+                yield return (parameter, $"{cause}, which the mean-field model cannot represent at any tick; {remedy}");
+            }
+        }
+
+        /// <summary>
+        /// Returns the parameter that can overload some servers while others are idle, and a clause that states this.
+        /// Returns null if there is none.
+        /// </summary>
+        internal (string Parameter, string Cause)? FindUnevenLoad()
+        {
+            if (Fleet.MaxSize > 1 && Fleet.SpeedSpread > 0 && Dispatch.CanOverloadSlowServers)
+            {
+                return ("speedSpread", "speedSpread can overload the slow servers under this policy");
+            }
+
+            return Dispatch.CanOverloadRegions((int)Fleet.Servers, (int)Fleet.MaxSize)
+                ? ("regionSkew", "regionSkew differs from the regions' shares of the servers and can overload a region")
+                : null;
+        }
     }
 
     public Traffic Traffic { get; }
@@ -325,9 +355,17 @@ public sealed class ServicePool : Component
     [Bounds(0)] [MeanOver(nameof(CriticalAttempts))]
     public Lane<Fraction> StaleLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
+    /// <summary>The longest tick in which individual requests are simulated, in seconds.</summary>
+    private double LongestExactTick => ServicesPerStep * MaxSteps / RequestQueues.ServicePhases(seconds: 1);
+
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
     {
+        if (_p.FindUnevenLoad() is var (_, cause))
+        {
+            yield return new(LongestExactTick, $"{cause}, which longer ticks cannot represent") { IsRequired = true };
+        }
+
         if (_p.Traffic.BurstMultiple > 1)
         {
             yield return new(_p.Traffic.BurstLength / 5, "the load is constant within a tick, so a burst needs five");
@@ -363,12 +401,7 @@ public sealed class ServicePool : Component
     }
 
     /// <summary>Returns true if individual requests are simulated in a tick of the given length.</summary>
-    private bool IsExact(double seconds) => ServerFleet.RackSize <= 1 && _p.Resolution switch
-    {
-        QueueModel.Exact => RequestQueues.ServicePhases(seconds) <= ServicesPerStep * MaxSteps,
-        QueueModel.Auto => RequestQueues.ServicePhases(seconds) <= 128,
-        _ => false,
-    };
+    private bool IsExact(double seconds) => _p.AllowsRequests && seconds <= LongestExactTick * (1 + 1e-9);
 
     /// <summary>Divides a tick into steps that are short enough to resolve services, reports and timeouts.</summary>
     private QueueTiming Divide(double start, double seconds)

@@ -22,7 +22,8 @@ namespace ScenarioGrid.Models.Staking;
 /// new exits      = (S - exit queue) * (1 - exp(-exitSensitivity * drawdown * h))
 /// unstaked       = min(integral of exit queue / U over the tick, exitLimit * h * S)        these tokens are sold
 /// newly staked   = S * h * max((yield + restaking reward) / required yield - 1, 0) * (1 - drawdown)
-/// Pr(caught)     = 1 - exp(-U / evidenceTime)              attackers join the exit queue in advance
+/// D              = 1 / (3 * exitLimit)                     time that a third of the stake needs to leave
+/// Pr(caught)     = 1 - exp(-U / E) * (1 - exp(-D / E)) * E / D        E is evidenceTime
 /// cost           = S / 3 * P * s * Pr(caught)              cost of corrupting the chain
 /// atStake        = securedValue + value of rollups and restaked services
 /// corruptionRate = attackRate / (1 + (cost / atStake)^4)   the first attack takes all value
@@ -30,6 +31,15 @@ namespace ScenarioGrid.Models.Staking;
 /// remaining      = exp(-t^2 / 2^25)                        share of offline stake left after t stalled epochs
 /// participation  = online / (online + offline * remaining) finality needs 2/3
 /// </code>
+/// <para>
+/// Attackers must be active during the attack. They then leave at the exit limit, and stake that has left and unbonded
+/// before the evidence arrives escapes slashing.
+/// </para>
+/// <para>
+/// The model does not forecast the exit queue. Drawdowns do not explain Ethereum's record, in which the longest queues
+/// had other causes, and a forecast of zero has a smaller error. Enter today's queue as initialExitQueue, and treat
+/// exitSensitivity as a stress assumption.
+/// </para>
 /// <para>
 /// The inactivity leak burns offline stake until finality resumes, and does not eject validators. It runs while a chain
 /// that names this stake does not finalise or, without a chain, while participation is below 2/3. It burns only stake
@@ -90,7 +100,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     private readonly double _faultLoss = p.FaultShare * Penalty(p.FaultShare, p.SlashedShare)[0];
 
-    private readonly double _caughtProbability = -LaneMath.Expm1(-p.UnbondingTime / p.EvidenceTime);
+    private readonly double _caughtProbability = ComputeCaughtProbability(p);
 
     private double _averageWeight;
     private double _unbondedShare;
@@ -106,6 +116,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// </summary>
         [RiskTerm(Looser.Neither)]
         [Bounds(1, 1e15, AllowsNone = true)] public Quantity<Token> InitialStake { get; init; } = new(Quantity.None);
+
+        /// <summary>Staked tokens that are in the exit queue at the start.</summary>
+        [RiskTerm(Looser.Neither)]
+        [Bounds(0, 1e15)] public Quantity<Token> InitialExitQueue { get; init; } = new(0);
 
         /// <summary>
         /// Issuance factor: the annual yield times the square root of the staked tokens (Ethereum: 166.32).
@@ -177,7 +191,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         public Quantity<PerYear> AttackRate { get; init; } = new(0.1);
 
         /// <inheritdoc/>
-        public IEnumerable<(string Parameter, string Message)> Check() => [];
+        public IEnumerable<(string Parameter, string Message)> Check() => InitialExitQueue > InitialStake
+            ? [("initialExitQueue", "initialExitQueue exceeds initialStake; give both in tokens")]
+            : [];
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
@@ -313,6 +329,11 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public override double? GetExposure(Lane? loss, double horizon) =>
         loss == Slashed || loss == Leaked ? Staked[0][0] * MarketPrice[0][0] : AtStake[0][0];
 
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => p.InitialExitQueue > StakeAtStart[0][0]
+        ? ["initialExitQueue exceeds the stake that follows from the yield; set initialStake too"]
+        : [];
+
     protected override void Start(in Tick tick, int i)
     {
         var required = Vec.Max(HurdleYield - ServiceReward[i], 1e-4);
@@ -320,6 +341,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         StakeAtStart[i] = isGiven ? p.InitialStake.Value : StakeAt(required, p.Issuance, p.Fees);
         EntryYield[i] = isGiven ? ComputeYield(StakeAtStart[i], p.Issuance, p.Fees) + ServiceReward[i] : HurdleYield;
         Staked[i] = StakeAtStart[i];
+        Leaving[i] = Vec.Min(Staked[i], p.InitialExitQueue.Value);
         MeanPrice[i] = MarketPrice[i];
         Publish(i, years: 0, stolen: 0);
     }
@@ -411,6 +433,15 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         IsUncovered[i] = !isIntact | (Cost[i] < secured);
         CorruptionRate[i] = Vec.Where(isIntact, p.AttackRate * LogitAttackChoice.Share(Cost[i], secured));
         ExpectedTheft.Accumulate(i, AtStake[i], CorruptionRate[i], years, stolen);
+    }
+
+    /// <summary>Returns the share of the attackers' stake that is still bonded when the evidence arrives.</summary>
+    private static double ComputeCaughtProbability(Parameters p)
+    {
+        var exitSeconds = CorruptingShare / p.ExitLimit * Tick.SecondsPerYear;
+        var leavesInTime = -LaneMath.Expm1(-exitSeconds / p.EvidenceTime) * p.EvidenceTime / exitSeconds;
+        var unbondsInTime = LaneMath.Exp(-p.UnbondingTime / p.EvidenceTime);
+        return 1 - leavesInTime * unbondsInTime;
     }
 
     /// <summary>Returns the annual yield for the given total stake.</summary>

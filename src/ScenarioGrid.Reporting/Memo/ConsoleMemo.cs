@@ -74,9 +74,12 @@ public sealed class ConsoleMemo
         return LayOutSummary(counts);
     }
 
-    /// <summary>Returns false for the exact figures and the notes on routes, which only the full memo has.</summary>
-    private bool IsInSummary(Section section) =>
-        section.Block != _memo.InstanceFigures && (section.Block != _memo.Routes || section.Table is not null);
+    /// <summary>Returns false for the sections that only the full memo has.</summary>
+    private bool IsInSummary(Section section)
+    {
+        var hasOnlyTables = section.Block == _memo.Routes || section.Block == _memo.Subjects;
+        return section.Block != _memo.InstanceFigures && (!hasOnlyTables || section.Table is not null);
+    }
 
     /// <summary>Returns the order in which sections receive space, and the rows or notes that each may reach.</summary>
     private IEnumerable<(Section Section, int Count)> GetPriorities()
@@ -95,7 +98,7 @@ public sealed class ConsoleMemo
         order.AddRange(Notes(_memo.Impact, _memo.Impact.Notes is [{ Label: ImpactBlock.AllLimits }, ..] ? 1 : 0));
         order.AddRange([.. Rows(_memo.Impact, 4), .. Rows(_memo.Routes, 3)]);
         order.AddRange([.. Notes(_memo.Failures, 2), .. Notes(_memo.Assumptions, 1)]);
-        order.AddRange(Rows(_memo.Losses, 5));
+        order.AddRange([.. Rows(_memo.Losses, 5), .. Rows(_memo.Subjects, MaxLines)]);
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
         order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 4), .. Notes(_memo.Impact, 1)]);

@@ -64,6 +64,9 @@ public sealed record DecisionMemo
     /// <summary>The attack routes, including those that the scenario does not stage.</summary>
     public MemoBlock Routes { get; init; } = MemoBlock.Empty;
 
+    /// <summary>The exact figures that have one row per subject, such as the weights and trades of a fund.</summary>
+    public MemoBlock Subjects { get; init; } = MemoBlock.Empty;
+
     /// <summary>The exact figures of the instances that have no book.</summary>
     public MemoBlock InstanceFigures { get; init; } = MemoBlock.Empty;
 
@@ -105,7 +108,7 @@ public sealed record DecisionMemo
 
     /// <summary>The blocks between the verdict and the chart, without empty ones.</summary>
     public IEnumerable<MemoBlock> BlocksBeforeChart =>
-        Keep(IsPost ? [.. ExactFigures, ShownImpact, Caps] : [Parameters, Impact, Caps]);
+        Keep(IsPost ? [.. ExactFigures, ShownImpact, Caps, Subjects] : [Parameters, Impact, Caps, Subjects]);
 
     /// <summary>The blocks between the chart and the appendix, without empty ones.</summary>
     public IEnumerable<MemoBlock> BlocksAfterChart =>
@@ -208,16 +211,19 @@ public sealed record DecisionMemo
             .Select(cell => (context.GetRole(cell), context.Data.GetExposure(cell))).ToList();
         var routes = RoutesBlock.Create(configurations);
         var figures = FiguresBlock.Create(configurations);
+        var subjects = SubjectsBlock.Create(configurations);
         if (!isPost)
         {
-            return this with { Routes = routes, InstanceFigures = figures };
+            return this with { Routes = routes, InstanceFigures = figures, Subjects = subjects };
         }
 
-        var details = routes.Notes.Skip(1).Concat(figures.Notes).Select(note => $"{note.Label}: {note.Text}");
+        MemoNote[] notes = [.. routes.Notes.Skip(1), .. subjects.Notes, .. figures.Notes];
+        var details = notes.Select(note => $"{note.Label}: {note.Text}");
         return this with
         {
             Routes = routes with { Notes = [.. routes.Notes.Take(1)] },
             InstanceFigures = figures with { Notes = [] },
+            Subjects = subjects with { Notes = [] },
             Appendix = [.. Appendix, .. details],
         };
     }

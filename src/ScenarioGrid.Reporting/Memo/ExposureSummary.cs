@@ -19,7 +19,11 @@ public sealed record ExposureSummary(string Title, IReadOnlyList<string> Sentenc
             configurations.Add(("Proposed", proposed));
         }
 
-        List<MemoBlock> blocks = [RoutesBlock.Create(configurations), FiguresBlock.Create(configurations)];
+        List<MemoBlock> blocks =
+        [
+            RoutesBlock.Create(configurations), SubjectsBlock.Create(configurations),
+            FiguresBlock.Create(configurations),
+        ];
         blocks.RemoveAll(block => block.IsEmpty);
         var scope = blocks.Count == 0
             ? "No instance declares an attack route or an exact figure. This does not show that the system is safe."

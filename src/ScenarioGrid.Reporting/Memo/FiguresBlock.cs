@@ -14,7 +14,8 @@ internal static class FiguresBlock
     public static MemoBlock Create(IReadOnlyList<(string Role, ConfigurationExposure Exposure)> configurations)
     {
         var values = configurations.Select(item => item.Exposure.Figures.ToDictionary(f => f.Measure)).ToList();
-        var all = values.SelectMany(byName => byName.Values).DistinctBy(figure => figure.Measure).ToList();
+        var listed = values.SelectMany(byName => byName.Values).Where(value => value.Figure.Cell is null);
+        var all = listed.DistinctBy(figure => figure.Measure).ToList();
         if (all.Count == 0)
         {
             return MemoBlock.Empty;

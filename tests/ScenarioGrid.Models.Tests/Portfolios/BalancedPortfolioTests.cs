@@ -143,13 +143,15 @@ public class BalancedPortfolioTests
         var sales = portfolio.Rebalancer.Sales;
         var purchases = portfolio.Rebalancer.Purchases;
         foreach (var lane in new Lane[]
-            { portfolio.OraclePrice, sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
+            { portfolio.OraclePrice, sales.Orders.Spot, sales.Orders.AveragePrice, purchases.Orders.Spot,
+                purchases.Orders.AveragePrice })
         {
             harness.Set(lane, price);
         }
 
-        harness.Set(sales.Reserve, 1e12).Set(sales.IsUp, 1).Set(sales.Latency, 1).Set(sales.Fill, 1);
-        return harness.Set(purchases.Reserve, 1e12).Set(purchases.Fill, 1);
+        harness.Set(sales.Orders.Reserve, 1e12).Set(sales.Orders.IsUp, 1).Set(sales.Orders.Latency, 1).Set(
+            sales.Orders.Fill, 1);
+        return harness.Set(purchases.Orders.Reserve, 1e12).Set(purchases.Orders.Fill, 1);
     }
 
     /// <summary>Runs a year of hourly ticks in which the log price has no drift.</summary>
@@ -169,8 +171,9 @@ public class BalancedPortfolioTests
                 price *= Math.Exp(volatility * Math.Sqrt(Hour / Tick.SecondsPerYear) * z);
             }
 
-            foreach (var lane in new Lane[] { portfolio.Rebalancer.Sales.Spot, portfolio.Rebalancer.Sales.AveragePrice,
-                portfolio.Rebalancer.Purchases.Spot, portfolio.Rebalancer.Purchases.AveragePrice })
+            foreach (var lane in new Lane[] { portfolio.Rebalancer.Sales.Orders.Spot,
+                portfolio.Rebalancer.Sales.Orders.AveragePrice,
+                portfolio.Rebalancer.Purchases.Orders.Spot, portfolio.Rebalancer.Purchases.Orders.AveragePrice })
             {
                 portfolio.OraclePrice.Span.CopyTo(lane.Span);
             }

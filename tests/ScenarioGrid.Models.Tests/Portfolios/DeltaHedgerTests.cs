@@ -209,18 +209,18 @@ public class DeltaHedgerTests
         {
             for (var path = 0; path < Paths; path++)
             {
-                ref var price = ref rebalancer.Sales.Spot.Span[path];
-                rebalancer.Sales.AveragePrice.Span[path] = price * (1 - cost);
-                rebalancer.Purchases.AveragePrice.Span[path] = price * (1 + cost);
+                ref var price = ref rebalancer.Sales.Orders.Spot.Span[path];
+                rebalancer.Sales.Orders.AveragePrice.Span[path] = price * (1 - cost);
+                rebalancer.Purchases.Orders.AveragePrice.Span[path] = price * (1 + cost);
                 var z = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
                 price *= k == 0 || k > hedges ? 1 : Math.Exp(stepStdDev * z + drift);
-                rebalancer.Purchases.Spot.Span[path] = price;
+                rebalancer.Purchases.Orders.Spot.Span[path] = price;
                 hedger.HedgeAccount.MarketPrice.Span[path] = price;
             }
 
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
-                var price = rebalancer.Sales.Spot[i];
+                var price = rebalancer.Sales.Orders.Spot[i];
                 var years = Math.Max(hedges - k, 1e-9) * call.Years / hedges;
                 var greeks = OptionGreeks.Compute(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
                 hedger.BookDelta[i] = k < hedges ? greeks.Delta : 0;
@@ -234,7 +234,8 @@ public class DeltaHedgerTests
         var premium = OptionGreeks.Compute(100, call.PresentStrike, call.Years, call.Volatility, 0, 0, 1).Value[0];
         double FinalProfit(double cash, double price) =>
             Math.Exp(call.Rate * call.Years) * (premium + cash - Math.Max(price - call.PresentStrike, 0));
-        double[] profit = [.. rebalancer.Cash.Span.ToArray().Zip(rebalancer.Sales.Spot.Span.ToArray(), FinalProfit)];
+        double[] profit =
+            [.. rebalancer.Cash.Span.ToArray().Zip(rebalancer.Sales.Orders.Spot.Span.ToArray(), FinalProfit)];
         var mean = profit.Average();
         return (mean, Math.Sqrt(profit.Average(x => (x - mean) * (x - mean))), trades);
     }
@@ -254,12 +255,15 @@ public class DeltaHedgerTests
         var sales = hedger.Rebalancer.Sales;
         var purchases = hedger.Rebalancer.Purchases;
         var harness = new Harness(hedger, paths, seconds).Set(hedger.HedgeAccount.MarketPrice, price);
-        foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
+        foreach (var lane in new Lane[] { sales.Orders.Spot, sales.Orders.AveragePrice, purchases.Orders.Spot,
+            purchases.Orders.AveragePrice })
         {
             harness.Set(lane, price);
         }
 
-        return harness.Set(sales.Reserve, 1e12).Set(purchases.Reserve, 1e12).Set(sales.IsUp, 1).Set(purchases.IsUp, 1)
-            .Set(sales.Latency, 1).Set(sales.Fill, 1).Set(purchases.Fill, 1).Set(sales.Fee, fee);
+        return harness.Set(sales.Orders.Reserve, 1e12).Set(purchases.Orders.Reserve, 1e12).Set(sales.Orders.IsUp,
+            1).Set(purchases.Orders.IsUp, 1)
+            .Set(sales.Orders.Latency, 1).Set(sales.Orders.Fill, 1).Set(purchases.Orders.Fill, 1).Set(
+                sales.Orders.Fee, fee);
     }
 }

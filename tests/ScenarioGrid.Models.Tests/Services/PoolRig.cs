@@ -23,7 +23,7 @@ internal static class PoolRig
             Regions = new(1),
         },
         Retry = new() { Timeout = new(3600), Retries = new(0) },
-        Resolution = ServicePool.QueueModel.Exact,
+        Resolution = ServicePool.QueueModel.Auto,
     };
 
     /// <summary>Eight servers of 20 requests per second each, at 60 % load and with retries.</summary>

@@ -72,7 +72,7 @@ public class ServicePoolTests
 
     /// <summary>Pins the results of both queue models after an outage during a traffic burst.</summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Exact, 1200, 0.36991513257852876, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.Auto, 1200, 0.36991513257852876, 0.088888888888888892)]
     [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.38185528739934899, 0.088888888888888892)]
     public void The_same_seed_gives_the_same_results(
         ServicePool.QueueModel resolution, double waiting, double criticalP99, double cost)
@@ -91,7 +91,7 @@ public class ServicePoolTests
 
     /// <summary>Half of the servers fail while their queues are full.</summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Exact)]
+    [InlineData(ServicePool.QueueModel.Auto)]
     [InlineData(ServicePool.QueueModel.MeanField)]
     public void Requests_lost_in_flight_reduce_availability(ServicePool.QueueModel resolution)
     {
@@ -124,7 +124,7 @@ public class ServicePoolTests
                 Traffic = Gateway.Traffic with { BaseLoad = new(load) },
                 Serving = Gateway.Serving with { QueueLimit = new(20) },
                 Fleet = Gateway.Fleet with { Mtbf = new(600), Mttr = new(20) },
-                Resolution = exact ? ServicePool.QueueModel.Exact : ServicePool.QueueModel.MeanField,
+                Resolution = exact ? ServicePool.QueueModel.Auto : ServicePool.QueueModel.MeanField,
             });
             var harness = Run(pool, paths: 8);
             double arrived = 0;

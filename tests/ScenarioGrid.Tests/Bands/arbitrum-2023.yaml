@@ -11,8 +11,7 @@ scenario:
   instances:
     arbitrum: {kind: proof-of-stake-chain, slot: 12s}
     sequencer: {kind: service-pool, chain: arbitrum, servers: 1, serviceRate: 5 /s, baseLoad: 2 /s, burstMultiple: 1,
-                queueLimit: 10000, timeout: 1h, retries: 0, priority: fifo, policy: central-queue, regions: 1,
-                resolution: exact}
+                queueLimit: 10000, timeout: 1h, retries: 0, priority: fifo, policy: central-queue, regions: 1}
   stress:
     - {at: 30m, crisis: arbitrum-2023, chain: arbitrum}
 objectives:

@@ -28,9 +28,6 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// </remarks>
 internal static class RiskBudget
 {
-    /// <summary>Maximum number of tokens in a portfolio.</summary>
-    public const int MaxTokens = 6;
-
     private const int MaxSteps = 60;
     private const double DampingThreshold = 0.25;
     private const double Tolerance = 1e-8;
@@ -127,7 +124,7 @@ internal static class RiskBudget
             variance += weights[a] * MultiplyRow(covariance, weights, a);
         }
 
-        return Vec.Sqrt(variance);
+        return Vec.Sqrt(Vec.Max(variance, 0));
     }
 
     /// <summary>
@@ -145,6 +142,14 @@ internal static class RiskBudget
         }
 
         return Vec.Where(variance > 0, largest / variance);
+    }
+
+    /// <summary>Returns the risk contribution of one token, as a share of the portfolio's variance.</summary>
+    public static Vec RiskShare(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights, int token)
+    {
+        var volatility = Volatility(covariance, weights);
+        var contribution = weights[token] * MultiplyRow(covariance, weights, token);
+        return Vec.Where(volatility > 0, contribution / (volatility * volatility));
     }
 
     private static Vec MultiplyRow(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights, int a) =>

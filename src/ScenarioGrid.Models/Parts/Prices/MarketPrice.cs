@@ -303,6 +303,11 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Long-run annualised variance.</summary>
     [Bounds(0)] public Lane<PerYear> LongRunVariance { get; } = Lane.Output<PerYear>();
 
+    /// <summary>
+    /// Annual volatility from systemic jumps. It is negative for a market whose systemicLoading is negative.
+    /// </summary>
+    public Lane<Number> SystemicRisk { get; } = Lane.Output<Number>();
+
     /// <summary>Mean-reversion speed of the variance.</summary>
     [Bounds(0)] public Lane<PerYear> VarianceReversionSpeed { get; } = Lane.Output<PerYear>();
 
@@ -331,6 +336,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         CurrentVariance[i] = Variance[i];
         Volatility[i] = Vec.Sqrt(Variance[i]);
         LongRunVariance[i] = risk.Variance + SystemicVariance;
+        SystemicRisk[i] = Math.CopySign(Math.Sqrt(SystemicVariance), p.SystemicLoading);
 
         // If the process has no mean-reversion speed, use the decay rate of the realised variance.
         VarianceReversionSpeed[i] = risk.MeanReversion ?? LaneMath.Log(2) * Tick.SecondsPerYear / p.VolatilityHalfLife;

@@ -242,11 +242,6 @@ public sealed class Orders<TInput>(string slot, bool isOptional = false) : Part
         return Vec.Select(hasLadder, Depths[point, i] * (1 / (roots[point] - 1)), Reserve[i]);
     }
 
-    /// <summary>
-    /// Returns the cost of this tick's order as a share of its value: the fee plus half of its price impact.
-    /// </summary>
-    public Vec RelativeCost(int i) => Vec.Where(Order[i] > 0, Fee[i] + 0.5 * Vec.Abs(1 - PriceMove(i)));
-
     /// <summary>Returns the furthest price that this tick's order reaches, divided by the spot price.</summary>
     public Vec PriceMove(int i)
     {

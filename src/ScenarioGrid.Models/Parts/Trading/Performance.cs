@@ -1,9 +1,11 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Performance measures of a portfolio: net asset value, loss and drawdown.</summary>
-/// <param name="initialValue">Initial net asset value, in dollars.</param>
-public sealed class Performance(double initialValue) : Part
+public sealed class Performance : Part
 {
+    /// <summary>Net asset value at the start.</summary>
+    public Lane<Usd> InitialValue { get; } = Lane.State<Usd>(1);
+
     /// <summary>Net asset value of the portfolio.</summary>
     [Peak(IsLowest = true)]
     public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(1, Aggregation.Final);
@@ -27,8 +29,9 @@ public sealed class Performance(double initialValue) : Part
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Sets the value and the peak to the initial value.</summary>
-    public void Start(int i)
+    public void Start(int i, Vec initialValue)
     {
+        InitialValue[i] = initialValue;
         NetAssetValue[i] = initialValue;
         Peak[i] = initialValue;
     }
@@ -37,7 +40,7 @@ public sealed class Performance(double initialValue) : Part
     public void Update(int i, Vec netAssetValue)
     {
         NetAssetValue[i] = netAssetValue;
-        Lost[i] = Vec.Min(1 - netAssetValue / initialValue, 1);
+        Lost[i] = Vec.Min(1 - netAssetValue / InitialValue[i], 1);
         BadDebt[i] = Vec.Max(-netAssetValue, 0);
         Peak[i] = Vec.Max(Peak[i], netAssetValue);
         Drawdown[i] = Vec.Min(1 - netAssetValue / Peak[i], 1);

@@ -32,8 +32,8 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
     public void Revalue(int i, Vec optionValue)
     {
         var price = MarketPrice[i];
-        var purchases = rebalancer.Purchases.Open[i] - rebalancer.Purchases.Due(i);
-        var sales = rebalancer.Sales.Open[i] - rebalancer.Sales.Due(i);
+        var purchases = rebalancer.Purchases.Orders.Open[i] - rebalancer.Purchases.Orders.Due(i);
+        var sales = rebalancer.Sales.Orders.Open[i] - rebalancer.Sales.Orders.Due(i);
         var unreportedGain = (purchases / PreviousPrice[i] - sales) * (price - PreviousPrice[i]);
         rebalancer.Settle(i);
         var value = rebalancer.Cash[i] + rebalancer.Tokens[i] * price + unreportedGain + optionValue;

@@ -84,6 +84,43 @@ public sealed record LoadBalancerParameters : PartParameters
     /// </summary>
     [DelaysNoLosses]
     [Bounds(0, 10)] public Quantity<Second> InterRegionRoundTrip { get; init; } = new(0.08);
+
+    /// <summary>True if the policy can keep sending a slow server more requests than it completes.</summary>
+    internal bool CanOverloadSlowServers => Policy switch
+    {
+        LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Random => true,
+        LoadBalancingPolicy.GeoNearest or LoadBalancingPolicy.JoinIdleQueue => true,
+        LoadBalancingPolicy.PowerOfD => Choices < 2,
+        _ => false,
+    };
+
+    /// <summary>Returns the region of a server. Each region holds a contiguous block of servers.</summary>
+    internal double GetRegion(int server, int fleetSize) => Math.Floor(server * Regions / fleetSize);
+
+    /// <summary>Returns the share of the requests that originate in a region.</summary>
+    internal double GetOriginShare(int region) => region switch
+    {
+        0 when Regions.Value == 1 => 1,
+        0 => RegionSkew,
+        _ => (1 - RegionSkew) / (Regions - 1),
+    };
+
+    /// <summary>Returns true if the servers of one region get noticeably more than the mean load.</summary>
+    /// <param name="servers">The number of servers in use, which are the first of the fleet.</param>
+    /// <param name="fleetSize">The largest number of servers.</param>
+    internal bool CanOverloadRegions(int servers, int fleetSize)
+    {
+        const double MaxRelativeLoad = 1.02;
+        if (Policy != LoadBalancingPolicy.GeoNearest || fleetSize == 1)
+        {
+            return false;
+        }
+
+        var serverRegions = Enumerable.Range(0, servers).Select(server => GetRegion(server, fleetSize)).ToList();
+        double GetServerShare(int region) => serverRegions.Count(other => other == region) / (double)servers;
+        var regions = Enumerable.Range(0, (int)Regions);
+        return regions.Any(region => GetOriginShare(region) > MaxRelativeLoad * GetServerShare(region));
+    }
 }
 
 /// <summary>
@@ -96,12 +133,8 @@ public sealed record LoadBalancerParameters : PartParameters
 /// </remarks>
 public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : Part
 {
-    /// <summary>Fractional part of the golden ratio. Its multiples spread the tie-breaking offsets evenly.</summary>
-    private const double GoldenFraction = 0.6180339887498949;
-
     /// <summary>Region of each server.</summary>
-    private readonly double[] _regions =
-        [.. fleet.Speeds.Select((_, row) => Math.Floor(row * p.Regions / fleet.Speeds.Length))];
+    private readonly double[] _regions = [.. fleet.Speeds.Select((_, row) => p.GetRegion(row, fleet.Speeds.Length))];
 
     private readonly double[] _slowness = [.. fleet.Speeds.Select(speed => 1 / speed)];
 
@@ -201,24 +234,29 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// </summary>
     private Vec SelectMinimum(int i, ReadOnlySpan<Vec> ranks, Vec u, Vec origin, Lane<Count> load)
     {
-        Vec chosen = -1.0;
+        Span<Vec> keys = stackalloc Vec[ranks.Length];
         Vec minKey = 1e300;
         for (var row = 0; row < ranks.Length; row++)
         {
-            var shifted = u + row * GoldenFraction;
-            var tie = shifted - Vec.Floor(shifted);
-            var key = p.Policy switch
+            keys[row] = p.Policy switch
             {
-                LoadBalancingPolicy.GeoNearest => Vec.Abs(origin - _regions[row]) + 0.5 * tie,
-                LoadBalancingPolicy.JoinShortestQueue => (Jobs[row, i] + 1) * _slowness[row] + 1e-3 * tie,
-                _ => load[row, i] + 1e-3 * tie,
+                LoadBalancingPolicy.GeoNearest => Vec.Abs(origin - _regions[row]),
+                LoadBalancingPolicy.JoinShortestQueue => (Jobs[row, i] + 1) * _slowness[row],
+                _ => load[row, i],
             };
-            var better = (ranks[row] >= 0) & (key < minKey);
-            chosen = Vec.Select(better, row, chosen);
-            minKey = Vec.Select(better, key, minKey);
+            minKey = Vec.Select(ranks[row] >= 0, Vec.Min(minKey, keys[row]), minKey);
         }
 
-        return chosen;
+        Span<Vec> tiedRanks = stackalloc Vec[ranks.Length];
+        Vec tiedCount = 0;
+        for (var row = 0; row < ranks.Length; row++)
+        {
+            var isTied = (ranks[row] >= 0) & (keys[row] <= minKey);
+            tiedRanks[row] = Vec.Select(isTied, tiedCount, -1.0);
+            tiedCount += isTied.ToIndicator();
+        }
+
+        return RowWithRank(tiedRanks, Vec.Floor(u * tiedCount));
     }
 
     /// <summary>

@@ -25,8 +25,9 @@ namespace ScenarioGrid.Models.Services.Parts;
 /// <para>Load reports that are older than a service time move F towards random selection, F = s.</para>
 /// <para>
 /// The equations are integrated by the midpoint method with at most 64 steps per tick. If a tick spans many service
-/// times, the shares reach equilibrium within it, while y evolves in real time. Following Allen and Cunneen, waiting
-/// times are scaled by the mean of 1 and serviceVariability.
+/// times, y evolves in real time, and the shares approach their equilibrium s_(k+1) = rho * F(s_k) at the rate
+/// (1 - rho)^2 for the rest of the tick. Following Allen and Cunneen, waiting times are scaled by the mean of 1 and
+/// serviceVariability. Priority requests wait for the request in service and for each other (Cobham, 1954).
 /// </para>
 /// <para>Sources: Dobrushin, Karpelevich and Vvedenskaya (1996), and Mitzenmacher (2001).</para>
 /// </remarks>
@@ -45,6 +46,9 @@ public sealed class MeanFieldQueues(
     /// Cap on the server load in the equations of the shares. At higher loads, all levels fill almost at once anyway.
     /// </summary>
     private const double MaxLoad = 2;
+
+    /// <summary>Share of busy servers above which the pool works off a backlog at its full capacity.</summary>
+    private const double BackloggedBusyShare = 0.999;
 
     private readonly double _rate = p.EffectiveRate;
     private readonly int _last = (int)Math.Min(p.QueueLimit, Levels);
@@ -108,7 +112,11 @@ public sealed class MeanFieldQueues(
         rejected = Vec.Min(rejected, 1) * entering;
         var maxServed = _rate * seconds;
         var available = waiting + entering - rejected;
-        flow.Served = Vec.Min(busy * servers * maxServed, available);
+
+        // Without a backlog, the shares give the queue. A long tick would multiply any small error in the busy share.
+        var served = Vec.Select(
+            HasNoBacklog(load, busy), available - CountRequests(i) * servers, busy * servers * maxServed);
+        flow.Served = Vec.Clamp(served, 0, Vec.Min(up * servers * maxServed, available));
         var unserved = available - flow.Served;
         waiting = Vec.Min(unserved, servers * p.QueueLimit);
         rejected += unserved - waiting;
@@ -143,18 +151,27 @@ public sealed class MeanFieldQueues(
         gate.RecordOutcome(i, attempts, flow.Admitted, flow.Tokens, failed);
     }
 
+    private static Mask HasNoBacklog(Vec load, Vec busy) => (load < 1) & (busy > 0) & (busy < BackloggedBusyShare);
+
+    /// <summary>Returns the number of requests per server.</summary>
+    private Vec CountRequests(int i)
+    {
+        Vec requests = 0;
+        for (var k = 0; k <= Levels; k++)
+        {
+            requests += Shares[k, i];
+        }
+
+        return requests;
+    }
+
     /// <summary>
     /// Adjusts the shares to hold the given number of requests per server. A deficit is added to the lowest levels, and
     /// an excess is removed from the highest.
     /// </summary>
     private void MatchRequestCount(int i, Vec requests)
     {
-        var missing = requests - Shares[Levels, i];
-        for (var k = 0; k < Levels; k++)
-        {
-            missing -= Shares[k, i];
-        }
-
+        var missing = requests - CountRequests(i);
         for (var k = Levels; k >= 0; k--)
         {
             var taken = Vec.Min(Shares[k, i], Vec.Max(-missing, 0));
@@ -184,7 +201,7 @@ public sealed class MeanFieldQueues(
             _ => 1,
         };
 
-        // If the policy ignores differences in speed, requests wait longer at the slow servers.
+        // A policy that evens out the queues but ignores the speeds lets requests wait longer at the slow servers.
         var usesSpeeds = d.Policy is LoadBalancingPolicy.Weighted or LoadBalancingPolicy.JoinShortestQueue;
         var spread = usesSpeeds ? 0 : fleet.Spread;
         var scale = ComputeScale(Vec.Clamp(Shares[0, i], 0, 1), Vec.Clamp(load, 1e-3, 0.999));
@@ -205,7 +222,6 @@ public sealed class MeanFieldQueues(
             LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted =>
                 RoundRobin.BusyProbability(stableLoad, servers) / stableLoad,
             LoadBalancingPolicy.ConsistentHash => 1 + d.KeySkew * d.KeySkew / 3,
-            LoadBalancingPolicy.GeoNearest => 1 + Math.Abs(d.RegionSkew - 1 / d.Regions) * (1 - 1 / d.Regions),
             _ => 1,
         };
     }
@@ -289,7 +305,31 @@ public sealed class MeanFieldQueues(
         var stepShare = step / services;
         var heldShare = 1 - stepShare * steps;
         rejected = fitsInLevels ? rejected * stepShare + JoinProbability(now[_last], _last, policy) * heldShare : 0;
-        return (busy * stepShare + now[1] * heldShare) * up;
+        busy = (busy * stepShare + now[1] * heldShare) * up;
+        if (!fitsInLevels && steps == MaxSteps)
+        {
+            var spare = Vec.Where(HasNoBacklog(load, busy), 1 - load);
+            ApproachEquilibrium(i, load, policy, -LaneMath.Expm1(spare * spare * -Math.Max(heldShare * services, 0)));
+        }
+
+        return busy;
+    }
+
+    /// <summary>Moves the shares towards their equilibrium, by a weight from 0 to 1.</summary>
+    private void ApproachEquilibrium(int i, Vec load, in MeanFieldPolicy policy, Vec weight)
+    {
+        Vec share = 1;
+        for (var k = 0; k < Levels; k++)
+        {
+            share = Vec.Min(load * JoinProbability(share, k, policy), share);
+            share = Vec.Where(share > MinShare, share);
+            Shares[k, i] += weight * (share - Shares[k, i]);
+        }
+
+        // Beyond the last level, the shares fall geometrically.
+        var next = load * JoinProbability(share, Levels, policy);
+        var beyond = Vec.Min(share * next / Vec.Max(share - next, MinShare), share * (p.QueueLimit - Levels));
+        Shares[Levels, i] += weight * (beyond - Shares[Levels, i]);
     }
 
     /// <summary>
@@ -357,19 +397,15 @@ public sealed class MeanFieldQueues(
         if (p.PriorityShare > 0)
         {
             var priorityLoad = Vec.Min(Vec.Min(load, 1.0 / p.PriorityShare) * p.PriorityShare, 0.95);
-            var priorityWait = Vec.Min(priorityLoad / (1 - priorityLoad) * service * waitFactor, wait);
-            flow.CriticalLatency = CreateMoments(priorityWait, 2 * priorityWait * priorityWait);
+            var waitIfBusy = service * waitFactor / (1 - priorityLoad);
+            var priorityWait = Vec.Min(JoinProbability(Shares[0, i], 1, policy) * waitIfBusy, wait);
+            flow.CriticalLatency = CreateMoments(priorityWait, 2 * priorityWait * waitIfBusy);
         }
 
-        // Consistent hashing and geographic routing load servers unequally. Other policies even out over a tick.
+        // Consistent hashing loads the servers unequally. Other policies even out over a tick.
         flow.HerdIndex = ServiceFlow.ComputeHerdIndex(mean, squares);
-        flow.LoadImbalance = d.Policy switch
-        {
-            LoadBalancingPolicy.ConsistentHash => Math.Min(1 + d.KeySkew, d.BoundFactor),
-            LoadBalancingPolicy.GeoNearest when d.Regions > 1 =>
-                Math.Max(d.RegionSkew, (1 - d.RegionSkew) / (d.Regions - 1)) * d.Regions,
-            _ => 1,
-        };
+        var isHashed = d.Policy == LoadBalancingPolicy.ConsistentHash;
+        flow.LoadImbalance = isHashed ? Math.Min(1 + d.KeySkew, d.BoundFactor) : 1;
 
         LatencyMoments CreateMoments(Vec wait, Vec square) => new()
         {
@@ -387,17 +423,11 @@ public sealed class MeanFieldQueues(
     private static (double Mean, double Square) ComputeRoundTrip(LoadBalancerParameters d)
     {
         double regions = d.Regions;
-        double firstRegionShare = d.RegionSkew;
         double mean = 0;
         double square = 0;
         for (var from = 0; from < regions; from++)
         {
-            var share = from switch
-            {
-                0 when regions == 1 => 1,
-                0 => firstRegionShare,
-                _ => (1 - firstRegionShare) / (regions - 1),
-            };
+            var share = d.GetOriginShare(from);
             for (var to = 0; to < regions; to++)
             {
                 var localShare = from == to ? 1 : 0;

@@ -56,7 +56,7 @@ public sealed class RequestQueues(
     private double _phasesPerStep;
     private double _windowDecay;
 
-    /// <summary>Number of priority requests at each server.</summary>
+    /// <summary>Number of priority requests that wait at each server, without the request in service.</summary>
     public Lane<Count> Urgent { get; } = Lane.State<Count>(0, fleet.Speeds.Length);
 
     /// <summary>Number of phases left for the request in service at each server.</summary>
@@ -409,10 +409,13 @@ public sealed class RequestQueues(
             var hit = admitted & Vec.Equal(target, row);
             var isLost = hit & (_status[index] > 0);
             var joins = hit & !isLost & (jobs < limit);
-            ahead += Vec.Where(hit, Vec.Select(isUrgent, urgent, jobs));
+
+            // A priority request overtakes those that wait, but not the one in service.
+            var isBusy = jobs > 0;
+            ahead += Vec.Where(hit, Vec.Select(isUrgent, urgent + isBusy.ToIndicator(), jobs));
             Phases[index] = Vec.Select(joins & (jobs <= 0), phases, Phases[index]);
             _jobs[index] = jobs + (joins | isLost).ToIndicator();
-            Urgent[index] = urgent + (joins & isUrgent).ToIndicator();
+            Urgent[index] = urgent + (joins & isUrgent & isBusy).ToIndicator();
             Sent[index] += hit.ToIndicator();
             joined = joined | joins;
             lost = lost | isLost;

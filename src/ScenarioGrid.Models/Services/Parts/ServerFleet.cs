@@ -82,6 +82,9 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     [DelaysNoLosses]
     [Bounds(0, 86_400)] public Quantity<Second> ScaleInCooldown { get; init; } = new(600);
 
+    /// <summary>The largest number of servers in use.</summary>
+    internal double MaxSize => Autoscale ? Math.Max(Servers, MaxServers) : Servers;
+
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
@@ -113,7 +116,9 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
 /// </remarks>
 public sealed class ServerFleet(ServerFleetParameters p) : Part
 {
-    private const int MaxRows = 64;
+    /// <summary>The largest number of servers that are represented individually.</summary>
+    internal const int MaxRows = 64;
+
     private const int FirstServerDraw = 100;
     private const int FirstFailoverDraw = 300;
     private const double Failed = 1;
@@ -143,7 +148,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     private double _averageWeight;
 
     /// <summary>Number of servers in a rack.</summary>
-    public double RackSize { get; } = MaxFleetSize(p) / RowCount(p);
+    public double RackSize { get; } = p.MaxSize / RowCount(p);
 
     /// <summary>Speed of each row, as a multiple of the mean speed.</summary>
     public double[] Speeds { get; } = [.. Enumerable.Range(0, RowCount(p)).Select(row => GetSpeed(p, row))];
@@ -329,10 +334,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     }
 
     /// <summary>Returns the largest number of servers that the fleet can have.</summary>
-    private static double MaxFleetSize(ServerFleetParameters p) =>
-        p.Autoscale ? Math.Max(p.Servers, p.MaxServers) : p.Servers;
-
-    private static int RowCount(ServerFleetParameters p) => (int)Math.Min(MaxFleetSize(p), MaxRows);
+    private static int RowCount(ServerFleetParameters p) => (int)Math.Min(p.MaxSize, MaxRows);
 
     private static double GetSpeed(ServerFleetParameters p, int row) =>
         1 - GetSpread(p) + 2 * GetSpread(p) / Math.Max(RowCount(p) - 1, 1) * row;

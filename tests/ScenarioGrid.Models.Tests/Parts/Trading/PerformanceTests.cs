@@ -12,7 +12,7 @@ public class PerformanceTests
     {
         var fund = new Fund();
         _ = new Harness(fund);
-        fund.Performance.Start(0);
+        fund.Performance.Start(0, 100);
         foreach (var netAssetValue in new double[] { 200, 50 })
         {
             fund.Performance.Update(0, netAssetValue);
@@ -23,6 +23,6 @@ public class PerformanceTests
 
     private sealed class Fund : Component
     {
-        public Performance Performance { get; } = new(100);
+        public Performance Performance { get; } = new();
     }
 }

@@ -21,7 +21,7 @@ public class AdmissionGateTests
     // The rate limit admits a third of the load. Priority requests are not affected.
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData(ServicePool.QueueModel.Exact)]
+    [InlineData(ServicePool.QueueModel.Auto)]
     [InlineData(ServicePool.QueueModel.MeanField)]
     public void Critical_requests_with_priority_bypass_the_rate_limit(ServicePool.QueueModel resolution)
     {
@@ -54,7 +54,7 @@ public class AdmissionGateTests
 
     /// <summary>The result must not depend on the tick length.</summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Exact, 1)]
+    [InlineData(ServicePool.QueueModel.Auto, 1)]
     [InlineData(ServicePool.QueueModel.MeanField, 1)]
     [InlineData(ServicePool.QueueModel.MeanField, 20)]
     public void The_token_bucket_admits_its_refill_rate_plus_its_capacity(
@@ -124,8 +124,8 @@ public class AdmissionGateTests
     /// Once the servers have recovered, the next probe closes the breaker, even if it admits very few requests.
     /// </summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Exact, false)]
-    [InlineData(ServicePool.QueueModel.Exact, true)]
+    [InlineData(ServicePool.QueueModel.Auto, false)]
+    [InlineData(ServicePool.QueueModel.Auto, true)]
     [InlineData(ServicePool.QueueModel.MeanField, false)]
     [InlineData(ServicePool.QueueModel.MeanField, true)]
     public void The_breaker_does_not_open_while_the_servers_work(ServicePool.QueueModel resolution, bool throttle)

@@ -1,0 +1,63 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The tables of the exact figures that declare a <see cref="FigureCell"/>, one per instance.</summary>
+internal static class SubjectsBlock
+{
+    /// <summary>Creates the block for the last configuration, which it compares with the first.</summary>
+    public static MemoBlock Create(IReadOnlyList<(string Role, ConfigurationExposure Exposure)> configurations)
+    {
+        if (configurations is not [.., var (role, reported)])
+        {
+            return MemoBlock.Empty;
+        }
+
+        var figures = reported.Figures.Where(value => value.Figure.Cell is not null).ToList();
+        if (figures.Count == 0)
+        {
+            return MemoBlock.Empty;
+        }
+
+        var current = configurations[0].Exposure.Figures.ToDictionary(value => value.Measure);
+        var instances = figures.GroupBy(value => value.Instance).ToList();
+        var tables = instances.SelectMany(instance => Tabulate(instance, current, namesInstance: instances.Count > 1));
+        var notes = figures.DistinctBy(value => GetCell(value).Column)
+            .Select(value => new MemoNote(GetCell(value).Column, value.Figure.Definition));
+        var title = $"By {GetCell(figures[0]).Subjects.ToLowerInvariant()}";
+        var suffix = configurations.Count > 1 ? $" ({role.ToLowerInvariant()})" : "";
+        return new MemoBlock("subjects", title + suffix, [.. tables], [.. notes]);
+    }
+
+    private static FigureCell GetCell(FigureValue value) => value.Figure.Cell!;
+
+    private static IReadOnlyList<MemoTable> Tabulate(
+        IGrouping<string, FigureValue> figures, Dictionary<string, FigureValue> current, bool namesInstance)
+    {
+        var table = new TableBuilder<string>(figures.Select(value => GetCell(value).Row).Distinct());
+        var subjects = GetCell(figures.First()).Subjects;
+        table.AddText(namesInstance ? $"{subjects} of {figures.Key}" : subjects, row => row);
+        foreach (var column in figures.GroupBy(value => GetCell(value).Column))
+        {
+            var texts = column.ToDictionary(value => GetCell(value).Row, value => Format(value, current));
+            var isUnused = column.All(value => GetCell(value).IsAction && value.Value == 0);
+            table.AddFigures(column.Key, row => isUnused ? "" : texts.GetValueOrDefault(row, ""));
+        }
+
+        return table.Build();
+    }
+
+    private static string Format(FigureValue value, Dictionary<string, FigureValue> current)
+    {
+        var text = Figures.FormatIfKnown(value.Value, value.Figure.Unit);
+        if (GetCell(value).IsAction || !current.TryGetValue(value.Measure, out var before))
+        {
+            return text;
+        }
+
+        var textBefore = Figures.FormatIfKnown(before.Value, before.Figure.Unit);
+        return textBefore == text ? text : Figures.Join(textBefore, "\u2192", text);
+    }
+}
