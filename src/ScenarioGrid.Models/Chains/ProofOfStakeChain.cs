@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Chains.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Parts.Blocks;
 
@@ -79,7 +80,8 @@ public enum BidRule
 /// </code></example>
 [Component("proof-of-stake-chain", Family.Chains)]
 [Protocol("Ethereum", Scope = "Models its slots, EIP-1559 fees, blobs and finality.")]
-[Slot("market", "Market of the token that pays for gas. Its turbulence raises the demand for blocks.")]
+[HasOneNativePrice]
+[Slot("market", "Market of the gas token, in place of nativePrice. Its turbulence raises the demand for blocks.")]
 [Slot("stake", "Validators whose participation determines whether the chain finalises.")]
 [MainParameters(
     "slot", "gasLimit", "referenceBaseFee", "tipMedian", "volatilityCoupling", "demandDeviation", "elasticity",

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Chains.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Blocks;
@@ -44,7 +45,8 @@ namespace ScenarioGrid.Models.Chains;
 /// </code></example>
 [Component("proof-of-work-chain", Family.Chains)]
 [Protocol("Bitcoin", Scope = "Generic model of mining, fees and reorganisations.")]
-[Slot("market", "Market of the token in which miners are paid.")]
+[Slot("market", "Market of the token in which miners are paid. Without it, the token is worth nativePrice.")]
+[HasOneNativePrice]
 [MainParameters(
     "blockTime", "subsidy", "rentableHash", "maxReorgProbability", "blockSize", "referenceFee", "networkDelay",
     "hashElasticity", "accidentRate", "accidentDepth")]
@@ -79,6 +81,13 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         /// <summary>Newly issued tokens per block (Bitcoin since April 2024).</summary>
         [Sourced("Bitcoin")]
         [Bounds(0, 1e6)] public Quantity<Token> Subsidy { get; init; } = new(3.125);
+
+        /// <summary>
+        /// Constant price of the native token, for a chain without <c>market</c>. It sets the value of fees and block
+        /// rewards, and so the cost of a double spend (assumed).
+        /// </summary>
+        [DisplayName("price of the native token")]
+        [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> NativePrice { get; init; } = new(60_000);
 
         /// <summary>Maximum block size in virtual bytes.</summary>
         [Sourced("Bitcoin")]
@@ -147,8 +156,8 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     /// <summary>Reorgs of the chain.</summary>
     public Reorgs Reorgs { get; } = new(p.Reorgs);
 
-    /// <summary>Price of the chain's native token.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 60_000);
+    /// <summary>Price of the chain's native token. Without a market, it is nativePrice.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: p.NativePrice);
 
     /// <summary>Multiplier on the demand for block space.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Chains.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Parts.Blocks;
 
@@ -49,7 +50,8 @@ namespace ScenarioGrid.Models.Chains;
 ///     load: 50 %}
 /// </code></example>
 [Component("sharded-chain", Family.Chains)]
-[Slot("market", "Market of the token that pays for gas. Its turbulence raises the demand for blocks.")]
+[HasOneNativePrice]
+[Slot("market", "Market of the gas token, in place of nativePrice. Its turbulence raises the demand for blocks.")]
 [MainParameters(
     "shards", "assignment", "load", "apps", "crossAppShare", "zipfExponent", "gasLimit", "slot", "threshold",
     "migrationDelay")]

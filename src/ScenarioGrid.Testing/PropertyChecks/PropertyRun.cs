@@ -133,7 +133,7 @@ internal sealed class PropertyRun
 
             Lane Attach(Lane input)
             {
-                var source = Lane.State<Number>(info.Fallback ?? 0, input.Rows);
+                var source = Lane.State<Number>(input.Fallback ?? 0, input.Rows);
                 source.Attach(_blockPaths);
                 input.Attach(source);
                 return source;

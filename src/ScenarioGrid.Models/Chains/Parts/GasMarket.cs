@@ -22,6 +22,13 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     /// </summary>
     [Bounds(1e-9, 1e6)] public Quantity<Gwei> ReferenceBaseFee { get; init; } = new(20);
 
+    /// <summary>
+    /// Constant price of the native token, for a chain without <c>market</c>. It sets the dollar value of all gas costs
+    /// (assumed).
+    /// </summary>
+    [DisplayName("price of the native token")]
+    [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> NativePrice { get; init; } = new(2000);
+
     /// <summary>Fall of demand in percent when the base fee rises by one percent.</summary>
     [Bounds(0.1, 2)] public Quantity<Number> DemandElasticity { get; init; } = new(0.5);
 
@@ -112,8 +119,8 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Random fluctuations of demand in calm markets.</summary>
     public DemandFluctuations DemandFluctuations { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
 
-    /// <summary>Price of the token that pays for gas.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 2000);
+    /// <summary>Price of the token that pays for gas. Without a market, it is nativePrice.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: p.NativePrice);
 
     /// <summary>Realised volatility of the gas token. Without a market, volatility does not affect demand.</summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", fallback: 0);
