@@ -53,8 +53,8 @@ public enum VoteSource
 ///   token: {kind: gbm-market, spot: 50 USD}
 ///   token-pool: {kind: constant-product-venue, market: token}
 /// stress:
-///   - {at: 1h, attack: vote-buying, governance: dao, venue: token-pool,
-///      budget: 50M USD, source: bought}
+///   - {at: 1h, attack: vote-buying, governance: dao, market: token,
+///      venue: token-pool, budget: 50M USD, source: bought}
 /// </code></example>
 [Component("vote-buying", Family.Attacks)]
 [Slot("governance", "Governance to which the attacker submits a malicious proposal.")]

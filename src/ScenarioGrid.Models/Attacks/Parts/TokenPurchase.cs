@@ -68,11 +68,11 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// </summary>
     private const int LastBin = LiquidityLadder.ExtendedBins - 1;
 
-    /// <summary>Market price of the token, or 0 without a market.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>(market + ".price", fallback: 0);
+    /// <summary>Market price of the token.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>(market + ".price");
 
-    /// <summary>Volatility of the token, or 0 without a market.</summary>
-    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>(market + ".volatility", fallback: 0);
+    /// <summary>Volatility of the token.</summary>
+    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>(market + ".volatility");
 
     /// <summary>Attacker's balances and orders at the venue.</summary>
     public Trader Trader { get; } = new("venue", isVenueOptional);
