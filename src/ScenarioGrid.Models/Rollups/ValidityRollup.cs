@@ -46,7 +46,7 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
 [Slot("prover", "Provers and proof system on which the verification depends.")]
 [Slot("chain", "Parent chain on which the rollup settles.")]
-[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data, usually the parent chain.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain.")]
 [NeedsFirstHost]
 [MainParameters(
     "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",

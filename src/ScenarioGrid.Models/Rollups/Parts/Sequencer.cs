@@ -118,7 +118,8 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
 /// </code>
 /// <para>
 /// Transactions are identical and are served in order of arrival. Fees do not ration demand, so an overloaded sequencer
-/// delays all users. Without a data layer, blob gas costs the minimum of one wei.
+/// delays all users. Without a data layer, the blob fee is that of the parent chain. If that chain has no market for
+/// blobs, it is the minimum of one wei.
 /// </para>
 /// <para>
 /// Sources: OffchainLabs/nitro-contracts at 6748733 (delay buffer); EIP-2028 (16 gas a byte), EIP-4844 (blob of 131 072
@@ -149,8 +150,11 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Time until a block of the parent chain is final.</summary>
     public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
 
-    /// <summary>Blob gas fee on the data layer, which is usually the parent chain itself.</summary>
-    public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", fallback: 1e-9);
+    /// <summary>Blob gas fee on the data layer, or 0 without a data layer.</summary>
+    public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", fallback: 0);
+
+    /// <summary>Blob gas fee on the parent chain, or one wei if that chain has no market for blobs.</summary>
+    public Lane<Gwei> ChainBlobFee { get; } = Lane.Input<Gwei>("chain.blobFee?", fallback: 1e-9);
 
     /// <summary>Multiplier on the demand for gas on the rollup.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);
@@ -246,7 +250,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
 
         ChainPorts.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
         ChainPorts.BlockRate[i] = Vec.Where(up, 1 / p.BlockTime);
-        var pricePerByte = DataCost(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
+        var pricePerByte = DataCost(GasPerByte * Parent.GasPrice[i], GetBlobFee(i));
         ChainPorts.GasPrice[i] = p.GasFloor + p.TransactionBytes / p.TransactionGas * pricePerByte;
         ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
         ChainPorts.NativePrice[i] = Parent.NativePrice[i];
@@ -272,6 +276,9 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var unexpected = Vec.Min(Vec.Max(delay - threshold, 0), elapsed);
         return Vec.Min(Vec.Max(filled - unexpected, threshold), maxBuffer);
     }
+
+    /// <summary>Returns the blob fee of the data layer, or of the parent chain if there is no data layer.</summary>
+    private Vec GetBlobFee(int i) => Vec.Select(BlobFee[i] > 0, BlobFee[i], ChainBlobFee[i]);
 
     /// <summary>Selects the data cost for the configured data location.</summary>
     private Vec DataCost(Vec calldata, Vec blobs) => p.Data switch
@@ -320,7 +327,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
 
         var price = Parent.GasPrice[i];
         var calldata = GasPerByte * bytes * price;
-        var blobs = -Vec.Floor(-bytes / (batches * BlobBytes)) * batches * BlobBytes * BlobFee[i];
+        var blobs = -Vec.Floor(-bytes / (batches * BlobBytes)) * batches * BlobBytes * GetBlobFee(i);
         var costInGwei = batches * p.BatchGas * price + DataCost(calldata, blobs);
         var paid = GasCost.Compute(costInGwei, Parent.NativePrice[i], 1);
         BatchCost[i] = Vec.Where(posts, paid);
