@@ -39,6 +39,7 @@ namespace ScenarioGrid.Models.Bridges;
 [Slot("prover", "Provers and proof system on which the verification depends.")]
 [Slot("stake", "Validators of the source chain, whose signatures the light client trusts.")]
 [NeedsFirstHost]
+[NeedsSlot("confirmations", "chain", "no reorg could remove a deposit", OffValue = ConfirmationParameters.UntilFinal)]
 [SecuredByStake]
 [MainParameters(
     "tvl", "headerInterval", "executionDelay", "confirmations", "limit", "dailyLimit", "bucketCapacity", "bucketRate",

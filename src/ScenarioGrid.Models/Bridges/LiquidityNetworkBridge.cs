@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Bridges.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;
@@ -37,6 +38,7 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("liquidity-network-bridge", Family.Bridges)]
 [Protocol("Across", Scope = "Generic model of providers who pay first and are repaid later.")]
 [Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers.")]
+[NeedsSlot("confirmations", "chain", "no reorg could remove a deposit", OffValue = ConfirmationParameters.UntilFinal)]
 [MainParameters(
     "liquidity", "settlementTime", "outflow", "fee", "confirmations", "burst", "failureRate", "pauseTime",
     "capitalCost")]

@@ -39,6 +39,7 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("multisig-bridge", Family.Bridges)]
 [Protocol("Wormhole", "Ronin", Scope = "Generic model of k of n signers with outflow limits.")]
 [NeedsFirstHost]
+[NeedsSlot("confirmations", "chain", "no reorg could remove a deposit", OffValue = ConfirmationParameters.UntilFinal)]
 [MainParameters(
     "tvl", "signers", "threshold", "largestOrganisation", "availability", "limit", "bucketCapacity", "bucketRate",
     "immutable", "detectionTime")]

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Defences;
@@ -41,6 +42,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("insurance-fund", Family.Defences)]
 [RequiresAnySlot("covered")]
+[NeedsSlot("tokenShare", "market", "the fund's token would never fall")]
 [Slot("covered", "Protocols whose losses the fund pays.")]
 [Slot("market", "Market of the token in which the fund holds the tokenShare of its capital.")]
 [MainParameters(

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Defences.Parts;
 
 namespace ScenarioGrid.Models.Defences;
@@ -32,15 +33,19 @@ namespace ScenarioGrid.Models.Defences;
 [Component("pause-guard", Family.Defences)]
 [RequiresAnySlot("market", "oracle")]
 [RequiresAnySlot("targets", "freezes")]
+[NeedsSlot("fall", "market", "no fall would raise the alarm", OffValue = 1)]
+[NeedsSlot("deviation", "oracle", "no deviation would raise the alarm", OffValue = MaxDeviation)]
 [Slot("market", "Source of the price whose fall raises an alarm.")]
 [Slot("oracle", "Oracle whose deviation from the market raises an alarm.")]
 [MainParameters("fall", "reaction", "deviation", "hold", "priceHalfLife", "pauseCost", "regions")]
 [MainMeasures("pauses", "isPaused", "guardCost")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component
 {
+    private const double MaxDeviation = 10;
+
     public sealed record Parameters
     {
-        /// <summary>Fall in the price below its moving average that raises the alarm.</summary>
+        /// <summary>Fall in the price of <c>market</c> below its moving average that raises the alarm.</summary>
         [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 1)] public Quantity<Fraction> Fall { get; init; } = new(0.2);
 
@@ -48,9 +53,9 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
         [DelaysLosses(Multiple = 4)]
         [Bounds(1, 31_536_000)] public Quantity<Second> PriceHalfLife { get; init; } = new(3600);
 
-        /// <summary>Absolute log deviation of the oracle from the market price that raises the alarm.</summary>
+        /// <summary>Absolute log deviation of <c>oracle</c> from the market price that raises the alarm.</summary>
         [RiskTerm(Looser.Neither)]
-        [Bounds(0.001, 10)] public Quantity<Number> Deviation { get; init; } = new(0.1);
+        [Bounds(0.001, MaxDeviation)] public Quantity<Number> Deviation { get; init; } = new(0.1);
 
         /// <summary>Guardians that respond to an alarm.</summary>
         public ResponderParameters Responders { get; init; } = new();

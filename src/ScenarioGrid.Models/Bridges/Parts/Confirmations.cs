@@ -5,12 +5,16 @@ namespace ScenarioGrid.Models.Bridges.Parts;
 /// <summary>Parameters of <see cref="Confirmations"/>.</summary>
 public sealed record ConfirmationParameters : PartParameters
 {
+    /// <summary>Number of confirmations that stands for waiting until a deposit is final.</summary>
+    internal const double UntilFinal = 100_000;
+
     /// <summary>
     /// Number of blocks, including the deposit's own, after which a deposit on the source chain is credited. A final
-    /// deposit is credited immediately, so a large number means waiting for finality.
+    /// deposit is credited immediately, so a large number means waiting for finality. Any value but the default needs
+    /// <c>chain</c>.
     /// </summary>
     [RiskTerm(Looser.Lower)] [DelaysNoLosses]
-    [Bounds(1, 100_000, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(100_000);
+    [Bounds(1, UntilFinal, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(UntilFinal);
 
     /// <summary>
     /// Value that an attacker deposits and then spends again on the branch that replaces the deposit (Ethereum Classic,
