@@ -35,12 +35,14 @@ internal sealed class TokenMatchesBridgeAttribute : ConsistencyRuleAttribute
 
         // The dilution follows from the value locked, so a supply that is left out contradicts nothing.
         var bridgedValue = token.FindValue("supply") * token.FindValue("par") * token.FindValue("bridgedShare");
-        if (token.IsStated("supply") && bridgedValue is { } claims && bridge.FindValue("tvl") is { } locked
-            && Math.Abs(claims - locked) > SupplyTolerance * locked)
+        var mintedValue = bridge.FindValue("tvl") / (bridge.FindValue("initialBacking") ?? 1);
+        if (token.IsStated("supply") && bridgedValue is { } claims && mintedValue is { } minted
+            && Math.Abs(claims - minted) > SupplyTolerance * minted)
         {
+            var source = bridge.IsStated("initialBacking") ? "tvl / initialBacking" : "the tvl";
             yield return $"supply * par * bridgedShare of {token.Name} is {FormatDollars(Math.Round(claims))}, but "
-                + $"the tvl of '{bridge.Name}' is {FormatDollars(locked)}; set tvl to the value that backs this "
-                + "token, or correct its spot and par, its supply or its bridgedShare";
+                + $"{source} of '{bridge.Name}' is {FormatDollars(Math.Round(minted))}; set tvl to the value that "
+                + "backs this token, or correct its spot and par, its supply or its bridgedShare";
         }
     }
 }

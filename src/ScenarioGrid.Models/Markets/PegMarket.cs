@@ -41,12 +41,13 @@ public enum PegBackingType
 /// price    = par * exp(y + logShift)
 /// </code>
 /// <para>
-/// Sold tokens go to the venue and stay outstanding. The support is the accessible reserve or the market capitalisation
-/// of the seigniorage token, in tokens at par.
+/// R starts at initialQueueShare of the supply. Sold tokens go to the venue and stay outstanding. The support is the
+/// accessible reserve or the market capitalisation of the seigniorage token, in tokens at par.
 /// </para>
 /// <para>
 /// A theft from the bridge removes locked assets, and d is 0. If a <c>stolen-funds-sale</c> trades this token, the
 /// attacker has received unbacked tokens instead, and d is its share of the thefts. The assets then back more tokens.
+/// A shortfall with which the bridge starts always counts as removed assets.
 /// An attacker that nothing has stopped also redeems those assets, so d falls to 0 over the last tenth of the backing.
 /// A fall to a bridge's known backing needs no arbitrage, and has a half-life of at most one hour (assumed).
 /// In the last two ticks, all thefts are known and fully priced, so that a scenario cannot end with a hidden loss.
@@ -130,6 +131,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
         /// <summary>Initial reserve divided by the value of the supply at par.</summary>
         [Bounds(0, 2)] public Quantity<Fraction> ReserveRatio { get; init; } = new(1);
+
+        /// <summary>Share of the supply that is already waiting for redemption at the start (assumed).</summary>
+        [Bounds(0, 1)] public Quantity<Fraction> InitialQueueShare { get; init; } = new(0);
 
         /// <summary>
         /// Rate at which holders exit, per year and per unit of discount beyond the run threshold. At the default of 12
@@ -238,7 +242,10 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Backing of the bridge, including thefts that have not been detected.</summary>
     public Lane<Fraction> TrueBridgeBacking { get; } = Lane.Input<Fraction>("bridge.backing?", fallback: 1);
 
-    /// <summary>Share of the bridge's shortfall that circulates as unbacked tokens.</summary>
+    /// <summary>Backing with which the bridge started.</summary>
+    public Lane<Fraction> InitialBridgeBacking { get; } = Lane.Input<Fraction>("bridge.initialBacking?", fallback: 1);
+
+    /// <summary>Share of the bridge's shortfall since the start that circulates as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Inbox<Fraction>();
 
     /// <summary>Share of all tokens that were released without backing, including undetected ones.</summary>
@@ -260,7 +267,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     public Lane<Token> SellSteady { get; } = Lane.Push<Token>("venue.sellSteady");
 
     /// <summary>Tokens whose holders have not requested redemption.</summary>
-    [Balance("base")] public Lane<Token> Holders { get; } = Lane.State<Token>(p.Supply);
+    [Balance("base")] public Lane<Token> Holders { get; } = Lane.State<Token>();
 
     /// <summary>Tokens waiting for redemption.</summary>
     [Balance("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Aggregation.Max);
@@ -324,6 +331,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         MarketPrice.Start(i, Risk);
         UnderlyingRisk.AddTo(MarketPrice, i);
         Supply[i] = p.Supply;
+        Queue[i] = p.Supply * p.InitialQueueShare;
+        Holders[i] = Supply[i] - Queue[i];
+        Run[i] = p.InitialQueueShare;
         SeigniorageTokenPrice[i] = p.SeigniorageTokenInitialPrice;
         SeigniorageTokenSupply[i] = p.SeigniorageTokenInitialSupply;
         InitialUnderlyingPrice[i] = UnderlyingPrice[i];
@@ -434,7 +444,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     {
         var total = p.BridgedShare * (1 - Vec.Clamp(bridgeBacking, 0, 1));
         var containment = Vec.Clamp(bridgeBacking * (1 / MinContainedBacking), 0, 1);
-        return (total, Vec.Clamp(DilutingShare[i], 0, 1) * containment * total);
+        var initial = p.BridgedShare * (1 - Vec.Clamp(InitialBridgeBacking[i], 0, 1));
+        return (total, Vec.Clamp(DilutingShare[i], 0, 1) * containment * Vec.Max(total - initial, 0));
     }
 
     private Vec ComputeBacking(int i, Vec par, Vec bridgeBacking)

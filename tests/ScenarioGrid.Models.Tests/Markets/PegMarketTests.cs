@@ -25,6 +25,34 @@ public partial class PegMarketTests
         MarketRig.AssertMean(0.2 * 0.2 / 400, [.. logs.Select(x => x * x)]);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(0.4)]
+    public void An_initial_queue_is_redeemed_at_the_capacity(double share)
+    {
+        var (market, harness) = Run(NoNoise with { InitialQueueShare = new(share) }, ticks: 0, paths: 8, Hour);
+        harness.Start();
+        Assert.Equal((share * 1e6, share), (market.Queue.Span[0], market.Run.Span[0]));
+
+        harness.Step();
+
+        var redeemed = Math.Min(share, 21.4 * Hour / Tick.SecondsPerYear) * 1e6;
+        Assert.Equal(redeemed, market.Redeemed.Span[0], 1e-6);
+        Assert.Equal(1e6 - redeemed, market.Supply.Span[0], 1e-6);
+    }
+
+    // The attacker receives unbacked tokens worth 10 % of the supply, and the remaining assets back all tokens.
+    [Theory]
+    [InlineData(1)]
+    [InlineData(0.6)]
+    public void Unbacked_tokens_dilute_the_backing_with_which_a_bridge_started(double initial)
+    {
+        var (market, _) = Run(NoRun, ticks: 1, paths: 8, Hour, (m, h) => h
+            .Set(m.InitialBridgeBacking, initial).Set(m.BridgeBacking, initial - 0.1).Set(m.DilutingShare, 1));
+
+        Assert.Equal(initial / 1.1, market.Backing.Span[0], 1e-12);
+    }
+
     [Fact]
     public void A_gap_to_par_halves_in_30_hours()
     {

@@ -41,9 +41,15 @@ public sealed record EscrowParameters : PartParameters
     [DisplayName("share of large transfers")]
     [Bounds(0, 1)] public Quantity<Fraction> LargeShare { get; init; } = new(0.2);
 
-    /// <summary>Value locked at the start, fully minted on the other chain.</summary>
+    /// <summary>Value locked at the start. The claims on the other chain are worth tvl / initialBacking.</summary>
     [DisplayName("value locked")]
     [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(300_000_000);
+
+    /// <summary>
+    /// Locked value divided by minted value at the start (assumed). Below 1, the bridge starts with a publicly known
+    /// shortfall. It lowers the backing and is a claim on an insurer, but does not count as stolen.
+    /// </summary>
+    [Bounds(0.01, 1)] public Quantity<Fraction> InitialBacking { get; init; } = new(1);
 
     /// <summary>Mean value deposited per second (unverified).</summary>
     [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
@@ -84,6 +90,7 @@ public sealed record EscrowParameters : PartParameters
 /// detected, the known backing is that from before the theft.
 /// </para>
 /// <code>
+/// minted      = tvl / initialBacking                                   at the start
 /// paid        = min(queue, allowance of the outflow limits, V)         while the bridge is up
 /// backing     = V / minted
 /// requests    = outflow * (1 + runMultiplier * (1 - known backing - insured share))
@@ -182,6 +189,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Publicly known backing ratio. It reflects a theft only after the theft is detected.</summary>
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
+    /// <summary>Backing at the start, published for the market of the bridged token.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> InitialBacking { get; } = Lane.Output<Fraction>(p.InitialBacking);
+
     /// <summary>
     /// Loop gain of a run: the further loss of backing, per unit of initial loss, that informed holders cause by
     /// withdrawing at par during one transfer delay.
@@ -227,12 +237,15 @@ public sealed class Escrow(EscrowParameters p) : Part
         return loss == Confirmations.ReorgLoss ? Math.Min(locked, p.Confirmations.DoubleSpendAmount) : locked;
     }
 
-    /// <summary>Sets the initial locked and minted value.</summary>
+    /// <summary>Sets the initial locked and minted value, and publishes any shortfall.</summary>
     public void Start(in Tick tick, int i)
     {
         ContractBugs.Start(tick, i);
         Locked[i] = p.Tvl;
-        Minted[i] = p.Tvl;
+        Minted[i] = p.Tvl / p.InitialBacking;
+        Backing[i] = p.InitialBacking;
+        KnownBacking[i] = Backing[i];
+        InsuranceCover.Shortfall[i] = Minted[i] - Locked[i];
         PreviousPrice[i] = Price[i];
     }
 

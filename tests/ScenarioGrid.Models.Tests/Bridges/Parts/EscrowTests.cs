@@ -21,6 +21,34 @@ public class EscrowTests
         Assert.Equal(300e6 - 5.6e6, run.Escrow.Locked.Span[0]);
     }
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(0.75, 100e6)]
+    public void A_bridge_starts_with_its_initial_backing_and_keeps_it(double backing, double shortfall)
+    {
+        var run = new Run(Quiet with { InitialBacking = new(backing) }, seconds: 600, paths: 8);
+        run.Harness.Start();
+
+        for (var tick = 0; tick < 2; tick++, run.Ticks(1))
+        {
+            Assert.Equal((300e6, 300e6 + shortfall), (run.Escrow.Locked.Span[0], run.Escrow.Minted.Span[0]));
+            Assert.Equal((backing, backing), (run.Escrow.Backing.Span[0], run.Escrow.KnownBacking.Span[0]));
+            Assert.Equal(shortfall, run.Escrow.InsuranceCover.Shortfall.Span[0]);
+        }
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(0.75, 6)]
+    public void An_initial_shortfall_starts_a_run_in_the_first_tick(double backing, double multiple)
+    {
+        var p = Quiet with { InitialBacking = new(backing), Outflow = new(100), TransferSize = new(1) };
+
+        var run = new Run(p, seconds: 600, paths: 8).Ticks(1);
+
+        Assert.Equal(multiple, run.Escrow.Outgoing.Mean() / (100 * 600), 0.02);
+    }
+
     [Fact]
     public void The_price_moves_the_locked_and_the_minted_value_equally()
     {
