@@ -3,6 +3,22 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
+/// <summary>The regime in which a <see cref="RegimeMarket"/> starts.</summary>
+public enum InitialRegime
+{
+    /// <summary>Each path draws its regime from the stationary distribution.</summary>
+    Stationary,
+
+    /// <summary>All paths start in the calm regime.</summary>
+    Calm,
+
+    /// <summary>All paths start in the elevated regime.</summary>
+    Elevated,
+
+    /// <summary>All paths start in the turbulent regime.</summary>
+    Turbulent,
+}
+
 /// <summary>
 /// Reference price of one asset in a Markov regime-switching model with calm, elevated and turbulent regimes that last
 /// for hours. The regime also affects venues and chains.
@@ -24,9 +40,10 @@ namespace ScenarioGrid.Models.Markets;
 /// x += v * volatility(s) * sqrt(D) * Z + J
 /// </code>
 /// <para>
-/// The initial regime is drawn from the stationary distribution. The regime changes only between ticks, so ticks should
-/// be much shorter than the hours that a regime lasts. Venues in this market multiply their depth by the regime's
-/// liquidity multiplier, and chains multiply their demand for block space by its demand multiplier.
+/// The initial regime is drawn from the stationary distribution, unless initialRegime names one. The realised variance
+/// then starts at that regime's variance instead of the long-run mean. The regime changes only between ticks, so ticks
+/// should be much shorter than the hours that a regime lasts. Venues in this market multiply their depth by the
+/// regime's liquidity multiplier, and chains multiply their demand for block space by its demand multiplier.
 /// </para>
 /// <para>
 /// Each regime has its own correlation. If the campaign gives two markets the correlation rho and both have the weight
@@ -109,10 +126,15 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         [Bounds(0.01, 1e6)] public Quantity<PerYear> TurbulentToElevated { get; init; } = new(1514);
 
         /// <summary>
-        /// Whether the regime is shared. If true, all markets with the same transition rates are always in the same
-        /// regime. If false, this market switches independently.
+        /// Whether the regime is shared. If true, all markets with the same transition rates and initialRegime are
+        /// always in the same regime. If false, this market switches independently.
         /// </summary>
         public bool IsShared { get; init; } = true;
+
+        /// <summary>
+        /// Regime at the start (assumed). Give the same value to all markets that should share their regime.
+        /// </summary>
+        public InitialRegime InitialRegime { get; init; } = InitialRegime.Stationary;
 
         /// <summary>Annualised volatility in the calm regime.</summary>
         [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
@@ -202,7 +224,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         Prepare(tick);
         MarketPrice.Start(i, _risk);
         var uniform = p.IsShared ? tick.SharedUniform(SharedStart, i) : tick.Uniform(StartDraw, i);
-        SetRegime(i, uniform, _stationary[0], _stationary[0] + _stationary[1]);
+        var drawn = DrawRegime(uniform, _stationary[0], _stationary[0] + _stationary[1]);
+        SetRegime(i, p.InitialRegime == InitialRegime.Stationary ? drawn : p.InitialRegime - InitialRegime.Calm);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -218,7 +241,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         var toCalm = ByRegime(i, matrix[0], matrix[3], matrix[6]);
         var toCalmOrElevated = ByRegime(i, matrix[0] + matrix[1], matrix[3] + matrix[4], matrix[6] + matrix[7]);
         var uniform = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
-        SetRegime(i, uniform, toCalm, toCalmOrElevated);
+        SetRegime(i, DrawRegime(uniform, toCalm, toCalmOrElevated));
 
         var regimeStress = ByRegime(i, p.CalmStress, p.ElevatedStress, p.TurbulentStress);
         var stress = 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - regimeStress);
@@ -236,12 +259,15 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     }
 
     /// <summary>
-    /// Sets the regime from a uniform variate: calm up to the first cumulative probability, elevated up to the second,
-    /// and turbulent above it.
+    /// Returns the regime for a uniform variate: calm up to the first cumulative probability, elevated up to the
+    /// second, and turbulent above it.
     /// </summary>
-    private void SetRegime(int i, Vec uniform, Vec first, Vec second)
+    private static Vec DrawRegime(Vec uniform, Vec first, Vec second) =>
+        (uniform > first).ToIndicator() + (uniform > second).ToIndicator();
+
+    private void SetRegime(int i, Vec regime)
     {
-        State[i] = (uniform > first).ToIndicator() + (uniform > second).ToIndicator();
+        State[i] = regime;
         IsTurbulent[i] = State[i] >= 1.5;
         MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.ElevatedLiquidity, p.TurbulentLiquidity);
         MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.ElevatedDemand, p.TurbulentDemand);
@@ -277,8 +303,20 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
 
         // The variance reverts to its mean at roughly the mean rate at which regimes end.
         var exitRate = Mean(_rates[1] + _rates[2], _rates[3] + _rates[5], _rates[6] + _rates[7]);
-        _risk = new(variance, MeanReversion: exitRate);
+        _risk = new(variance, InitialVariance: GetInitialVariance(), MeanReversion: exitRate);
     }
+
+    /// <summary>Returns the variance of the initial regime, or null if that regime is drawn.</summary>
+    private double? GetInitialVariance() => p.InitialRegime switch
+    {
+        InitialRegime.Calm => GetVariance(p.CalmVolatility, p.CalmJumpIntensity),
+        InitialRegime.Elevated => GetVariance(p.ElevatedVolatility, p.ElevatedJumpIntensity),
+        InitialRegime.Turbulent => GetVariance(p.TurbulentVolatility, p.TurbulentJumpIntensity),
+        _ => null,
+    };
+
+    private double GetVariance(double volatility, double jumpIntensity) =>
+        volatility * volatility + jumpIntensity * _jumps.Variance;
 
     private double Mean(double calm, double elevated, double turbulent) =>
         _stationary[0] * calm + _stationary[1] * elevated + _stationary[2] * turbulent;

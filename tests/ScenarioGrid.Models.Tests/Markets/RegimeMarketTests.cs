@@ -28,6 +28,25 @@ public class RegimeMarketTests
     }
 
     [Theory]
+    [InlineData(InitialRegime.Calm, 0, 0.294, 1)]
+    [InlineData(InitialRegime.Elevated, 1, 0.803, 0.8)]
+    [InlineData(InitialRegime.Turbulent, 2, 2.242, 0.4)]
+    public void All_paths_start_in_a_stated_regime_with_its_volatility_and_liquidity(
+        InitialRegime regime, double state, double volatility, double liquidity)
+    {
+        var market = new RegimeMarket(new() { InitialRegime = regime });
+        var stationary = new RegimeMarket(new());
+
+        new Harness(market, paths: 64, Hour).Start();
+        new Harness(stationary, paths: 64, Hour).Start();
+
+        Assert.All(market.State.Span.ToArray(), actual => Assert.Equal(state, actual));
+        Assert.Equal(volatility, market.MarketPrice.Volatility.Span[0], 1e-12);
+        Assert.Equal(liquidity, market.MarketPrice.LiquidityScale.Span[0]);
+        Assert.Equal(stationary.MarketPrice.LongRunVariance.Span[0], market.MarketPrice.LongRunVariance.Span[0]);
+    }
+
+    [Theory]
     [InlineData(600)]
     [InlineData(14_400)]
     public void Transition_frequencies_match_the_generator_matrix(double seconds)
