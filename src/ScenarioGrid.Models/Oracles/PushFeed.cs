@@ -35,7 +35,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// The price is the last included report. With osmDelay, it is the report that was current at the second-last multiple
 /// of osmDelay. The feed reverts only if it has a gracePeriod: during a chain outage or a halt, and for that long
 /// afterwards. The price is fresh while the feed is running, does not revert and has a report no older than staleAge. A
-/// stale price is still returned.
+/// stale price is still returned. At the start, the last report and the prices of the security module are initialAge
+/// old.
 /// </para>
 /// <para>
 /// Each node is a two-state Markov chain. It is up for the share nodeAvailability of the time, and its outages last
@@ -177,6 +178,13 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Sourced("Chainlink")]
         [DelaysLosses]
         [Bounds(1, 604_800)] public Quantity<Second> Heartbeat { get; init; } = new(3600);
+
+        /// <summary>
+        /// Age of the last report at the start (assumed). That report equals the initial market price. If the age
+        /// exceeds the heartbeat, a report is sent at once, so add a shock to keep the feed stale.
+        /// </summary>
+        [DelaysNoLosses]
+        [Bounds(0, 2_592_000)] public Quantity<Second> InitialAge { get; init; } = new(0);
 
         /// <summary>Time from a report to its inclusion on an uncongested chain.</summary>
         [DelaysNoLosses]
@@ -354,7 +362,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     [Bounds(0)] public Lane<Second> InclusionDelay { get; } = Lane.Output<Second>(p.Latency);
 
     /// <summary>Time at which the heartbeat is due. It is updated only if the feed reads venues.</summary>
-    [Bounds(0)] public Lane<Second> HeartbeatTime { get; } = Lane.Output<Second>(p.Heartbeat);
+    [Bounds(0)] public Lane<Second> HeartbeatTime { get; } =
+        Lane.Output<Second>(Math.Max(p.Heartbeat - p.InitialAge, 0));
 
     /// <summary>True if each node is simulated. An attacker can move a venue too briefly for most nodes.</summary>
     internal bool SimulatesNodes => _nodesMatter || FeedVenues.Count > 0;
@@ -376,6 +385,12 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         OsmNextPrice[i] = price;
         NextPrice[i] = price;
         OracleAnswer.Price[i] = price;
+        TimeSinceSent[i] = p.InitialAge;
+        IncludedAge[i] = p.InitialAge;
+        OsmAge[i] = p.InitialAge;
+        OsmNextAge[i] = p.InitialAge;
+        OracleAnswer.Age[i] = p.InitialAge;
+        OracleAnswer.IsFresh[i] = IncludedAge[i] <= p.StaleAge;
         TimeSinceOutage[i] = p.GracePeriod;
         FeedVenues.Start(i, price);
         if (!SimulatesNodes)

@@ -268,6 +268,42 @@ public class PushFeedTests
         Assert.Equal("maxAnswer", Assert.Single(answers.Check()).Parameter);
     }
 
+    [Theory]
+    [InlineData(0, 60)]
+    [InlineData(3000, 10)]
+    [InlineData(7200, 1)]
+    public void The_initial_age_brings_the_first_heartbeat_forward(double age, int minutes)
+    {
+        var (feed, harness) = Make(IdealNode with { InitialAge = new(age) }, seconds: 60);
+        Assert.Equal(age, feed.OracleAnswer.Age.Span[0]);
+        Assert.Equal(Math.Max(3600 - age, 0), feed.HeartbeatTime.Span[0]);
+
+        while (feed.Pushes.Span[0] == 0 && harness.Ticks < 100)
+        {
+            harness.Step();
+        }
+
+        Assert.Equal(minutes, harness.Ticks);
+    }
+
+    [Theory]
+    [InlineData(0, 0, 1)]
+    [InlineData(20_000, 0, 0)]
+    [InlineData(20_000, 3600, 0)]
+    public void A_report_keeps_ageing_from_its_initial_age_until_the_next_is_included(
+        double age, double osmDelay, double isFresh)
+    {
+        var (feed, harness) = Make(IdealNode with
+        {
+            InitialAge = new(age), OsmDelay = new(osmDelay), Latency = new(600),
+        });
+        Assert.Equal(isFresh, feed.OracleAnswer.IsFresh.Span[0]);
+
+        harness.Step();
+
+        Assert.Equal((age + 12, isFresh), (feed.OracleAnswer.Age.Span[0], feed.OracleAnswer.IsFresh.Span[0]));
+    }
+
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
