@@ -21,6 +21,7 @@ namespace ScenarioGrid.Models.Lending;
 /// coin price          d ln(c) = -coinReversion * ln(c) * dt + coinVolatility * dW
 ///                               + redemptionImpact * redeemed / supply
 /// redeemed while      c &lt; (1 - feeFloor - baseRate) * min(M, venue price) / P - keeperMargin - flashFee
+/// first baseRate      initialBaseRate
 /// next baseRate       baseRate * 0.5^(hours elapsed / 12) + redeemed / (beta * supply)
 /// fee on a new loan   min(feeFloor + baseRate, maxBorrowingFee), or 0 in recovery mode
 /// </code>
@@ -132,6 +133,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         /// <summary>Minimum fee rate for redemptions and new loans (0.5 %).</summary>
         [Sourced("Liquity")]
         [Bounds(0, 0.5)] public Quantity<Fraction> FeeFloor { get; init; } = new(0.005);
+
+        /// <summary>Base rate at the start, which remains from earlier redemptions (assumed).</summary>
+        [Bounds(0, 1)] public Quantity<Fraction> InitialBaseRate { get; init; } = new(0);
 
         /// <summary>Maximum fee rate for new loans (5 %).</summary>
         [Sourced("Liquity")] [RiskTerm(Looser.Neither)]
@@ -336,6 +340,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
 
     protected override void Start(in Tick tick, int i)
     {
+        BaseRate[i] = p.InitialBaseRate;
         Loans.LoanFee[i] = LoanFee(i);
         Loans.Start(tick, i);
         PoolCoins[i] = p.PoolShare * Loans.InitialDebt;

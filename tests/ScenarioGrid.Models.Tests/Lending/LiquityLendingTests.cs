@@ -33,6 +33,22 @@ public class LiquityLendingTests
         Assert.Equal(expectedSales, lending.Loans.Liquidators.Sales.Order.Span[0], 1e-9 * gained);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(0.04, false)]
+    public void An_initial_base_rate_raises_the_loan_fee_and_deters_redemptions(double baseRate, bool redeems)
+    {
+        var lending = new LiquityLending(InstantKeepers with { InitialBaseRate = new(baseRate) });
+        var rig = new LendingRig(lending, poolQuote: 1e12);
+        Assert.Equal(0.005 + baseRate, lending.Loans.LoanFee.Span[0], 1e-12);
+
+        rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
+        rig.Set(lending.LogShift, -0.03);
+        rig.Step(_ => 200);
+
+        Assert.Equal(redeems, lending.Redeemed.Span[0] > 0);
+    }
+
     [Fact]
     public void Debt_beyond_the_pool_is_redistributed_without_loss()
     {
@@ -176,9 +192,9 @@ public class LiquityLendingTests
     [InlineData(0.015, 1, 0)]
     public void The_borrowing_fee_is_added_to_a_new_loan(double baseRate, double recovery, double fee)
     {
-        var lending = new LiquityLending(InstantKeepers.With(new { RateElasticity = 10, ExternalRate = 1 }));
+        var lending = new LiquityLending(
+            InstantKeepers.With(new { RateElasticity = 10, ExternalRate = 1, InitialBaseRate = baseRate }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
-        rig.Set(lending.BaseRate, baseRate);
         rig.Set(lending.RecoveryMode, recovery);
         rig.Start();
         var roomAtStart = lending.Loans.LoanPool.Cash.Span[0];
