@@ -15,7 +15,7 @@ internal static class SubjectsBlock
             return MemoBlock.Empty;
         }
 
-        var figures = reported.Figures.Where(value => value.Figure.Cell is not null).ToList();
+        var figures = SelectShown(reported.Figures);
         if (figures.Count == 0)
         {
             return MemoBlock.Empty;
@@ -33,6 +33,15 @@ internal static class SubjectsBlock
 
     private static FigureCell GetCell(FigureValue value) => value.Figure.Cell!;
 
+    /// <summary>Returns the figures that have a cell, except for columns of actions in which nothing happens.</summary>
+    private static List<FigureValue> SelectShown(IEnumerable<FigureValue> all)
+    {
+        var figures = all.Where(value => value.Figure.Cell is not null).ToList();
+        var usedColumns = figures.Where(value => !GetCell(value).IsAction || value.Value != 0)
+            .Select(value => (value.Instance, GetCell(value).Column)).ToHashSet();
+        return figures.FindAll(value => usedColumns.Contains((value.Instance, GetCell(value).Column)));
+    }
+
     private static IReadOnlyList<MemoTable> Tabulate(
         IGrouping<string, FigureValue> figures, Dictionary<string, FigureValue> current, bool namesInstance)
     {
@@ -42,8 +51,7 @@ internal static class SubjectsBlock
         foreach (var column in figures.GroupBy(value => GetCell(value).Column))
         {
             var texts = column.ToDictionary(value => GetCell(value).Row, value => Format(value, current));
-            var isUnused = column.All(value => GetCell(value).IsAction && value.Value == 0);
-            table.AddFigures(column.Key, row => isUnused ? "" : texts.GetValueOrDefault(row, ""));
+            table.AddFigures(column.Key, row => texts.GetValueOrDefault(row, ""));
         }
 
         return table.Build();

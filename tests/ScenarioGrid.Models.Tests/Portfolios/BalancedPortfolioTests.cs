@@ -140,18 +140,16 @@ public class BalancedPortfolioTests
     /// <summary>Configures a venue that fills every order at its price without a fee.</summary>
     private static Harness SetVenue(BalancedPortfolio portfolio, Harness harness, double price)
     {
-        var sales = portfolio.Rebalancer.Sales;
-        var purchases = portfolio.Rebalancer.Purchases;
+        var sales = portfolio.Rebalancer.Sales.Orders;
+        var purchases = portfolio.Rebalancer.Purchases.Orders;
         foreach (var lane in new Lane[]
-            { portfolio.OraclePrice, sales.Orders.Spot, sales.Orders.AveragePrice, purchases.Orders.Spot,
-                purchases.Orders.AveragePrice })
+            { portfolio.OraclePrice, sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {
             harness.Set(lane, price);
         }
 
-        harness.Set(sales.Orders.Reserve, 1e12).Set(sales.Orders.IsUp, 1).Set(sales.Orders.Latency, 1).Set(
-            sales.Orders.Fill, 1);
-        return harness.Set(purchases.Orders.Reserve, 1e12).Set(purchases.Orders.Fill, 1);
+        harness.Set(sales.Reserve, 1e12).Set(sales.IsUp, 1).Set(sales.Latency, 1).Set(sales.Fill, 1);
+        return harness.Set(purchases.Reserve, 1e12).Set(purchases.Fill, 1);
     }
 
     /// <summary>Runs a year of hourly ticks in which the log price has no drift.</summary>
@@ -171,9 +169,9 @@ public class BalancedPortfolioTests
                 price *= Math.Exp(volatility * Math.Sqrt(Hour / Tick.SecondsPerYear) * z);
             }
 
-            foreach (var lane in new Lane[] { portfolio.Rebalancer.Sales.Orders.Spot,
-                portfolio.Rebalancer.Sales.Orders.AveragePrice,
-                portfolio.Rebalancer.Purchases.Orders.Spot, portfolio.Rebalancer.Purchases.Orders.AveragePrice })
+            var sales = portfolio.Rebalancer.Sales.Orders;
+            var purchases = portfolio.Rebalancer.Purchases.Orders;
+            foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
             {
                 portfolio.OraclePrice.Span.CopyTo(lane.Span);
             }

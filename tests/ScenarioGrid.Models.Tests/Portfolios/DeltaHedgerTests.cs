@@ -234,8 +234,8 @@ public class DeltaHedgerTests
         var premium = OptionGreeks.Compute(100, call.PresentStrike, call.Years, call.Volatility, 0, 0, 1).Value[0];
         double FinalProfit(double cash, double price) =>
             Math.Exp(call.Rate * call.Years) * (premium + cash - Math.Max(price - call.PresentStrike, 0));
-        double[] profit =
-            [.. rebalancer.Cash.Span.ToArray().Zip(rebalancer.Sales.Orders.Spot.Span.ToArray(), FinalProfit)];
+        var prices = rebalancer.Sales.Orders.Spot.Span.ToArray();
+        double[] profit = [.. rebalancer.Cash.Span.ToArray().Zip(prices, FinalProfit)];
         var mean = profit.Average();
         return (mean, Math.Sqrt(profit.Average(x => (x - mean) * (x - mean))), trades);
     }
@@ -252,18 +252,15 @@ public class DeltaHedgerTests
     /// <summary>Configures a venue that fills every order at its price.</summary>
     private static Harness SetUpVenue(DeltaHedger hedger, int paths, double seconds, double price, double fee)
     {
-        var sales = hedger.Rebalancer.Sales;
-        var purchases = hedger.Rebalancer.Purchases;
+        var sales = hedger.Rebalancer.Sales.Orders;
+        var purchases = hedger.Rebalancer.Purchases.Orders;
         var harness = new Harness(hedger, paths, seconds).Set(hedger.HedgeAccount.MarketPrice, price);
-        foreach (var lane in new Lane[] { sales.Orders.Spot, sales.Orders.AveragePrice, purchases.Orders.Spot,
-            purchases.Orders.AveragePrice })
+        foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {
             harness.Set(lane, price);
         }
 
-        return harness.Set(sales.Orders.Reserve, 1e12).Set(purchases.Orders.Reserve, 1e12).Set(sales.Orders.IsUp,
-            1).Set(purchases.Orders.IsUp, 1)
-            .Set(sales.Orders.Latency, 1).Set(sales.Orders.Fill, 1).Set(purchases.Orders.Fill, 1).Set(
-                sales.Orders.Fee, fee);
+        return harness.Set(sales.Reserve, 1e12).Set(purchases.Reserve, 1e12).Set(sales.IsUp, 1).Set(purchases.IsUp, 1)
+            .Set(sales.Latency, 1).Set(sales.Fill, 1).Set(purchases.Fill, 1).Set(sales.Fee, fee);
     }
 }

@@ -39,8 +39,8 @@ public class TreasuryTests
         double SurvivalDays(double runway)
         {
             var (treasury, harness) = Run(LowReserves with { Ether = new(12e6), Runway = new(runway) });
-            harness.Step(30).Set(treasury.EtherSales.Orders.Spot, 0.3).Set(treasury.EtherSales.Orders.AveragePrice,
-                0.3).Step(330);
+            var sales = treasury.EtherSales.Orders;
+            harness.Step(30).Set(sales.Spot, 0.3).Set(sales.AveragePrice, 0.3).Step(330);
             return Value(treasury.SurvivalTime) / Day;
         }
 
@@ -64,11 +64,10 @@ public class TreasuryTests
     {
         var treasury = new Treasury(p);
         var harness = new Harness(treasury, seconds: Day);
-        foreach (var orders in new[] { treasury.EtherSales, treasury.NativeSales })
+        foreach (var orders in new[] { treasury.EtherSales.Orders, treasury.NativeSales.Orders })
         {
-            harness.Set(orders.Orders.Spot, 1).Set(orders.Orders.AveragePrice, 1).Set(orders.Orders.Fill, 1).Set(
-                orders.Orders.IsUp, 1)
-                .Set(orders.Orders.Latency, 1).Set(orders.Orders.Reserve, 1e12);
+            harness.Set(orders.Spot, 1).Set(orders.AveragePrice, 1).Set(orders.Fill, 1).Set(orders.IsUp, 1)
+                .Set(orders.Latency, 1).Set(orders.Reserve, 1e12);
         }
 
         return (treasury, harness.Start());

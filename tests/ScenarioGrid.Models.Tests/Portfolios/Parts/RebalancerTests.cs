@@ -50,10 +50,11 @@ public partial class RebalancerTests
         rebalancer.Trade(0, 10, 100);
         Assert.Equal(
             (10, 0, 1), (rebalancer.TokensAfterOpenOrders(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
-        Assert.Equal((3 + 4, -4), (rebalancer.TradingCost[0][0], rebalancer.Cash[0][0]), Near);
+        Assert.Equal((4, -4), (rebalancer.TradingCost[0][0], rebalancer.Cash[0][0]), Near);
         harness.Set(rebalancer.Purchases.Orders.Fill, 1).Set(rebalancer.Purchases.Orders.AveragePrice, 100 / (1 - Fee));
         rebalancer.Settle(0);
         Assert.Equal((9.97, -1004), (rebalancer.Tokens[0][0], rebalancer.Cash[0][0]), Near);
+        Assert.Equal(3, rebalancer.TradingCost[0][0], 1e-9);
     }
 
     [Fact]
@@ -79,8 +80,8 @@ public partial class RebalancerTests
         var trader = new Trader(p);
         var harness = new Harness(trader);
         var rebalancer = trader.Rebalancer;
-        foreach (var lane in new Lane[] { rebalancer.Sales.Orders.IsUp, rebalancer.Purchases.Orders.IsUp,
-            rebalancer.ChainIsUp })
+        Lane[] flags = [rebalancer.Sales.Orders.IsUp, rebalancer.Purchases.Orders.IsUp, rebalancer.ChainIsUp];
+        foreach (var lane in flags)
         {
             harness.Set(lane, 1);
         }
