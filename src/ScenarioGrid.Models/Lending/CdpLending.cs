@@ -39,7 +39,8 @@ public enum ToxicRule
 /// <para>
 /// A position is liquidatable if HF is below 1. At or below fullCloseHealth, closeFactorFull replaces closeFactor.
 /// Keepers follow the order of keeperPriority, and are limited by their capital and by block space. The gain of the
-/// liquidation feedback loop is 2 * Q / (w * x), where Q tokens become liquidatable if P falls by the share w.
+/// liquidation feedback loop is 2 * Q / (w * x), where Q tokens become liquidatable if P falls by the share w. At a
+/// venue with a depth ladder, keepers sell no more than the ladder offers above their break-even price.
 /// </para>
 /// <para>
 /// Under aave-3.6, a position whose debt or collateral is below 2,000 USD can be closed whole, and a partial
@@ -432,11 +433,11 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
     /// <summary>The limits of keepers in the rounds of one tick.</summary>
     private struct KeeperBudget
     {
-        /// <summary>Reserves of a pool that offers the venue's depth once per slice.</summary>
-        public (Vec Base, Vec Quote) Reserves;
+        /// <summary>Bids that the venue offers in all slices.</summary>
+        public ExpectedBids Bids;
 
-        /// <summary>Reserves of a pool that offers the venue's depth in the first round.</summary>
-        public (Vec Base, Vec Quote) FirstReserves;
+        /// <summary>Bids that the venue offers in the first round.</summary>
+        public ExpectedBids FirstBids;
 
         /// <summary>Amount that keepers can still spend.</summary>
         public Vec Capital;
@@ -492,8 +493,8 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
             var keepers = Loans.Liquidators;
             var budget = new KeeperBudget
             {
-                Reserves = keepers.GetExpectedReserves(keepers.GetMaxSlices(tick, context.Rounds, i), i),
-                FirstReserves = keepers.GetExpectedReserves(slices: 1, i),
+                Bids = keepers.GetExpectedBids(keepers.GetMaxSlices(tick, context.Rounds, i), i),
+                FirstBids = keepers.GetExpectedBids(slices: 1, i),
                 Capital = keepers.CapitalLeft(context.Rounds, i),
             };
             while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
@@ -536,9 +537,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
             + context.GasCost * terms.Calls * position.Debt / (position.Size * maxRepayment);
         var netBonusFactor = bonusFactor * keeperShare / costPerDollar;
         var keepers = Loans.Liquidators;
-        var feeFactor = 1 - keepers.Sales.Fee[i];
-        var sellable = FixedSpread.SellableAtProfit(
-            context.Price, netBonusFactor, budget.Reserves.Base, budget.Reserves.Quote, feeFactor);
+        var sellable = budget.Bids.GetSellable(context.Price, netBonusFactor);
         var soldByBorrowers = keepers.Sales.Order[i];
         var offered = maxSeizure * keeperShare;
         var maxTokens = Vec.Min(sellable - soldByBorrowers, Loans.GetCollateralCash(i)) - context.Sold;
@@ -554,8 +553,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         // They stop after the round that makes the position healthy.
         var roundCapacity = Vec.Min(
             keepers.GetRoundCapital(i) / maxRepayment, _p.Loans.Liquidators.LiquidationsPerBlock * sharePerPosition);
-        var firstSellable = FixedSpread.SellableAtProfit(
-            context.Price, netBonusFactor, budget.FirstReserves.Base, budget.FirstReserves.Quote, feeFactor);
+        var firstSellable = budget.FirstBids.GetSellable(context.Price, netBonusFactor);
         var roundShare = Vec.Min(Vec.Max(firstSellable, sellable / context.Rounds.Count) / offered, roundCapacity);
         var gain = maxRepayment * (1 - bonusFactor * _p.LiquidationThreshold);
         var byHealth = FixedSpread.ComputeRestoringShare(

@@ -1,7 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Consistency;
-using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -32,7 +31,8 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>
 /// Keepers buy in rounds, at most one per block. Each round has their capital and as much of the venue's depth as has
-/// been refilled. Collateral that is unsold at the end of the run is valued at no more than the ask price.
+/// been refilled. At a venue with a depth ladder, they buy no more than the ladder offers above their break-even price.
+/// Collateral that is unsold at the end of the run is valued at no more than the ask price.
 /// </para>
 /// <para>
 /// The insurance fund represents the initial reserves. Absorbing an account costs gas but needs no capital. Keepers
@@ -415,23 +415,22 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
         }
 
         var rounds = keepers.KeeperBidding.DrawRounds(tick, Loans.FirstProtocolDraw, i);
-        var (baseReserve, quoteReserve) = keepers.GetExpectedReserves(keepers.GetMaxSlices(tick, rounds, i), i);
-        var feeFactor = 1 - keepers.Sales.Fee[i];
+        var bids = keepers.GetExpectedBids(keepers.GetMaxSlices(tick, rounds, i), i);
         var alreadySold = keepers.Sales.Order[i];
         var ask = AskPrice(Loans.Price(i), _p.LiquidationFactor, _p.StoreFront);
         var costPerToken = ask * (1 + _p.Loans.Liquidators.FlashFee);
         var breakEven = ask * (1 + _p.Loans.Liquidators.FlashFee + _p.Loans.Liquidators.KeeperMargin);
-        var sellable = FixedSpread.SellableAtProfit(breakEven, 1, baseReserve, quoteReserve, feeFactor) - alreadySold;
+        var sellable = bids.GetSellable(breakEven, bonusFactor: 1) - alreadySold;
         var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, keepers.CapitalLeft(rounds, i) / ask), Inventory[i]), 0);
 
         // One round must pay for its gas. The store front closes after the round in which it reaches its target.
-        var first = keepers.GetExpectedReserves(slices: 1, i);
-        var inFirstRound = FixedSpread.SellableAtProfit(breakEven, 1, first.Base, first.Quote, feeFactor) - alreadySold;
+        var firstBids = keepers.GetExpectedBids(slices: 1, i);
+        var inFirstRound = firstBids.GetSellable(breakEven, bonusFactor: 1) - alreadySold;
         var roundDepth = Vec.Max(inFirstRound, sellable / rounds.Count);
         var roundTokens = Vec.Min(tokens, Vec.Min(roundDepth, keepers.GetRoundCapital(i) / ask));
         var proceeds = Vec.Max(
-            GetProceeds(roundTokens, first, i),
-            GetProceeds(roundTokens * rounds.Count, (baseReserve, quoteReserve), i) / rounds.Count);
+            firstBids.GetProceeds(roundTokens, alreadySold),
+            bids.GetProceeds(roundTokens * rounds.Count, alreadySold) / rounds.Count);
         var isTraded = canSell & rounds.Occur & (proceeds - roundTokens * costPerToken > keepers.GasCost(i));
         var toTarget = _p.TargetReserves / Loans.DebtUnitPrice(i) - reserves;
         tokens = Vec.Where(isTraded, Vec.Min(tokens, (Vec.Floor(toTarget / (roundTokens * ask)) + 1) * roundTokens));
@@ -451,14 +450,6 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
         // the borrowers' loss.
         var repayableAtMarket = Vec.Min(costBasis * Loans.DebtUnitPrice(i), tokens * Loans.MarketPrice(i));
         Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.DebtUnitPrice(i), 0);
-    }
-
-    /// <summary>Returns the proceeds of a sale to a pool that follows this tick's earlier orders.</summary>
-    private Vec GetProceeds(Vec tokens, (Vec Base, Vec Quote) pool, int i)
-    {
-        var sales = Loans.Liquidators.Sales;
-        return ConstantProduct.AmountOut(sales.Order[i] + tokens, pool.Base, pool.Quote, 1 - sales.Fee[i])
-            - ConstantProduct.AmountOut(sales.Order[i], pool.Base, pool.Quote, 1 - sales.Fee[i]);
     }
 
     /// <summary>Returns the price that the protocol asks for seized collateral.</summary>

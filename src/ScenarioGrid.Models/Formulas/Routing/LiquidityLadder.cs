@@ -123,6 +123,18 @@ public readonly ref struct LiquidityLadder
     /// </summary>
     public Vec Capacity => Vec.Select(_liquidity[^1] > 0, double.PositiveInfinity, _filled[^1]);
 
+    /// <summary>Returns the output that all liquidity together can pay.</summary>
+    public Vec GetMaxOutput()
+    {
+        var total = _liquidity[^1] / _knots[^2];
+        for (var bin = 0; bin < _liquidity.Length - 1; bin++)
+        {
+            total += _liquidity[bin] * (1 / _knots[bin] - 1 / _knots[bin + 1]);
+        }
+
+        return total;
+    }
+
     /// <summary>Multiplies the depth at every price by a factor.</summary>
     public void Scale(Vec factor)
     {

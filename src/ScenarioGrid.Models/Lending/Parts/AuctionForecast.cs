@@ -32,7 +32,8 @@ internal readonly record struct AuctionOutcome(Vec Price, Vec GasCost = default,
 /// </para>
 /// <para>
 /// Prices, depth and keepers' latency stay at their final values. Halts and outages are assumed to end. The venue is
-/// approximated by a constant-product pool at the market price.
+/// approximated by a constant-product pool at the market price. A venue with a ladder offers at most the depth that has
+/// been consumed and the depth of its ladder.
 /// </para>
 /// </remarks>
 internal sealed class AuctionForecast(Auctions.Parameters p, Liquidators.Parameters keepers)
@@ -40,32 +41,43 @@ internal sealed class AuctionForecast(Auctions.Parameters p, Liquidators.Paramet
     /// <summary>Returns the expected outcome. Its price is at most the present sale value of a token.</summary>
     public AuctionOutcome Compute(Auctions auctions, Loans loans, in AuctionBacklog backlog, int i)
     {
-        var (x, y) = loans.Liquidators.GetExpectedReserves(slices: 1, i);
-        var marketPrice = loans.MarketPrice(i) / loans.Liquidators.DebtCost(i);
-        var baseReserve = Vec.Sqrt(x * y / marketPrice);
-        var pool = (baseReserve, baseReserve * marketPrice);
+        var bids = GetRefilledBids(loans, i);
         var outcome = p.Auction == AuctionKind.Flip
-            ? ComputeEnglish(auctions.Duration, loans.Liquidators, backlog, pool, i)
-            : ComputeDutch(auctions.GetSteps(p.Tail), loans, backlog, pool, i);
+            ? ComputeEnglish(auctions.Duration, loans.Liquidators, backlog, bids, i)
+            : ComputeDutch(auctions.GetSteps(p.Tail), loans, backlog, bids, i);
         return outcome with { Price = Vec.Min(outcome.Price, loans.SaleValue(i)) };
     }
 
+    private static ExpectedBids GetRefilledBids(Loans loans, int i)
+    {
+        var bids = loans.Liquidators.GetExpectedBids(slices: 1, i);
+        var marketPrice = loans.MarketPrice(i) / bids.DebtCost;
+        var baseReserve = Vec.Sqrt(bids.Base * bids.Quote / marketPrice);
+        return bids with
+        {
+            Base = baseReserve,
+            Quote = baseReserve * marketPrice,
+            Pending = -loans.Liquidators.GetRestored(i) * bids.FeeFactor,
+            SafeInput = 0,
+        };
+    }
+
     private AuctionOutcome ComputeEnglish(
-        double window, Liquidators liquidators, in AuctionBacklog backlog, (Vec Base, Vec Quote) pool, int i)
+        double window, Liquidators liquidators, in AuctionBacklog backlog, in ExpectedBids bids, int i)
     {
         var blocks = Vec.Max(backlog.Vaults / keepers.LiquidationsPerBlock, 1);
         var fundedShare = Vec.Min(keepers.KeeperCapital / liquidators.DebtCost(i) * blocks / backlog.Tab, 1);
         var bidders = p.Bidders * fundedShare * liquidators.KeeperBidding.SufficientBidShare(i)
             * liquidators.Keepers.ReactionProbability(window, i);
         var slices = 1 + (blocks - 1) * Keepers.DefaultBlockSeconds / GetRefillTime(liquidators, i);
-        var feeFactor = 1 - liquidators.Sales.Fee[i];
-        var averagePrice = feeFactor * pool.Quote / (pool.Base + feeFactor * backlog.Tokens / slices);
+        var poolPrice = bids.FeeFactor * bids.Quote / (bids.Base + bids.FeeFactor * backlog.Tokens / slices);
+        var averagePrice = bids.LimitAveragePrice(poolPrice, backlog.Tokens / slices, priceRatio: 1);
         var value = averagePrice * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
         return new AuctionOutcome(value / (1 + p.BidStep), ZeroBidShare: AuctionRules.GetSingleBidShare(bidders));
     }
 
     private AuctionOutcome ComputeDutch(
-        int steps, Loans loans, in AuctionBacklog backlog, (Vec Base, Vec Quote) pool, int i)
+        int steps, Loans loans, in AuctionBacklog backlog, in ExpectedBids bids, int i)
     {
         var liquidators = loans.Liquidators;
         var seconds = p.Tail / steps;
@@ -77,7 +89,6 @@ internal sealed class AuctionForecast(Auctions.Parameters p, Liquidators.Paramet
         var capital = rounds * keepers.KeeperCapital / liquidators.DebtCost(i);
         var refills = seconds / GetRefillTime(liquidators, i);
         var slices = Vec.Clamp(refills, 1, rounds);
-        var feeFactor = 1 - liquidators.Sales.Fee[i];
         var top = loans.OraclePrice[i] * p.TopMultiple;
         var sales = default(SlicedSales);
         var paid = Vec.Zero;
@@ -85,7 +96,7 @@ internal sealed class AuctionForecast(Auctions.Parameters p, Liquidators.Paramet
         {
             var price = AuctionRules.PriceAt(p.PriceDecay, top, step * seconds, p.Cut, p.StepTime, p.LinearDecayTime);
             var breakEven = price * (1 + keepers.KeeperMargin + keepers.FlashFee);
-            var sellable = FixedSpread.SellableAtProfit(breakEven, 1, pool.Base, pool.Quote, feeFactor);
+            var sellable = bids.GetSellable(breakEven, bonusFactor: 1);
             var wanted = Vec.Min((sellable - sales.Displacement) * slices, capital / price);
             var offered = Vec.Min(backlog.Tokens - sales.Total, (backlog.Tab - paid) / price);
             var taken = Vec.Where(price > top * p.Cusp, probability * Vec.Max(Vec.Min(wanted, offered), 0));

@@ -31,6 +31,10 @@ public enum AuctionKind
 ///       keeper's reward    tip + chip * tab, for starting or restarting an auction
 /// </code>
 /// <para>
+/// At a venue with a depth ladder, keepers count on no better prices and no more depth than the ladder offers. Bidders
+/// in a flip auction give no value to the tokens that exceed all of its depth.
+/// </para>
+/// <para>
 /// A keeper starts an auction only if its reward and its margin on buying the collateral pay for the gas. That margin
 /// is keeperMargin, and in a flip auction at least half of bidMargin. A cohort is judged by its mean vault.
 /// </para>
@@ -162,14 +166,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// </summary>
     public struct Sale
     {
-        /// <summary>Token reserve of the venue.</summary>
-        public Vec BaseReserve;
-
-        /// <summary>Dollar reserve of the venue.</summary>
-        public Vec QuoteReserve;
-
-        /// <summary>One minus the venue's fee.</summary>
-        public Vec FeeFactor;
+        /// <summary>Bids that keepers expect at the venue.</summary>
+        internal ExpectedBids Bids;
 
         /// <summary>Capital that keepers have left.</summary>
         public Vec Capital;
@@ -426,12 +424,11 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Advances all open auctions by one tick.</summary>
     public void Advance(in Tick tick, Loans loans, out Sale sale, int i)
     {
-        var (x, y) = loans.Liquidators.GetExpectedReserves(slices: 1, i);
         var sales = loans.Liquidators.Sales;
         var marketPrice = loans.MarketPrice(i);
         sale = new Sale
         {
-            BaseReserve = x, QuoteReserve = y, FeeFactor = 1 - sales.Fee[i],
+            Bids = loans.Liquidators.GetExpectedBids(slices: 1, i),
             CanAct = loans.Liquidators.Keepers.IsOpen(i) & sales.IsUp[i],
             PriceMoveTime = tick.Uniform(PriceMoveDraw, i), EarlierPriceRatio = PreviousMarketPrice[i] / marketPrice,
             Resales = new SlicedSales { Consumed = loans.Liquidators.GetRestored(i) },
@@ -520,8 +517,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             }
 
             var breakEven = price * (1 + keepers.KeeperMargin + keepers.FlashFee) + gas * count / lot;
-            var sellable = FixedSpread.SellableAtProfit(
-                breakEven, step.PriceRatio, sale.BaseReserve, sale.QuoteReserve, sale.FeeFactor);
+            var sellable = sale.Bids.GetSellable(breakEven, step.PriceRatio);
             var wanted = Vec.Min((sellable - sale.Resales.Displacement) * step.Slices, sale.Capital / price);
             var buys = open & acts & !isOver & (price > 0) & (wanted > 0);
             if (buys.None)
@@ -625,9 +621,10 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         // Bidders value the lot at the venue's average price for everything sold in the same block.
         var slices = 1 + Vec.Where(due, (blocks - 1) * loans.Liquidators.Sales.GetRecovery(tick, i).Share);
         var sold = sale.Resales.Displacement + (zeroBidShare + wonShare) * lot / slices;
-        var reserveAfterSale = sale.BaseReserve + sale.FeeFactor * sold;
+        var reserveAfterSale = sale.Bids.Base + sale.Bids.FeeFactor * sold;
+        var poolPrice = priceRatio * sale.Bids.FeeFactor * sale.Bids.Quote / reserveAfterSale;
         var averagePrice =
-            Vec.Where(due & (reserveAfterSale > 0), priceRatio * sale.FeeFactor * sale.QuoteReserve / reserveAfterSale);
+            Vec.Where(due & (reserveAfterSale > 0), sale.Bids.LimitAveragePrice(poolPrice, sold, priceRatio));
         var value = averagePrice * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
         var wonTokens = wonShare * lot;
         var zeroBidTokens = zeroBidShare * lot;

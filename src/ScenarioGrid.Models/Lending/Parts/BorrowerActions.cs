@@ -78,6 +78,12 @@ public struct BorrowerActions
     /// <summary>Cost of swaps.</summary>
     public Vec SwapCost;
 
+    /// <summary>Bids at the venue before these transactions. Their ladder limits the sales to the pool.</summary>
+    internal ExpectedBids Bids;
+
+    /// <summary>Tokens sold to the pool so far.</summary>
+    private Vec _sold;
+
     /// <summary>Creates a record without transactions, for a protocol that can pay out all its collateral.</summary>
     public BorrowerActions()
     {
@@ -137,13 +143,15 @@ public struct BorrowerActions
         var root = 2 * gap * BaseReserve / (slope + Vec.Sqrt(discriminant));
         var closest = FixedSpread.SellableAtProfit(Price, ratio, BaseReserve, QuoteReserve, FeeFactor);
         var wanted = Vec.Select((slope > 0) & (discriminant >= 0), root, closest);
-        var tokens = Vec.Min(wanted, Vec.Min(collateral, Withdrawable));
-        var proceeds = ConstantProduct.AmountOut(tokens, BaseReserve, QuoteReserve, FeeFactor);
+        var tokens = Bids.LimitSale(Vec.Min(wanted, Vec.Min(collateral, Withdrawable)), _sold, Price / ratio);
+        var poolProceeds = ConstantProduct.AmountOut(tokens, BaseReserve, QuoteReserve, FeeFactor);
+        var proceeds = Bids.LimitProceeds(poolProceeds, tokens, _sold);
         sells &= (gap > 0) & (tokens > 0) & (QuoteReserve > 0) & (proceeds * collateral > tokens * debt);
         tokens = Vec.Where(sells, tokens);
         proceeds = Vec.Where(sells, proceeds);
         BaseReserve += FeeFactor * tokens;
-        QuoteReserve -= proceeds;
+        QuoteReserve -= Vec.Where(sells, poolProceeds);
+        _sold += tokens;
         return (tokens, proceeds);
     }
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
@@ -34,29 +33,22 @@ internal enum DepthScope
 /// </code>
 /// <para>
 /// Keepers expect the prices of a constant-product pool with their share of the venue's depth, after the orders that
-/// the lender's keepers and borrowers have already placed in the tick.
+/// the lender's keepers and borrowers have already placed in the tick. If the venue's ladder offers worse prices, they
+/// expect those.
 /// </para>
 /// </remarks>
 /// <param name="factor">Name of the factor.</param>
 /// <param name="p">Parameters of the check of the oracle price.</param>
 internal sealed class FactorMarket(string factor, PriceCheckParameters p) : KeeperSales(GetRouter(factor))
 {
-    /// <summary>Share of a pool's tokens that cannot be bought. It keeps prices finite.</summary>
-    private const double MinRemainingShare = 1e-6;
-
     private const double MinReserve = 1e-9;
 
     private Vec _rounds;
-    private Pool _firstSales;
-    private Pool _allSales;
-    private Pool _firstPurchases;
-    private Pool _allPurchases;
-
-    /// <summary>A constant-product pool that stands for the venue.</summary>
-    /// <param name="Reserve">Reserve of the asset that keepers pay in.</param>
-    /// <param name="Invariant">Product of the two reserves.</param>
-    /// <param name="Slices">Number of times that it offers the venue's depth.</param>
-    private readonly record struct Pool(Vec Reserve, Vec Invariant, Vec Slices);
+    private Vec _slices;
+    private ExpectedBids _firstSales;
+    private ExpectedBids _allSales;
+    private ExpectedAsks _firstPurchases;
+    private ExpectedAsks _allPurchases;
 
     public PriceCheck PriceCheck { get; } = new(p, slot: GetOracle(factor));
 
@@ -123,12 +115,12 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     /// <summary>Reads the venue's depth. Call it before the first price or purchase of a vector and tick.</summary>
     public void ReadDepth(in Tick tick, in KeeperRounds rounds, int i)
     {
-        var slices = Sales.GetRecovery(tick, i).GetMaxSlices(rounds);
+        _slices = Sales.GetRecovery(tick, i).GetMaxSlices(rounds);
         _rounds = rounds.Count;
-        _firstSales = GetSalePool(slices: 1, i);
-        _allSales = GetSalePool(slices, i);
-        _firstPurchases = GetPurchasePool(slices: 1, i);
-        _allPurchases = GetPurchasePool(slices, i);
+        _firstSales = GetExpectedBids(debtCost: 1, slices: 1, i);
+        _allSales = GetExpectedBids(debtCost: 1, _slices, i);
+        _firstPurchases = new ExpectedAsks(Purchases, slices: 1, PurchaseClaim.GetShare(i), i);
+        _allPurchases = new ExpectedAsks(Purchases, _slices, PurchaseClaim.GetShare(i), i);
     }
 
     /// <summary>Returns the proceeds of the last unit of a further sale. They are 0 while the venue is down.</summary>
@@ -140,7 +132,7 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
             DepthScope.Tick => GetSalePrice(_allSales, earlier, units, i),
             DepthScope.Present => GetSalePrice(_firstSales, earlier, units, i),
             _ => Vec.Max(
-                GetSalePrice(_firstSales, earlier / _allSales.Slices, units, i),
+                GetSalePrice(_firstSales, earlier / _slices, units, i),
                 GetSalePrice(_allSales, earlier, units * _rounds, i)),
         };
     }
@@ -154,7 +146,7 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
             DepthScope.Tick => GetPurchasePrice(_allPurchases, earlier, units, i),
             DepthScope.Present => GetPurchasePrice(_firstPurchases, earlier, units, i),
             _ => Vec.Min(
-                GetPurchasePrice(_firstPurchases, earlier / _allPurchases.Slices, units, i),
+                GetPurchasePrice(_firstPurchases, earlier / _slices, units, i),
                 GetPurchasePrice(_allPurchases, earlier, units * _rounds, i)),
         };
     }
@@ -162,10 +154,7 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     /// <summary>Orders the purchase of an amount at the book's prices, and returns its expected cost.</summary>
     public Vec Buy(Vec units, int i)
     {
-        var quote = _allPurchases.Invariant / GetReserveAfterPurchase(_allPurchases, ToSpend[i], units, i);
-        var tokens = units * TokensPerUnit[i];
-        var reserve = GetReserveAfterPurchase(_allPurchases, ToSpend[i], units: 0, i);
-        var cost = Vec.Where(units > 0, quote * tokens / ((1 - Purchases.Fee[i]) * reserve));
+        var cost = Vec.Where(units > 0, _allPurchases.GetCost(units * TokensPerUnit[i], ToSpend[i]));
         ToSpend[i] += cost;
         return cost;
     }
@@ -185,38 +174,19 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
 
     private static string GetRouter(string factor) => $"{FactorPricing.RoutersKey}.{factor}";
 
-    private Pool GetSalePool(Vec slices, int i)
+    private Vec GetSalePrice(in ExpectedBids bids, Vec sold, Vec units, int i)
     {
-        var (baseReserve, quoteReserve) = GetExpectedReserves(debtCost: 1, slices, i);
-        var reserve = Vec.Max(baseReserve, MinReserve);
-        return new Pool(reserve, Vec.Where(Sales.IsUp[i] & (baseReserve > 0), reserve * quoteReserve), slices);
+        var reserveBefore = Vec.Max(bids.Base, MinReserve);
+        var invariant = Vec.Where(Sales.IsUp[i] & (bids.Base > 0), reserveBefore * bids.Quote);
+        var tokens = sold + units * TokensPerUnit[i];
+        var reserve = reserveBefore + bids.FeeFactor * tokens;
+        var poolPrice = bids.FeeFactor * invariant * TokensPerUnit[i] / (reserve * reserve);
+        return bids.LimitMarginalProceeds(poolPrice, tokens, TokensPerUnit[i]);
     }
 
-    private Pool GetPurchasePool(Vec slices, int i)
+    private Vec GetPurchasePrice(in ExpectedAsks asks, Vec spent, Vec units, int i)
     {
-        var share = PurchaseClaim.GetShare(i);
-        var quote = Vec.Max(Purchases.EquivalentReserve(i, LiquidityLadder.Bins - 1), MinReserve) * slices * share;
-        var restored = Vec.Min((slices - 1) * Purchases.Consumed[i] * share, MaxRestoredShare * quote);
-        return new Pool(quote - restored, quote * quote / Vec.Max(Purchases.Spot[i], MinReserve), slices);
-    }
-
-    private Vec GetSalePrice(in Pool pool, Vec sold, Vec units, int i)
-    {
-        var feeFactor = 1 - Sales.Fee[i];
-        var reserve = pool.Reserve + feeFactor * (sold + units * TokensPerUnit[i]);
-        return feeFactor * pool.Invariant * TokensPerUnit[i] / (reserve * reserve);
-    }
-
-    private Vec GetPurchasePrice(in Pool pool, Vec spent, Vec units, int i)
-    {
-        var amount = Vec.Select(Purchases.IsUp[i], units, double.PositiveInfinity);
-        var reserve = GetReserveAfterPurchase(pool, spent, amount, i);
-        return pool.Invariant * TokensPerUnit[i] / ((1 - Purchases.Fee[i]) * reserve * reserve);
-    }
-
-    private Vec GetReserveAfterPurchase(in Pool pool, Vec spent, Vec units, int i)
-    {
-        var reserve = pool.Invariant / (pool.Reserve + (1 - Purchases.Fee[i]) * spent);
-        return Vec.Max(reserve - units * TokensPerUnit[i], reserve * MinRemainingShare);
+        var tokens = Vec.Select(Purchases.IsUp[i], units * TokensPerUnit[i], double.PositiveInfinity);
+        return asks.GetMarginalCost(tokens, spent, TokensPerUnit[i]);
     }
 }

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -96,25 +95,34 @@ public abstract class KeeperSales(string slot) : Part
         (Sold[i] + Sales.Open[i]) * price * (1 - Sales.Fee[i]) - (Spent[i] + InFlight[i]) * debtCost;
 
     /// <summary>
-    /// Returns the constant-product reserves that keepers expect after pending sales have executed. If the venue
-    /// reports its depth at several prices (a liquidity ladder), these are the reserves of a pool with the same depth
-    /// down to 10 % below the spot price. The pool offers that depth once per slice, and the slices after
-    /// the first also get the depth that earlier ticks have consumed. Keepers count only on their share of the depth.
+    /// Returns the bids that keepers expect after pending sales have executed. The venue offers its depth once per
+    /// slice, and the slices after the first also get the depth that earlier ticks have consumed. Keepers count only on
+    /// their share of the depth.
     /// </summary>
-    public (Vec Base, Vec Quote) GetExpectedReserves(Vec debtCost, Vec slices, int i)
+    internal ExpectedBids GetExpectedBids(Vec debtCost, Vec slices, int i)
     {
         var baseReserve = Sales.Reserve[i];
         var quoteReserve = ReserveQuote[i] / debtCost;
         var hasLadder = Sales.HasLadder[i];
-        var equivalentReserve = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
+        var equivalentReserve = Vec.Max(Sales.EquivalentReserve(i, PoolFit.Point), 1e-9);
         var multiple = slices * SaleClaim.GetShare(i);
         baseReserve = Vec.Select(hasLadder, equivalentReserve, baseReserve) * multiple;
         quoteReserve = Vec.Select(hasLadder, equivalentReserve * Sales.Spot[i] / debtCost, quoteReserve) * multiple;
         var unsold = Unsold[i] - Vec.Min(GetRestoredInLaterSlices(slices, i), MaxRestoredShare * baseReserve);
-        var baseAfterSales = baseReserve + unsold * (1 - Sales.Fee[i]);
+        var feeFactor = 1 - Sales.Fee[i];
+        var baseAfterSales = baseReserve + unsold * feeFactor;
         var hasUnsold = Vec.Abs(unsold) > 0;
-        var quoteAfterSales = Vec.Select(hasUnsold, baseReserve * quoteReserve / baseAfterSales, quoteReserve);
-        return (Vec.Select(hasUnsold, baseAfterSales, baseReserve), quoteAfterSales);
+        return new ExpectedBids(Sales, i)
+        {
+            Base = Vec.Select(hasUnsold, baseAfterSales, baseReserve),
+            Quote = Vec.Select(hasUnsold, baseReserve * quoteReserve / baseAfterSales, quoteReserve),
+            FeeFactor = feeFactor,
+            DebtCost = debtCost,
+            HasLadder = hasLadder,
+            Multiple = multiple,
+            Pending = unsold * feeFactor,
+            SafeInput = PoolFit.GetSafeInput(Sales, i) * multiple,
+        };
     }
 
     /// <summary>

@@ -137,9 +137,6 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
     /// <summary>Adds the unrealised profit of unsettled sales at a price to keepers' profit.</summary>
     public void MarkToMarket(Vec price, int i) => KeeperProfit[i] += GetUnrealisedProfit(price, DebtCost(i), i);
 
-    /// <summary>
-    /// Returns the reserves of a pool that offers as much as the venue does in a number of slices, with money in units
-    /// of debt.
-    /// </summary>
-    public (Vec Base, Vec Quote) GetExpectedReserves(Vec slices, int i) => GetExpectedReserves(DebtCost(i), slices, i);
+    /// <summary>Returns the bids that the venue offers in a number of slices, with money in units of debt.</summary>
+    internal ExpectedBids GetExpectedBids(Vec slices, int i) => GetExpectedBids(DebtCost(i), slices, i);
 }

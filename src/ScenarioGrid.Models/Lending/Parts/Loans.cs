@@ -366,10 +366,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         };
         if (_p.Borrowers.Policy == BorrowerPolicy.Sell)
         {
-            var reserves = Liquidators.GetExpectedReserves(slices: 1, i);
-            actions.BaseReserve = reserves.Base;
-            actions.QuoteReserve = Vec.Where(Liquidators.Sales.IsUp[i], reserves.Quote);
-            actions.FeeFactor = 1 - Liquidators.Sales.Fee[i];
+            actions.Bids = Liquidators.GetExpectedBids(slices: 1, i);
+            actions.BaseReserve = actions.Bids.Base;
+            actions.QuoteReserve = Vec.Where(Liquidators.Sales.IsUp[i], actions.Bids.Quote);
+            actions.FeeFactor = actions.Bids.FeeFactor;
         }
 
         return actions;
