@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Services;
 /// <para>
 /// Oracles, bridges and sequencers name the host in their <c>host</c> slot, and may also name a <c>secondHost</c>. They
 /// keep running while either host is up, and stop if the two disagree. Naming the same host twice is the same as naming
-/// it once.
+/// it once. A compromised host deceives them while the other host is down or compromised too.
 /// </para>
 /// <para>
 /// Sources: the outages of us-east-1 in December 2021 and October 2025, which lasted seven and fifteen hours. The
@@ -36,6 +36,10 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
     private const int ClockDraw = 0;
     private const int IdDraw = 1;
+
+    /// <summary>Long-run share of time in which the host is neither down nor compromised.</summary>
+    private readonly double _healthyShare =
+        Tick.SecondsPerYear / (Tick.SecondsPerYear + p.OutageRate * p.OutageTime + p.TakeoverRate * p.DetectionTime);
 
     public sealed record Parameters
     {
@@ -84,6 +88,9 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     /// <summary>True during a random compromise, as opposed to one caused by a shock.</summary>
     public FlagLane IsRandomlyCompromised { get; } = FlagLane.State();
 
+    /// <summary>True if a shock held the host down in the previous tick.</summary>
+    public FlagLane WasHalted { get; } = FlagLane.State();
+
     /// <summary>Random identifier that distinguishes this host from other hosts.</summary>
     public Lane<Number> HostId { get; } = Lane.Output<Number>();
 
@@ -106,9 +113,14 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     /// <summary>Expected number of compromises per year.</summary>
     public Lane<PerYear> Takeovers { get; } = Lane.Output<PerYear>(p.TakeoverRate);
 
-    /// <summary>Expected share of time in which the host reports false data.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> FalseDataShare { get; } = Lane.Output<Fraction>(
-        p.TakeoverRate * p.DetectionTime / (Tick.SecondsPerYear + p.TakeoverRate * p.DetectionTime));
+    /// <summary>Expected share of time in which the host reports false data. It is 0 during a halt.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> FalseDataShare { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Expected number of outages per year. A halt counts as one outage in its first tick.</summary>
+    public Lane<PerYear> Outages { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Expected share of time in which the host is down. It is 1 during a halt.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> DownShare { get; } = Lane.Output<Fraction>();
 
     /// <summary>Fee that each dependent system pays in one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Output<Usd>();
@@ -117,6 +129,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     {
         Clock.Start(tick, i, ClockDraw);
         HostId[i] = tick.PathUniform(IdDraw, i);
+        PublishExpectations(tick, i, isHalted: false);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -148,5 +161,17 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         IsAttacked[i] = IsUp[i] & Compromised.IsOn(i);
         PriceError[i] = IsReportingFalseData[i].ToIndicator() * p.PriceError;
         Price[i] = p.Fee * tick.Seconds;
+        PublishExpectations(tick, i, Halted.IsOn(i));
+    }
+
+    /// <summary>Publishes the rates and shares from which dependent systems compute their expected losses.</summary>
+    private void PublishExpectations(in Tick tick, int i, Mask isHalted)
+    {
+        var outages = _healthyShare * p.OutageRate;
+        var takeovers = _healthyShare * p.TakeoverRate;
+        FalseDataShare[i] = Vec.Where(!isHalted, takeovers * p.DetectionTime / Tick.SecondsPerYear);
+        DownShare[i] = Vec.Select(isHalted, 1, outages * p.OutageTime / Tick.SecondsPerYear);
+        Outages[i] = Vec.Select(isHalted, Vec.Where(!WasHalted[i], _healthyShare / tick.Years), outages);
+        WasHalted[i] = isHalted;
     }
 }

@@ -6,9 +6,8 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// </summary>
 /// <param name="slot">Name of the slot.</param>
 /// <param name="isUp">Value of <see cref="IsUp"/> if the slot is not set.</param>
-/// <param name="falseShare">Value of <see cref="FalseDataShare"/> if the slot is not set.</param>
 /// <param name="hostId">Value of <see cref="HostId"/> if the slot is not set.</param>
-public sealed class HostPorts(string slot, bool isUp, double falseShare, double hostId) : Part
+public sealed class HostPorts(string slot, bool isUp, double hostId) : Part
 {
     /// <summary>True while the host is up.</summary>
     public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp", fallback: isUp);
@@ -29,8 +28,13 @@ public sealed class HostPorts(string slot, bool isUp, double falseShare, double 
     public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", fallback: 0);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    public Lane<Fraction> FalseDataShare { get; } =
-        Lane.Input<Fraction>(slot + ".falseDataShare", fallback: falseShare);
+    public Lane<Fraction> FalseDataShare { get; } = Lane.Input<Fraction>(slot + ".falseDataShare", fallback: 0);
+
+    /// <summary>Expected number of outages of the host per year.</summary>
+    public Lane<PerYear> Outages { get; } = Lane.Input<PerYear>(slot + ".outages", fallback: 0);
+
+    /// <summary>Expected share of time in which the host is down.</summary>
+    public Lane<Fraction> DownShare { get; } = Lane.Input<Fraction>(slot + ".downShare", fallback: 0);
 
     /// <summary>Identifier that distinguishes the host from other hosts.</summary>
     public Lane<Number> HostId { get; } = Lane.Input<Number>(slot + ".hostId", fallback: hostId);

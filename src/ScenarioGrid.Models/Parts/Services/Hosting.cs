@@ -5,22 +5,24 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// hosts that must agree.
 /// </summary>
 /// <remarks>
+/// <para>A host is healthy for the share h of the time, compromised for the share c and down for the share d.</para>
 /// <code>
 /// agree       = at least one host is up, and all hosts that are up report the same data
 /// deceived    = all hosts that are up report false data
 /// deceptions  = compromises per year with one host
-///               compromises per year that occur while the other host is compromised, with two hosts
+///               sum over both hosts of h * takeovers * (c + d of the other) + outages * c of the other, with two
 /// </code>
+/// <para>An outage of the honest host leaves only the compromised one, so it also starts a deception.</para>
 /// </remarks>
 [Slot("host", "Infrastructure on which the nodes run, and whose outages and takeovers they share.")]
 [Slot("secondHost", "Second provider of infrastructure, which the nodes use in addition to the first.")]
 public sealed class Hosting : Part
 {
     /// <summary>Primary host.</summary>
-    public HostPorts First { get; } = new("host", isUp: true, falseShare: 0, hostId: 0);
+    public HostPorts First { get; } = new("host", isUp: true, hostId: 0);
 
     /// <summary>Optional second host. Without it, the system trusts all data from the primary host.</summary>
-    public HostPorts Second { get; } = new("secondHost", isUp: false, falseShare: 1, hostId: -1);
+    public HostPorts Second { get; } = new("secondHost", isUp: false, hostId: -1);
 
     /// <summary>Fees paid to the hosts. A host that is named twice is paid once.</summary>
     [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -39,8 +41,7 @@ public sealed class Hosting : Part
     /// Returns the paths on which the system was deceived, including by a compromise of its only host that ended within
     /// the tick. One moment is enough to forge a transfer.
     /// </summary>
-    public Mask WasDeceived(int i) =>
-        IsDeceived(i) | (First.HasReportedFalseData[i] & ((Second.HostId[i] < 0) | IsSameHost(i)));
+    public Mask WasDeceived(int i) => IsDeceived(i) | (First.HasReportedFalseData[i] & HasOneHost(i));
 
     /// <summary>Returns a price as the hosts report it, including any error from a compromise.</summary>
     public Vec GetReportedPrice(int i, Vec price)
@@ -55,23 +56,18 @@ public sealed class Hosting : Part
         return price * LaneMath.Exp(Vec.Where(isDeceived, logError));
     }
 
-    /// <summary>Returns the expected number of times per year that all hosts are compromised at once.</summary>
+    /// <summary>Returns the expected number of times per year that the system begins to be deceived.</summary>
     public Vec DeceptionRate(int i)
     {
-        var jointRate = First.Takeovers[i] * Second.FalseDataShare[i] + Second.Takeovers[i] * First.FalseDataShare[i];
-        return Vec.Select(IsSameHost(i), First.Takeovers[i], jointRate);
+        var jointRate = GetJointRate(First, Second, i) + GetJointRate(Second, First, i);
+        return Vec.Select(HasOneHost(i), First.Takeovers[i], jointRate);
     }
 
     /// <summary>
     /// Returns the paths on which a deception is not covered by the rate of <see cref="DeceptionRate"/>. This is the
-    /// case if a shock has compromised a host, or if one of two hosts is down.
+    /// case if a shock has compromised a host. The rate covers all outages, including those that shocks cause.
     /// </summary>
-    public Mask IsOutsideRate(int i)
-    {
-        var isAttacked = First.IsAttacked[i] | Second.IsAttacked[i];
-        var hasTwoHosts = (Second.HostId[i] >= 0) & !IsSameHost(i);
-        return isAttacked | (hasTwoHosts & !AreBothUp(i));
-    }
+    public Mask IsOutsideRate(int i) => First.IsAttacked[i] | Second.IsAttacked[i];
 
     /// <summary>Records and returns the hosting fees of the tick.</summary>
     public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsSameHost(i), Second.Price[i]);
@@ -83,12 +79,23 @@ public sealed class Hosting : Part
         if (self.GetTargets("host") is [var first])
         {
             var needs = $"control of {string.Join(" and ", hosts)}";
+            needs += hosts.Count > 1 ? ", or of one while the other is down" : "";
             yield return new AttackRoute("nodes", needs, takes, DeceptionRate(0)[0])
             {
                 Trigger = new RouteTrigger(first.Name, "compromised"),
             };
         }
     }
+
+    /// <summary>Returns the deceptions per year that begin when one of two hosts stops being healthy.</summary>
+    private static Vec GetJointRate(HostPorts host, HostPorts other, int i)
+    {
+        var healthyShare = Vec.Max(1 - host.FalseDataShare[i] - host.DownShare[i], 0);
+        var byTakeover = healthyShare * host.Takeovers[i] * (other.FalseDataShare[i] + other.DownShare[i]);
+        return byTakeover + host.Outages[i] * other.FalseDataShare[i];
+    }
+
+    private Mask HasOneHost(int i) => (Second.HostId[i] < 0) | IsSameHost(i);
 
     private Mask AreBothUp(int i) => First.IsUp[i] & Second.IsUp[i];
 
