@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 
@@ -22,7 +23,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// theft rate    = doubleSpends * P / (1 + (effort / (P * L))^4)
 /// undetected    = exp(-z * d / detectionTime)              probability that a fork is still unnoticed
 /// accident rate = accidents * exp(-z / m) * undetected
-/// expectedLoss  = h * L * theft rate / (1 + theft rate * pauseTime)
+/// expectedLoss  = h * L * theft rate * probability that no earlier random theft has paused deposits
 ///                 + h * L * accident rate * accidentalDoubleSpendShare
 ///                 + losses to the scenario's attacks and shocks, as simulated on the path
 /// securedValue  = 1.5 * T * R                              cost of that attack
@@ -31,6 +32,10 @@ namespace ScenarioGrid.Models.Bridges;
 /// A reorg of at least z blocks loses the value that attackers double spent, and deposits are then paused. An
 /// undetected accidental reorg of that depth loses accidentalDoubleSpendShare * L, because some users spend on both
 /// branches.
+/// </para>
+/// <para>
+/// Deposits are open at the start. A horizon shorter than pauseTime therefore has more thefts per year than the
+/// long-run rate, theft rate / (1 + theft rate * pauseTime). See <see cref="RepeatedThefts"/>.
 /// </para>
 /// <para>
 /// A double spend is assumed to use the whole limit. Credited funds can be withdrawn immediately, and honest deposits
@@ -114,6 +119,9 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         [DisplayName("cost of capital")]
         [Bounds(0, 10)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.1);
     }
+
+    /// <summary>Expected number of random double spends, given the pause after each.</summary>
+    public RepeatedThefts RepeatedThefts { get; } = new(p.PauseTime);
 
     /// <summary>Time between blocks.</summary>
     public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval");
@@ -275,10 +283,11 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         var gain = probability * p.DepositLimit;
         var effort = share / (1 - share) * reward * (1 - probability) * _depth;
         var theftRate = p.DoubleSpends * LogitAttackChoice.Share(effort, gain) * probability;
-        var theftLoss = theftRate / (1 + theftRate * (p.PauseTime / Tick.SecondsPerYear)) * p.DepositLimit;
+        var theftsPerSecond = Vec.Where(isOpen & isReversible, theftRate / Tick.SecondsPerYear);
+        var thefts = RepeatedThefts.Advance(tick, i, theftsPerSecond);
         var accidentRate = Accidents[i] * LaneMath.Exp(-_depth / AccidentBlocks[i]) * UndetectedProbability(i);
         var reorgLoss = accidentRate * (p.AccidentalDoubleSpendShare * p.DepositLimit);
-        ExpectedLoss[i] = Vec.Where(isOpen & isReversible, theftLoss + reorgLoss) * tick.Years;
+        ExpectedLoss[i] = thefts * p.DepositLimit + Vec.Where(isOpen & isReversible, reorgLoss) * tick.Years;
         SecuredValue[i] = reward * _majorityAttackBlocks;
     }
 }

@@ -56,19 +56,38 @@ public class ExchangeDepositsTests
         Assert.Equal(365 * 0.01712 * 1e6 / 8760, Value(exchange.ExpectedLoss), 1e-6);
     }
 
-    /// <summary>Deposits are paused for a week after each theft, so the limit is lost at most once a week.</summary>
-    [Fact]
-    public void The_pause_after_a_theft_caps_the_expected_loss()
+    [Theory]
+    [InlineData(365, 1, 24)]
+    [InlineData(365, 1, 1)]
+    [InlineData(365, 7, 168)]
+    [InlineData(365, 8, 5)]
+    [InlineData(365, 10, 240)]
+    [InlineData(365, 30, 30)]
+    [InlineData(365, 112, 3)]
+    [InlineData(365, 113, 113)]
+    [InlineData(365, 365, 1)]
+    [InlineData(52, 14, 1000)]
+    [InlineData(52, 365, 365)]
+    [InlineData(0.01, 30, 30)]
+    [InlineData(1e4, 6.9, 50)]
+    [InlineData(1e4, 7.5, 50)]
+    [InlineData(1e4, 118.9, 50)]
+    public void The_expected_loss_is_at_most_7_percent_above_that_of_the_exact_renewal_process(
+        double theftsPerYear, double days, int ticks)
     {
-        var p = new ExchangeDeposits.Parameters
-        {
-            Confirmations = new(3),
-            DepositLimit = new(1e6),
-            DoubleSpends = new(1e6),
-        };
-        var (exchange, harness) = Run(p, attackerShare: 0.1);
-        harness.Set(exchange.BlockReward, 0).Step();
-        Assert.InRange(Value(exchange.ExpectedLoss), 0.99e6 / 168, 1e6 / 168);
+        var horizon = days * 24 * Hour;
+        var (exchange, harness) = StartCertainThefts(theftsPerYear, horizon / ticks, ticks);
+        var exact = CountThefts(theftsPerYear / Tick.SecondsPerYear, horizon, pause: 168 * Hour) * 10e6;
+        Assert.InRange(SumExpectedLoss(exchange, harness, ticks), exact * (1 - 1e-9), exact * 1.07);
+    }
+
+    [Fact]
+    public void Deposits_that_become_reversible_late_are_still_open_to_the_first_theft()
+    {
+        var (exchange, harness) = StartCertainThefts(theftsPerYear: 365, Hour, ticks: 96);
+        Assert.Equal(0, SumExpectedLoss(exchange, harness.Set(exchange.UnfinalisedBlocks, 0), ticks: 72));
+        harness.Set(exchange.UnfinalisedBlocks, 1e12);
+        Assert.Equal((1 - Math.Exp(-1)) * 10e6, SumExpectedLoss(exchange, harness, ticks: 24), 1.0);
     }
 
     [Fact]
@@ -134,6 +153,47 @@ public class ExchangeDepositsTests
     }
 
     private static double Value(Lane lane) => lane.Span[0];
+
+    /// <summary>Returns the sum over k of the probability of at least k thefts outside k - 1 pauses.</summary>
+    private static double CountThefts(double rate, double horizon, double pause)
+    {
+        var total = 0.0;
+        for (var k = 1; (k - 1) * pause < horizon; k++)
+        {
+            var mean = rate * (horizon - (k - 1) * pause);
+            var term = Math.Exp(-mean);
+            total += 1;
+            for (var fewer = 0; fewer < k; fewer++)
+            {
+                total -= term;
+                term *= mean / (fewer + 1);
+            }
+        }
+
+        return total;
+    }
+
+    private static (ExchangeDeposits Exchange, Harness Harness) StartCertainThefts(
+        double theftsPerYear, double seconds, int ticks)
+    {
+        var exchange = new ExchangeDeposits(new() { DoubleSpends = new(theftsPerYear) });
+        var harness = new Harness(exchange, seconds: seconds, count: ticks).Set(exchange.BlockInterval, 600)
+            .Set(exchange.UnfinalisedBlocks, 1e12).Set(exchange.CertainReorgDepth, 100)
+            .Set(exchange.AttackerBlockShare, 0.6).Set(exchange.AccidentBlocks, 24);
+        return (exchange, harness.Start());
+    }
+
+    private static double SumExpectedLoss(ExchangeDeposits exchange, Harness harness, int ticks)
+    {
+        var total = 0.0;
+        for (var tick = 0; tick < ticks; tick++)
+        {
+            harness.Step();
+            total += Value(exchange.ExpectedLoss);
+        }
+
+        return total;
+    }
 
     private static (ExchangeDeposits Exchange, Harness Harness) Run(
         ExchangeDeposits.Parameters p, double attackerShare, int paths = 8)
