@@ -133,8 +133,8 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 /// the time. P is the probability that a fraudulent claim succeeds without censorship.
 /// </para>
 /// <code>
-/// watched    = (1 - commonCause) * (1 - (1 - a)^n)
-/// P          = 1 - watched * (1 - exp(-n * a * W / detectionTime)) * (1 - disputeErrorProbability)
+/// missed     = (1 - a + a * exp(-W / detectionTime))^n        every watcher is offline or too slow
+/// P          = 1 - (1 - commonCause) * (1 - missed) * (1 - disputeErrorProbability)
 /// cost       = (1 - P) * bond + r * bond * W
 /// claim rate = fraudRate / (1 + (cost / (P * V))^rationality)
 /// </code>
@@ -473,10 +473,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     private static double ComputeFraudProbability(DisputesParameters p)
     {
-        var watched = (1 - p.CommonCause) * (1 - LaneMath.Pow(1 - p.Availability, p.Watchers));
-        var undetected = p.DetectionTime > 0
-            ? LaneMath.Exp(-(p.Watchers * p.Availability) * (1 / p.DetectionTime) * p.Window)
-            : 0;
-        return 1 - watched * (1 - undetected) * (1 - p.DisputeErrorProbability);
+        var tooSlow = p.DetectionTime > 0 ? LaneMath.Exp(-p.Window.Value / p.DetectionTime.Value) : 0;
+        var missed = LaneMath.Pow(1 - p.Availability + p.Availability * tooSlow, p.Watchers);
+        return 1 - (1 - p.CommonCause) * (1 - missed) * (1 - p.DisputeErrorProbability);
     }
 }

@@ -65,15 +65,26 @@ public class DisputesProbabilityTests
         AssertClose(5_192_307.69231, DelayCost(bond: 5.4e9, rate: 0.05, Tick.SecondsPerYear / 52));
     }
 
-    [Fact]
-    public void The_fraud_probability_combines_watchers_inclusion_and_dispute_errors()
+    [Theory]
+    [InlineData(3, 0.9, 2.5)]
+    [InlineData(5, 0.5, 3)]
+    [InlineData(20, 0.1, 10)]
+    [InlineData(5, 1, 1)]
+    public void The_fraud_probability_is_the_mean_over_the_number_of_online_watchers(
+        int watchers, double availability, double window)
     {
-        // The window is chosen so that the watchers are too slow as often as 1000 blocks, each with an inclusion
-        // probability of 0.01, all miss the challenge.
-        var window = -Math.Log(ChallengeWindowFormulas.Miss(0.01, 1000)) / (3 * 0.9);
-        AssertClose(0.0120216640986, FraudProbability(new()
+        var missed = 0.0;
+        var combinations = 1.0;
+        for (var online = 0; online <= watchers; online++)
         {
-            Watchers = new(3), Availability = new(0.9), CommonCause = new(0.01), DetectionTime = new(1),
+            var weight = combinations * Math.Pow(availability, online) * Math.Pow(1 - availability, watchers - online);
+            missed += weight * Math.Exp(-online * window);
+            combinations *= (watchers - online) / (online + 1.0);
+        }
+
+        AssertClose(1 - 0.99 * (1 - missed) * 0.999, FraudProbability(new()
+        {
+            Watchers = new(watchers), Availability = new(availability), CommonCause = new(0.01), DetectionTime = new(1),
             Window = new(window), DisputeErrorProbability = new(0.001),
         }));
     }
