@@ -20,6 +20,10 @@ namespace ScenarioGrid.Models.Defences;
 /// false alarms  = samples per year / L
 /// </code>
 /// <para>
+/// L is Siegmund's approximation. It is within 10 % of the exact value for every allowed slack and a threshold of 1 or
+/// more. For lower thresholds, it overstates the false alarms by up to 70 %.
+/// </para>
+/// <para>
 /// An alarm is raised when S exceeds threshold, and S then restarts from 0. For each sampleInterval in which nothing
 /// could leave, the backlog grows by the mean plus one standard deviation. Later outflow above the mean first counts as
 /// catching up on this backlog.
@@ -85,9 +89,9 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
         /// <summary>
         /// Standard deviations subtracted from the sum for each sample. Set it to half of the increase that should be
-        /// detected fastest.
+        /// detected fastest. Above 1.1, the formula for false alarms would understate them by 10 % or more.
         /// </summary>
-        [Bounds(0, 5)] public Quantity<Number> Slack { get; init; } = new(0.5);
+        [Bounds(0, 1.1)] public Quantity<Number> Slack { get; init; } = new(0.5);
 
         /// <summary>Time over which the outflow is summed for one sample of the test (assumed).</summary>
         [DelaysLosses(FollowsAttack = true)]
@@ -223,8 +227,8 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
     /// <summary>
     /// Returns the average run length: the mean number of samples from a sum of 0 to an alarm, for normal z-scores
-    /// with mean <paramref name="shift"/> and standard deviation 1. It is within 2 % of the exact value for shifts of
-    /// up to 1.
+    /// with mean <paramref name="shift"/> and standard deviation 1. For thresholds of 1 or more, it is within 2 % of
+    /// the exact value if slack - shift is 0 to 0.5. It is up to 9.4 % too long at 1.1, and 61 % too long at 2.
     /// </summary>
     public static double AverageRunLength(double slack, double threshold, double shift)
     {
