@@ -50,8 +50,9 @@ namespace ScenarioGrid.Models.Balancers;
 /// their orders. The slippage limits therefore hold for these orders together.
 /// </para>
 /// <para>
-/// The optimal policy drops legs whose benefit is less than their gas cost. The model assumes that a policy sees only
-/// the most recently refreshed quotes, and that all orders of one tick and class form a single order.
+/// The optimal policy drops legs whose benefit is less than their gas cost. That cost only steers the split. It is not
+/// deducted from the proceeds, and slippage and regret exclude it. The model assumes that a policy sees only the most
+/// recently refreshed quotes, and that all orders of one tick and class form a single order.
 /// </para>
 /// <para>
 /// Sources: Angeris et al. (2022) for the optimum; Mitzenmacher (2001) for the power of d choices; Mirrokni, Thorup and
@@ -69,7 +70,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// </code></example>
 [Component("optimal-router", Family.Balancers)]
 [MaxCount("venues", VenueQuotes.MaxVenues)]
-[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
+[Slot("chain", "Chain whose gas price steers the split of an order. Trades stop while it is halted.")]
 [Slot("market", "Market of the token that is traded, against which the venues' prices are measured.")]
 [Slot("venues", "Venues among which orders are split.")]
 [MainParameters(

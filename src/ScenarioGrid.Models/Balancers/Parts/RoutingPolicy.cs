@@ -23,6 +23,7 @@ public abstract record RoutingParameters
 
     /// <summary>
     /// Gas used by one leg, which is the part of an order that goes to one venue. The default is 120k, for a swap.
+    /// It steers the split under the optimal and congestion-aware policies, and is not charged to the sender.
     /// </summary>
     [Bounds(0, 1e7)] public Quantity<Gas> LegGas { get; init; } = new(120_000);
 
@@ -62,7 +63,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     /// <summary>Number of orders routed so far, which selects the next venue under round robin.</summary>
     public Lane<Count> Turn { get; } = Lane.State<Count>();
 
-    /// <summary>Number of blocks in which the order that is being split trades. A leg pays for gas in each.</summary>
+    /// <summary>Number of blocks in which the order that is being split trades. A leg's gas counts in each.</summary>
     internal Vec BlocksUsed { get; set; } = 1;
 
     /// <summary>True if each order goes to a single venue regardless of its price.</summary>
