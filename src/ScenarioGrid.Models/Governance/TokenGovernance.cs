@@ -319,6 +319,10 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     }
 
     /// <summary>Returns the mean time until enough guardians are online, starting with none online.</summary>
+    /// <remarks>
+    /// Some guardians are usually online already, so this overstates the time and the probability that a malicious
+    /// proposal passes. The error is pessimistic.
+    /// </remarks>
     private static double MeanTimeToQuorum(Parameters p)
     {
         if (p.Guardians < p.VetoThreshold || p.Attendance.Availability >= 1)

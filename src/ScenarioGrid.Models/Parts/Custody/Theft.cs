@@ -77,6 +77,10 @@ public sealed class Theft(DetectionParameters p, OwnerParameters owner) : Part
     }
 
     /// <summary>Returns the loss to a thief that the bucket binds, after a number of mean detection times.</summary>
+    /// <remarks>
+    /// The loss is concave in the detection time, because the value caps it. The loss at the mean time therefore
+    /// overstates the mean loss, by a factor of up to e / (e - 1) = 1.58. The error is pessimistic.
+    /// </remarks>
     public Vec GetLimitedLoss(OutflowLimit limit, Vec value, double detectionTimes = 1) =>
         Vec.Min(value, limit.MaxBucketOutflow(detectionTimes * p.DetectionTime + p.ResponseTime));
 
