@@ -32,9 +32,12 @@ namespace ScenarioGrid.Models.Margin;
 /// accounts.
 /// </para>
 /// <para>
-/// Market makers and liquidators hedge at any cost. If their hedges far exceed the depth of the venues, that cost
-/// approaches the whole price, and bad debt can reach the open interest. Include the depth of every exchange on which
-/// they can hedge.
+/// Market makers and liquidators hedge at any cost. They are charged the difference between the market price and the
+/// average price of their trade on the venue's bids or asks (see <see cref="HedgePrices"/>). The charge is at least 0
+/// and at most the whole price, which is also the charge for tokens beyond all depth. If the hedges far exceed the
+/// depth, bad debt can therefore reach the open interest. Include the depth of every exchange on which they can hedge.
+/// Liquidators pay for the price impact of a market makers' hedge only from the next block on, which understates their
+/// cost in the block of that hedge.
 /// </para>
 /// <para>
 /// Source: Derive (auctions, socialised losses), Hyperliquid (deleveraging). The mix of traders is assumed. Margin
@@ -65,9 +68,6 @@ namespace ScenarioGrid.Models.Margin;
 [MainMeasures("badDebt", "insuranceDraw", "socialisedLoss", "capitalPerNotional")]
 public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthClaimant
 {
-    /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>
-    private const int TwoPercentDepthIndex = 3;
-
     /// <summary>
     /// Number of fixed-point iterations for the initial collateral. Each divides the error by 4 at the default price
     /// range.
@@ -298,11 +298,11 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         OptionAccounts.AdlNotional[i] = 0;
         var isOpen = IsOpen(i);
         var hedged = _isHedgeDue ? HedgeMakers(tick, i, isOpen) : Vec.Zero;
-        var takenOver = Liquidate(tick, i, isOpen);
+        var takenOver = Liquidate(tick, i, isOpen, hedged);
         var tokensBought = hedged + takenOver;
         var seconds = Vec.Where(Vec.Abs(takenOver) > Vec.Abs(hedged), _auctionSeconds);
         Sales.SendOver(tick, i, -tokensBought, seconds);
-        Purchases.SendOver(tick, i, tokensBought * Purchases.Spot[i], seconds);
+        Purchases.SendOver(tick, i, GetPurchaseCost(tick, i, tokensBought, seconds), seconds);
         HedgeFlow[i] = Vec.Abs(tokensBought) * OptionAccounts.MarketPrice(i);
         OptionAccounts.PublishFund(i);
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
@@ -458,7 +458,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     {
         var first = _traders.Hedger * _accountsPerKind;
         var (change, bought) = PlanHedge(i, isOpen);
-        var costRate = TradingCostRate(tick, i, bought, blocks: 1);
+        var costRate = TradingCostRate(tick, i, bought, earlier: 0, blocks: 1);
         OptionAccounts.Perpetuals[_traders.Hedger, i] += change;
         for (var a = first; a < first + _accountsPerKind; a++)
         {
@@ -471,23 +471,61 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         return bought;
     }
 
-    /// <summary>
-    /// Returns the cost of a trade on the venues as a share of the price: the fee plus the average price impact. The
-    /// trade is spread evenly over a number of blocks, which is less than 1 if the tick is only a part of a block.
-    /// The orders of others that share the venue add to the impact.
-    /// </summary>
-    private Vec TradingCostRate(in Tick tick, int i, Vec tokens, Vec blocks)
+    /// <summary>Returns the cost of a trade on the venues as a share of the market price, from 0 to 1.</summary>
+    /// <inheritdoc cref="EstimateFillPrice" path="/param"/>
+    private Vec TradingCostRate(in Tick tick, int i, Vec tokens, Vec earlier, Vec blocks)
     {
-        var recovery = Sales.GetRecovery(tick, i);
-        var saleMultiple = VenueClaims.SaleClaim.GetMultiple(-tokens, i);
-        var purchaseMultiple = VenueClaims.PurchaseClaim.GetMultiple(tokens * Purchases.Spot[i], i);
-        var slice = Vec.Abs(tokens) * Vec.Select(tokens > 0, purchaseMultiple, saleMultiple) / blocks;
-        var consumed = Vec.Select(tokens > 0, Purchases.Consumed[i] / Purchases.Spot[i], Sales.Consumed[i]);
-        var beforeRecovery = Vec.Where((recovery.Share < 1) & (consumed > 0), consumed / (1 - recovery.Share));
-        var run = recovery.Run(Vec.Max(blocks, 1), slice, beforeRecovery, capacity: double.MaxValue);
-        var size = slice + 2 * run.ConsumedBefore;
-        return Sales.Fee[i] + Vec.Where(slice > 0, size / (Sales.EquivalentReserve(i, TwoPercentDepthIndex) + size));
+        var premium = EstimateFillPrice(tick, i, tokens, earlier, blocks) / OptionAccounts.MarketPrice(i) - 1;
+        var rate = Vec.Max(Vec.Select(tokens > 0, premium, -premium), 0);
+        return Vec.Select(Vec.Abs(tokens) > 0, rate, Sales.Fee[i]);
     }
+
+    /// <summary>
+    /// Returns the average price of a trade after the fee, or 0 without a trade. The orders of others that share the
+    /// venue add to its price impact.
+    /// </summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="tokens">Tokens bought. They are negative for a sale.</param>
+    /// <param name="earlier">Tokens that market makers buy in the first block.</param>
+    /// <param name="blocks">Number of blocks over which the trade is spread.</param>
+    private Vec EstimateFillPrice(in Tick tick, int i, Vec tokens, Vec earlier, Vec blocks)
+    {
+        var prices = new HedgePrices(Sales.GetRecovery(tick, i), OptionAccounts.MarketPrice(i));
+        var price = Vec.Zero;
+        if ((tokens < 0).Any)
+        {
+            var soldEarlier = Vec.Max(-earlier, 0);
+            var multiple = VenueClaims.SaleClaim.GetMultiple(soldEarlier - tokens, i);
+            var sale = new Hedge(-tokens * multiple, soldEarlier * multiple, blocks);
+            price = Vec.Where(tokens < 0, prices.GetSalePrice(Sales, sale, i));
+        }
+
+        if ((tokens > 0).Any)
+        {
+            var boughtEarlier = Vec.Max(earlier, 0);
+            var multiple = VenueClaims.PurchaseClaim.GetMultiple((boughtEarlier + tokens) * Purchases.Spot[i], i);
+            var purchase = new Hedge(tokens * multiple, boughtEarlier * multiple, blocks);
+            price = Vec.Select(tokens > 0, prices.GetPurchasePrice(Purchases, purchase, i), price);
+        }
+
+        return price;
+    }
+
+    /// <summary>Returns the dollars that buy a number of tokens over a time, or 0 if the number is negative.</summary>
+    private Vec GetPurchaseCost(in Tick tick, int i, Vec tokens, Vec seconds)
+    {
+        if ((tokens > 0).None)
+        {
+            return 0;
+        }
+
+        var bought = Vec.Max(tokens, 0);
+        return bought * EstimateFillPrice(tick, i, bought, earlier: 0, Vec.Max(CountBlocks(i, seconds), 1));
+    }
+
+    private Vec CountBlocks(int i, Vec seconds) =>
+        Vec.Select(Sales.BlockInterval[i] > 0, seconds / Sales.BlockInterval[i], 1);
 
     private Mask IsWrittenOff(int i, int account) => OptionAccounts.MarketEquity(i, account) < _writeOffEquity;
 
@@ -506,7 +544,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
 
     /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
     /// <returns>The number of tokens that the liquidators buy as a hedge.</returns>
-    private Vec Liquidate(in Tick tick, int i, Mask isOpen)
+    private Vec Liquidate(in Tick tick, int i, Mask isOpen, Vec boughtByMakers)
     {
         Span<Vec> takenShares = stackalloc Vec[OptionAccounts.Balance.Rows];
         var tokensBought = Vec.Zero;
@@ -528,12 +566,11 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
 
         Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
         ComputeMarketMaintenance(i, marketMaintenance);
-        var interval = Sales.BlockInterval[i];
-        var blocks = Vec.Select(interval > 0, _auctionSeconds / interval, 1);
 
         // Accounts that are written off in the last tick are hedged at once.
-        blocks = Vec.Select(isWritingOff, 1, blocks);
-        var costPerToken = TradingCostRate(tick, i, tokensBought, blocks) * OptionAccounts.MarketPrice(i);
+        var blocks = Vec.Select(isWritingOff, 1, CountBlocks(i, _auctionSeconds));
+        var costRate = TradingCostRate(tick, i, tokensBought, boughtByMakers, blocks);
+        var costPerToken = costRate * OptionAccounts.MarketPrice(i);
         var loss = Vec.Zero;
         for (var a = 0; a < takenShares.Length; a++)
         {

@@ -129,7 +129,7 @@ public class PortfolioMarginTests
     /// <summary>
     /// Starts an exchange and runs some ticks at the initial price. The whole run has <paramref name="count"/> ticks.
     /// </summary>
-    private static (PortfolioMargin Exchange, Harness Harness) Run(
+    internal static (PortfolioMargin Exchange, Harness Harness) Run(
         PortfolioMargin.Parameters p, int ticks = 1, int count = 1_000_000)
     {
         var exchange = new PortfolioMargin(p);
