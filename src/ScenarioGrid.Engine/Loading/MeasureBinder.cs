@@ -295,7 +295,7 @@ internal sealed class MeasureBinder
             {
                 Report(at, "SEVERAL", ambiguity, "", []);
             }
-            else if (!_system.Locations.ContainsKey(owner))
+            else if (!_system.Locations.ContainsKey(owner) && !IsUnbound(owner.Split('.')[0]))
             {
                 Report(at, "UNKNOWN_REF", $"{Diagnostic.Quote(owner)} is not an instance",
                     owner, SlotNames.GetCandidates(owner, _system.Instances));
@@ -328,6 +328,10 @@ internal sealed class MeasureBinder
 
         return null;
     }
+
+    /// <summary>Returns true for an instance that is declared, but whose own error has left it without ports.</summary>
+    private bool IsUnbound(string name) =>
+        _system.Locations.ContainsKey(name) && _system.Instances.All(instance => instance.Name != name);
 
     private void Report(SpecScalar at, string code, string message, string typed, IEnumerable<string> known)
     {

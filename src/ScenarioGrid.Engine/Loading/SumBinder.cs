@@ -67,7 +67,7 @@ internal sealed class SumBinder(
         }
 
         Read(map);
-        if (map is null || keys.Problems.Count > errorsBefore)
+        if (map is null || keys.Problems.Count > errorsBefore || map.Entries.Any(e => _invalidNames.Contains(e.Key)))
         {
             _invalidNames.Add(Total);
             return [];
@@ -93,6 +93,8 @@ internal sealed class SumBinder(
         Term?[] read = [.. sum.Text.Split('+').SelectMany(t => ReadTerms(sum, t.Trim()))];
         if (read.Contains(null))
         {
+            // A term of an invalid instance has no error of its own.
+            _invalidNames.Add(entry.Key);
             return;
         }
 
