@@ -3,15 +3,15 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The removal of the settings and figures that concern assets or modes which have left a book.</summary>
+/// <summary>The removal of the settings and figures of assets, modes or markets which have left a book.</summary>
 /// <param name="tree">The campaign.</param>
-/// <param name="lender">The name of the lender.</param>
-/// <param name="snapshot">The book as the snapshot states it.</param>
-internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionBook snapshot)
+/// <param name="instance">The name of the lender or the exchange.</param>
+internal sealed class AbsentSettings(ScenarioTree tree, string instance)
 {
     /// <summary>The names that were removed.</summary>
     public List<string> Removed { get; } = [];
@@ -19,36 +19,50 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
     /// <summary>True if a removal could hide a failure. An unknown name may be a misspelling.</summary>
     public bool IsMaterial { get; private set; }
 
-    /// <summary>Returns each place that names a setting of the lender, such as "assets.WETH.ltv".</summary>
+    /// <summary>Returns each place that names a setting of the instance, such as "assets.WETH.ltv".</summary>
     public List<(string Name, SpecNode Value)> Find()
     {
-        var prefix = $"{ScenarioTree.InstancePrefix}{lender}.";
-        var own = ScenarioTree.Descend(tree.Find(lender)).Where(node => node is SpecScalar)
+        var prefix = $"{ScenarioTree.InstancePrefix}{instance}.";
+        var own = ScenarioTree.Descend(tree.Find(instance)).Where(node => node is SpecScalar)
             .Select(node => (node.Path[prefix.Length..], node));
         var varied = ScenarioTree.Descend(tree.Root).OfType<SpecMap>().SelectMany(map => map.Entries)
-            .Where(entry => entry.Key.Contains('.') && NamePattern.Addresses(entry.Key, lender));
+            .Where(entry => entry.Key.Contains('.') && NamePattern.Addresses(entry.Key, instance));
         return [.. own, .. varied.Select(entry => (NamePattern.GetField(entry.Key), entry.Value))];
     }
 
-    /// <summary>Removes the settings and figures to which nothing corresponds.</summary>
+    /// <summary>Removes the settings and figures to which nothing in a lender's book corresponds.</summary>
     /// <param name="kind">The lender's kind, with the book that is simulated.</param>
-    public void Remove(ComponentKind kind)
-    {
-        var book = kind.Data.OfType<PositionBook>().First();
+    /// <param name="snapshot">The book as the snapshot states it.</param>
+    public void Remove(ComponentKind kind, PositionBook snapshot) => Remove(
+        name => IsAbsent(name, kind, snapshot), name => IsListed(name, snapshot), FindAbsentFigures(kind, kind));
 
+    /// <summary>Removes the settings and figures of the markets that an exchange does not list.</summary>
+    /// <param name="kind">The exchange's kind, with the book that is simulated.</param>
+    /// <param name="snapshot">The book as the snapshot states it.</param>
+    public void Remove(ComponentKind kind, MarginBook snapshot)
+    {
+        bool HasMarket(string name) => snapshot.Markets.Any((snapshot with { NamedKeys = [name] }).IsNamed);
+
+        // Only the markets that a campaign names have figures, and none of them may remain.
+        var figures = FindAbsentFigures(kind, tree.GetKind(instance)!.WithPlaceholderBook()!);
+        Remove(name => name.Split('.') is ["assets", _, _, ..] && !HasMarket(name), HasMarket, figures);
+    }
+
+    private void Remove(Predicate<string> isAbsent, Predicate<string> isListed, IEnumerable<SpecNode> figures)
+    {
         // The setting of a group also concerns its other members. It stays, and the binder reports it.
         var ofGroups = GroupAxes.FindEntries(tree.Root).SelectMany(same => same).Select(e => e.Value).ToHashSet();
-        var absent = Find().FindAll(item => !ofGroups.Contains(item.Value) && IsAbsent(item.Name, kind, book));
+        var absent = Find().FindAll(item => !ofGroups.Contains(item.Value) && isAbsent(item.Name));
         foreach (var (name, value) in absent)
         {
             var section = value.Path.Split('.')[0];
             var isInert = section is "sweep" or "change" or "labels"
                 || (name.EndsWith(".thresholdCut", StringComparison.Ordinal) && value is SpecScalar { Text: "0 %" });
-            IsMaterial |= !isInert && (section == "presets" || !IsListed(name));
+            IsMaterial |= !isInert && (section == "presets" || !isListed(name));
             Removed.Add(name);
         }
 
-        HashSet<SpecNode> nodes = [.. absent.Select(setting => setting.Value), .. FindAbsentFigures(kind)];
+        HashSet<SpecNode> nodes = [.. absent.Select(setting => setting.Value), .. figures];
         if (nodes.Count > 0)
         {
             RemoveNodes(nodes);
@@ -57,7 +71,7 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
 
     private static string GetOwner(string name) => name[(name.IndexOf('.') + 1)..name.LastIndexOf('.')];
 
-    private bool IsListed(string name) => name.Split('.') switch
+    private static bool IsListed(string name, PositionBook snapshot) => name.Split('.') switch
     {
         ["assets", _, _, ..] => snapshot.IndexOfAsset(GetOwner(name)) >= 0,
         ["modes", var mode, "collateral" or "borrowable", .. var asset] =>
@@ -66,7 +80,7 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
         _ => true,
     };
 
-    private bool IsAbsent(string name, ComponentKind kind, PositionBook book)
+    private static bool IsAbsent(string name, ComponentKind kind, PositionBook snapshot)
     {
         if (name.Split('.') is not (["assets" or "modes", _, _, ..] or ["pairChoice"]))
         {
@@ -75,36 +89,45 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
 
         if (kind.IndexOf(name) is >= 0 and var index)
         {
-            return kind.Parameters[index].ExclusionReason is not null || !IsListed(name);
+            return kind.Parameters[index].ExclusionReason is not null || !IsListed(name, snapshot);
         }
 
         // A term that no other asset has is misspelt, and the binder reports it.
         var term = '.' + name.Split('.')[^1];
+        var book = kind.Data.OfType<PositionBook>().First();
         var isModeOmitted = name.StartsWith("modes.", StringComparison.Ordinal) && book.Modes.Count == 0;
-        return !IsListed(name) || isModeOmitted
+        return !IsListed(name, snapshot) || isModeOmitted
             || kind.Parameters.Any(other => other.Name.EndsWith(term, StringComparison.Ordinal));
     }
 
-    /// <summary>Returns the limits and objectives on exact figures of assets or modes that are not listed.</summary>
-    private IEnumerable<SpecNode> FindAbsentFigures(ComponentKind kind)
+    private HashSet<string> ListFigures(ComponentKind kind)
     {
         double[] defaults = [.. kind.Parameters.Select(parameter => parameter.Default)];
-        var spec = new InstanceSpec(lender, kind, defaults, new Dictionary<string, IReadOnlyList<string>>(), null);
-        var known = new ExactAnalysis(spec).GetFigures(lender).Select(figure => figure.Name).ToHashSet();
-        var families = known.Where(name => name.Contains('.')).Select(name => $"{lender}.{name.Split('.')[0]}.")
-            .Distinct().ToList();
+        var spec = new InstanceSpec(instance, kind, defaults, new Dictionary<string, IReadOnlyList<string>>(), null);
+        return [.. new ExactAnalysis(spec).GetFigures(instance).Select(figure => figure.Name)];
+    }
+
+    /// <summary>Returns the limits and objectives on the figures of subjects that are not listed.</summary>
+    /// <param name="kind">The kind, with the book that is simulated.</param>
+    /// <param name="example">The same kind, with a book that has every family of figures.</param>
+    private IEnumerable<SpecNode> FindAbsentFigures(ComponentKind kind, ComponentKind example)
+    {
+        var known = ListFigures(kind);
+        var families = ListFigures(example).Where(name => name.Contains('.'))
+            .Select(name => $"{instance}.{name.Split('.')[0]}.").Distinct().ToList();
         var keyedPorts = kind.Ports.Where(port => port is { IsLossRate: true, Key: not null })
             .ToLookup(port => port.Name.Split('.')[0], port => port.Key);
         bool IsMissing(string word)
         {
-            if (word.Split('.') is [var owner, var port, var key, ..] && owner == lender && keyedPorts.Contains(port))
+            if (word.Split('.') is [var owner, var port, var key, ..] && owner == instance
+                && keyedPorts.Contains(port))
             {
                 return !keyedPorts[port].Contains(key);
             }
 
             return families.Exists(family => word.StartsWith(family, StringComparison.Ordinal))
                 && word.Split('.', 3)[2] is not "*" and var subject && StatisticCatalog.Find(subject) is null
-                && !known.Contains(word[(lender.Length + 1)..].Replace(".mean", "", StringComparison.Ordinal));
+                && !known.Contains(word[(instance.Length + 1)..].Replace(".mean", "", StringComparison.Ordinal));
         }
 
         var sections = tree.Root.Entries.Where(entry => entry.Key is "limits" or "objectives");
@@ -114,7 +137,7 @@ internal sealed class AbsentSettings(ScenarioTree tree, string lender, PositionB
                 .SelectMany(text => text.Text.Split(' '));
             if (words.FirstOrDefault(IsMissing) is { } figure)
             {
-                Removed.Add(figure[(lender.Length + 1)..]);
+                Removed.Add(figure[(instance.Length + 1)..]);
                 IsMaterial = true;
                 yield return item;
             }

@@ -1,6 +1,7 @@
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Perpetuals;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
@@ -48,9 +49,13 @@ internal sealed class SnapshotFit
     public SpecMap Apply(DiagnosticBag problems)
     {
         // Where snapshots share a market, the one that tolerates the least difference sets its price.
-        foreach (var (name, _, book) in FindData<MarginBook>())
+        foreach (var (name, key, book) in FindData<MarginBook>())
         {
             MoveMarkPrices(name, book);
+            if (book.HasTiers && _tree.GetKind(name)!.AcceptsFactorPricing)
+            {
+                FitExchange(name, key, book);
+            }
         }
 
         foreach (var (name, key, book) in FindData<PositionBook>().OrderBy(input => GetOracles(input.Instance).Count))
@@ -101,10 +106,31 @@ internal sealed class SnapshotFit
         }
     }
 
+    private void FitExchange(string name, string key, MarginBook book)
+    {
+        var absent = new AbsentSettings(_tree, name);
+        var settings = absent.Find().ConvertAll(setting => setting.Name);
+        var fit = new MarketFit(book with { NamedKeys = settings }, GetOracles(name));
+        string[] maps = [FactorPricing.OraclesKey, FactorPricing.RoutersKey];
+        var unused = maps.SelectMany(_ => fit.UnusedOracles, (map, factor) => $"{name}.{map}.{factor}");
+        _tree.Remove(unused.Select(slot => ScenarioTree.InstancePrefix + slot));
+        if (!fit.Book.Markets.SequenceEqual(book.Markets))
+        {
+            ReplaceTable(key, MarginTable.Encode(MarginTable.Decode(FindTable(key)!) with { Book = fit.Book }));
+        }
+
+        if (BindKind(name, key, settings) is { } kind)
+        {
+            absent.Remove(kind, book);
+        }
+
+        Record(name, fit.Notes, absent, fit.IsMaterial);
+    }
+
     private void FitLender(string name, string key, PositionBook book)
     {
         var fit = new BookFit(book);
-        var absent = new AbsentSettings(_tree, name, book);
+        var absent = new AbsentSettings(_tree, name);
         var settings = absent.Find().ConvertAll(setting => setting.Name);
         if (GetOracles(name) is { Count: > 0 } oracles)
         {
@@ -123,7 +149,7 @@ internal sealed class SnapshotFit
 
         if (BindKind(name, key, settings) is { } kind)
         {
-            absent.Remove(kind);
+            absent.Remove(kind, book);
         }
 
         var unreached = DescribeUnreachedToken(name, book);
@@ -132,13 +158,19 @@ internal sealed class SnapshotFit
             _notes.Add((name, unreached));
         }
 
-        if (fit.IsMaterial || absent.IsMaterial || unreached is not null)
+        Record(name, fit.Notes, absent, isMaterial: fit.IsMaterial || unreached is not null);
+    }
+
+    /// <summary>Notes the changes to an instance, and makes the campaign a draft if they are material.</summary>
+    private void Record(string name, List<string> changes, AbsentSettings absent, bool isMaterial)
+    {
+        if (isMaterial || absent.IsMaterial)
         {
             _tree.Set("draft", "true");
             _notes.Add((name, CampaignAdjustments.MaterialClause));
         }
 
-        _notes.AddRange(fit.Notes.Select(note => (name, note)));
+        _notes.AddRange(changes.Select(note => (name, note)));
         _notes.AddRange(absent.Removed.Distinct().Select(item => (name, $"{item} applies to nothing and is left out")));
     }
 
@@ -213,12 +245,16 @@ internal sealed class SnapshotFit
         var reduced = original.Book.Unmerged is UnmergedAccounts accounts
             ? ReducedBook.Create(book, accounts.Rows)
             : original with { Book = book };
-        var table = BookTable.Encode(reduced);
+        ReplaceTable(key, BookTable.Encode(reduced));
+    }
+
+    private void ReplaceTable(string key, Table table)
+    {
         Tables.Add(table);
         _tree.Set(ScenarioTree.InstancePrefix + key, table.Reference);
     }
 
-    /// <summary>Returns a lender's kind with its book, or null if the binder will report an error.</summary>
+    /// <summary>Returns an instance's kind with its book, or null if the binder will report an error.</summary>
     private ComponentKind? BindKind(string name, string key, List<string> settings)
     {
         var ignored = new DiagnosticBag();

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Monitoring.Monitors;
 internal static class SnapshotOverrides
 {
     /// <summary>The terms that a book supplies even if it has no value for them, which means no limit.</summary>
-    private static readonly string[] OptionalTerms = ["ltv", "supplyCap", "borrowCap", "debtCap"];
+    private static readonly string[] OptionalTerms = ["ltv", "supplyCap", "borrowCap", "debtCap", "openInterestCap"];
 
     /// <summary>Returns the names of such settings in the current configuration, such as "lending.debt".</summary>
     /// <param name="text">The campaign with its references.</param>
