@@ -20,4 +20,7 @@ public sealed class BorneByAttribute(string bearer, params string[] coveredBy) :
     /// the name that each kind uses. If the instance's data replace the parameter, an exact figure has its name.
     /// </summary>
     public string[] ShareOf { get; init; } = [];
+
+    /// <summary>For a loss in dollars, the parameter that states all that the party can lose, or null.</summary>
+    public string? Stake { get; init; }
 }

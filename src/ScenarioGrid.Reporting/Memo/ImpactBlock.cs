@@ -42,9 +42,10 @@ internal sealed class ImpactBlock(MemoContext context)
         var depths = new DepthNotes(context, _cells[0].Index).Create();
         var intervals = GetIntervals().Select((note, index) => index < MaxIntervals ? note : ToBackground(note));
         MemoNote[] precision = [.. DescribeOmissions(), .. intervals, .. GetPeaks(), .. GetNotes()];
+        var totalLosses = new TotalLossNotes(context, _cells).Create(ShownLimits.Concat(context.Objectives));
         if (ProposedChange.Find(context) is not { } change)
         {
-            return new MemoBlock("impact", "Impact", tables, [.. precision, .. depths]);
+            return new MemoBlock("impact", "Impact", tables, [.. totalLosses, .. precision, .. depths]);
         }
 
         List<MemoNote> notes = [.. new FillNotes(context, change).DescribeFill()];
@@ -52,7 +53,7 @@ internal sealed class ImpactBlock(MemoContext context)
         notes.AddRange(ProposalConditions.GetNotes(context.Campaign));
         notes.AddRange(depths.Select(note => change.Books.Count > 0 ? ToBackground(note) : note));
         var shown = notes.Select((note, index) => change.ChangesOnlyRates && index > 0 ? ToBackground(note) : note);
-        return new MemoBlock("impact", "Simulation", tables, [.. shown]);
+        return new MemoBlock("impact", "Simulation", tables, [.. totalLosses, .. shown]);
     }
 
     private static MemoNote ToBackground(MemoNote note) => note with { Rank = CaveatRank.Background };

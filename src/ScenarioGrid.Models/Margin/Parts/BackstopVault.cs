@@ -115,8 +115,8 @@ public sealed class BackstopVault(BackstopVaultParameters p, Accounts accounts, 
     /// this loss. The part that results from market moves is not bad debt.
     /// </summary>
     [CreditLoss] [PaidFrom("backstopEquity", "adlLoss", "socialisedLoss", "unpaidLoss")]
-    [BorneBy("the backstop vault's depositors", "backstopEquity", "backstopProfit")] [Peak]
-    [Loss(CountsAsLoss = false)]
+    [BorneBy("the backstop vault's depositors", "backstopEquity", "backstopProfit", Stake = "initialBackstop")]
+    [Peak] [Loss(CountsAsLoss = false)]
     [Bounds(0)] public Lane<Usd> Loss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Current equity of the backstop vault less its initial equity. It is negative after a loss.</summary>
