@@ -136,7 +136,7 @@ internal static class InheritedBreaches
     {
         if (cap.Setting is not { } setting || cap.GetBook(cap.Proposed) is not { } book)
         {
-            return [cap.Axis.Field.Split('.') is ["assets", var market, _] ? market : null];
+            return [cap.Parameter?.PortKey];
         }
 
         var assets = setting.Asset is { } asset

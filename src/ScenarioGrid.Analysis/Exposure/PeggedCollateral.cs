@@ -2,7 +2,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
@@ -48,10 +47,11 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
 
     private static bool LimitsFailure(Campaign campaign, InstanceSpec lender, PositionBook book, string factor)
     {
-        var limited = campaign.Limits.Select(limit => campaign.Measures[limit.Measure].Name).ToHashSet();
+        var limited = campaign.Limits.Select(limit => campaign.Measures[limit.Measure])
+            .Where(measure => campaign.Instances[measure.Instance].Name == lender.Name)
+            .Select(measure => measure.Figure?.FailedAsset).ToHashSet();
         var collaterals = book.Assets.Where((asset, index) => asset.Factor == factor && book.IsCollateral(index));
-        return collaterals.All(
-            asset => limited.Contains($"{lender.Name}.{ReserveFigure.FailureLoss.Name}.{asset.Name}"));
+        return collaterals.All(asset => limited.Contains(asset.Name));
     }
 
     private static IReadOnlyList<string> GetSlot(InstanceSpec? instance, string slot) =>

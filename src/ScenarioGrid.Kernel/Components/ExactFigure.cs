@@ -38,6 +38,9 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>The advice that a verdict gives if the figure breaches a limit because nothing bounds it.</summary>
     public string? UnboundedRemedy { get; init; }
 
+    /// <summary>The asset of the instance's book whose total failure the figure assumes, or null.</summary>
+    public string? FailedAsset { get; init; }
+
     /// <summary>Creates the sum of rate times amount over some routes.</summary>
     /// <remarks>
     /// It leaves out economic routes that have no rate. It is unknown if any other route lacks its rate or its amount,

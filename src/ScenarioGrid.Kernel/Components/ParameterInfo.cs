@@ -67,6 +67,9 @@ public sealed record ParameterInfo(
     /// <summary>The declared effect on risk, or null if there is no declaration.</summary>
     public RiskTerm? RiskTerm { get; init; }
 
+    /// <summary>The <see cref="PortInfo.Key"/> of the ports that measure what the parameter governs, or null.</summary>
+    public string? PortKey { get; init; }
+
     /// <summary>The way in which a duration postpones losses, or null if it postpones none.</summary>
     /// <remarks>A duration without a declaration is assumed to postpone losses by its length.</remarks>
     public DelaysLossesAttribute? LossDelay =>

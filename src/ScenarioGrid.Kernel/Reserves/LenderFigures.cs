@@ -54,6 +54,7 @@ public static class LenderFigures
             IsExemptFromWildcard = MajorAssets.Contains(asset) || !MayBackLoans(stated, asset),
             Lead = $"If {asset.Name} fails, lenders can lose",
             Caveat = "Faults in code, keys and oracles are not covered.",
+            FailedAsset = asset.Name,
         };
     }
 

@@ -88,7 +88,9 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     private static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>
         new CaseExposure(plan, cell.Settings).GetLargest([lender]);
 
-    private static bool HasLoans(InstanceSpec instance) => instance.Kind.Family != Family.Margin;
+    /// <summary>Returns true if an instance declares a cap as a term of a book of loans.</summary>
+    private static bool HasLoans(InstanceSpec instance) =>
+        instance.Kind.Parameters.Any(parameter => parameter.RiskTerm is { IsBound: true, BookTerm: not null });
 
     private static string NameLenders(string[] names) =>
         names.Length > 2 ? Prose.Count(names.Length, "lender") : Prose.List(names);

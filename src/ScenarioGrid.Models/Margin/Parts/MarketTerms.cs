@@ -137,6 +137,7 @@ internal sealed record MarketTerms
         {
             AllowsNone = !setting.IsRate,
             IsDefaultFromData = value < Quantity.None,
+            PortKey = setting.Market,
         };
     }
 }
