@@ -27,14 +27,30 @@ public sealed class Accounts : Part
     /// <summary>Closed share of a side below which the difference is a rounding error.</summary>
     private const double NegligibleShare = 1e-12;
 
+    /// <summary>Factor by which a safe move stays below its bound, so that rounding errors cannot matter.</summary>
+    private const double SafetyFactor = 1.01;
+
     private readonly OpenInterest _interest;
     private readonly int[][] _sides;
+
+    /// <summary>The free margin that each leg loses in an adverse move, per dollar by which its value changes.
+    /// </summary>
+    private readonly double[] _sensitivities;
+
+    /// <summary>Upper bound of the free margin that a move takes from any leg, including funding.</summary>
+    private readonly double _maxSensitivity;
+
+    /// <summary>The signed size of each side, as summed by the latest <see cref="PublishMeasures"/>.</summary>
+    private readonly Vec[] _sideSizes;
 
     internal Accounts(OpeningBook book, PerpetualMarket[] markets)
     {
         _interest = book.Interest;
         var factors = Enumerable.Range(0, markets.Length);
         _sides = [.. factors.SelectMany(factor => new[] { book.ListLegs(factor, true), book.ListLegs(factor, false) })];
+        _sideSizes = new Vec[_sides.Length];
+        _sensitivities = Array.ConvertAll(book.Legs, leg => 1 + (leg.IsLong ? -1 : 1) * leg.MaintenanceRate);
+        _maxSensitivity = SafetyFactor * _sensitivities.Append(1).Max();
         Rows = book.Rows;
         Legs = book.Legs;
         Markets = markets;
@@ -157,7 +173,7 @@ public sealed class Accounts : Part
     }
 
     /// <summary>Returns the legs on one side of a factor, by descending initial leverage.</summary>
-    internal int[] GetLegs(int factor, bool isLong) => _sides[2 * factor + (isLong ? 0 : 1)];
+    internal int[] GetLegs(int factor, bool isLong) => _sides[OpeningBook.GetSide(factor, isLong)];
 
     /// <summary>Returns the equity and the maintenance margin of a row.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -232,6 +248,11 @@ public sealed class Accounts : Part
     /// <summary>Records the state of a leg when an order is placed. The trader's loss is measured against it.</summary>
     internal void RecordOrder(int leg, Mask isOrdered, int i)
     {
+        if (isOrdered.None)
+        {
+            return;
+        }
+
         var isHealthy = !IsBelowMargin(Legs[leg].Row, MarketPrices, i);
         OrderMarketPrice[leg, i] =
             Vec.Select(isOrdered, MarketPrices.Gross[Legs[leg].Factor], OrderMarketPrice[leg, i]);
@@ -299,6 +320,7 @@ public sealed class Accounts : Part
         Vec minDistance = 1;
         Vec totalEquity = 0;
         Vec openLoss = 0;
+        Array.Clear(_sideSizes);
         for (var row = 0; row < Rows.Length; row++)
         {
             var (equity, distance) = Assess(row, i);
@@ -324,25 +346,35 @@ public sealed class Accounts : Part
     }
 
     /// <summary>Returns a row's equity at the market prices, and the adverse move that makes it liquidatable.</summary>
+    /// <remarks>It also adds the row's legs to the sizes of the sides, so that a tick reads each leg once.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private (Vec Equity, Vec Distance) Assess(int row, int i)
     {
         var equity = CohortBalance[row, i];
         var freeMargin = equity;
         Vec sensitivity = 0;
         Vec total = 0;
-        for (var index = Rows[row].FirstLeg; index < Rows[row].EndLeg; index++)
+
+        // The compiler would reload fields after each store in the loop.
+        var marks = MarkPrices.Gross;
+        var netMarks = MarkPrices.Net;
+        var netMarketPrices = MarketPrices.Net;
+        var sideSizes = _sideSizes;
+        var (_, firstLeg, endLeg) = Rows[row];
+        for (var index = firstLeg; index < endLeg; index++)
         {
-            var leg = Legs[index];
+            ref readonly var leg = ref Legs[index];
+            var factor = leg.Factor;
             var size = CohortSize[index, i];
-            var value = Vec.Abs(size) * MarkPrices.Gross[leg.Factor];
-            equity += size * MarketPrices.Net[leg.Factor];
-            freeMargin += size * MarkPrices.Net[leg.Factor] - value * leg.MaintenanceRate;
+            var value = Vec.Abs(size) * marks[factor];
+            equity += size * netMarketPrices[factor];
+            freeMargin += size * netMarks[factor] - value * leg.MaintenanceRate;
             total += value;
-            sensitivity += value * (leg.IsLong ? 1 - leg.MaintenanceRate : 1 + leg.MaintenanceRate);
+            sensitivity += value * _sensitivities[index];
+            sideSizes[leg.Side] += size;
         }
 
-        // A move changes the equity and the maintenance margin each by at most its share of the positions' value.
-        SafeMove[row, i] = Vec.Select(total > 0, freeMargin / (2 * total), Vec.Where(freeMargin >= 0, 1));
+        SafeMove[row, i] = Vec.Select(total > 0, freeMargin / (_maxSensitivity * total), Vec.Where(freeMargin >= 0, 1));
         return (equity, PerpetualLiquidation.DistanceToLiquidation(freeMargin, sensitivity));
     }
 
@@ -351,13 +383,7 @@ public sealed class Accounts : Part
         Vec openValue = 0;
         for (var factor = 0; factor < Markets.Length; factor++)
         {
-            Vec size = 0;
-            foreach (var leg in GetLegs(factor, isLong))
-            {
-                size += CohortSize[leg, i];
-            }
-
-            openValue += Vec.Abs(size) * Markets[factor].InitialPrice[i];
+            openValue += Vec.Abs(_sideSizes[OpeningBook.GetSide(factor, isLong)]) * Markets[factor].InitialPrice[i];
         }
 
         var share = initialValue > 0 ? 1 - openValue / initialValue : 0;

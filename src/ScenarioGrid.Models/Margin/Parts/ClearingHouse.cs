@@ -14,6 +14,7 @@ public sealed class ClearingHouse : Part
     private readonly PerpetualMarket[] _markets;
     private readonly double[] _largerSides;
     private readonly FactorPrices _salePrices;
+    private readonly double _responsiveShare;
 
     internal ClearingHouse(ClearingHouseParameters p, PerpetualMarket[] markets)
     {
@@ -22,6 +23,7 @@ public sealed class ClearingHouse : Part
         _markets = markets;
         _largerSides = [.. Enumerable.Range(0, markets.Length).Select(factor => _book.GetInterest(factor).LargerSide)];
         _salePrices = new FactorPrices(markets.Length);
+        _responsiveShare = p.MarginMode == MarginMode.Cross ? 0 : p.ResponsiveShare.Value;
         Keepers = new Keepers(p.Keepers, "gateway.delay");
         Accounts = new Accounts(_book, markets);
         LossAllocation = new LossAllocation(Accounts);
@@ -110,11 +112,10 @@ public sealed class ClearingHouse : Part
     internal void Start(in Tick tick, int i)
     {
         Accounts.Start(i);
-        var responsiveShare = _p.MarginMode == MarginMode.Cross ? 0 : _p.ResponsiveShare.Value;
         for (var row = 0; row < _book.Rows.Length; row++)
         {
             var cash = Math.Max(_book.Rows[row].Equity, 0) * _p.FreeCollateralShare;
-            MarginCalls.CohortCash[row, i] = Vec.Where(tick.PathUniform(row, i) < responsiveShare, cash);
+            MarginCalls.CohortCash[row, i] = Vec.Where(tick.PathUniform(row, i) < _responsiveShare, cash);
         }
 
         LossAllocation.InsuranceFund[i] = _p.InitialInsuranceFund;
@@ -146,7 +147,7 @@ public sealed class ClearingHouse : Part
 
         var attempts = Keepers.GetAttempts(tick, i);
         var race = BorrowerRace.Create(tick, _p.ReactionDelay, Keepers, attempts, i);
-        var hasLateOwners = MarginCalls.MeetCalls(tick, Keepers.IsOpen(i), race, i);
+        var hasLateOwners = _responsiveShare > 0 ? MarginCalls.MeetCalls(tick, Keepers.IsOpen(i), race, i) : false;
         if (Backstop.TakesPositions)
         {
             Backstop.Deleverage(Keepers.IsOpen(i), i);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Risk;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Margin.Parts;
@@ -32,7 +33,13 @@ public sealed class Liquidations(
     private readonly RowState[] _rows = new RowState[accounts.Rows.Length];
 
     /// <summary>True for each side of each factor in which the present pass has a leg to liquidate.</summary>
-    private readonly bool[,] _hasWork = new bool[accounts.Markets.Length, 2];
+    private readonly bool[] _hasWork = new bool[2 * accounts.Markets.Length];
+
+    /// <summary>The liquidatable legs of the side that is being closed, with the tokens to order and to deleverage.
+    /// </summary>
+    private readonly int[] _closing = new int[accounts.Rows.Length];
+    private readonly Vec[] _orderSizes = new Vec[accounts.Rows.Length];
+    private readonly Vec[] _adlSizes = new Vec[accounts.Rows.Length];
 
     /// <summary>True for each row that has an order which is not settled.</summary>
     public FlagLane HasOrders { get; } = FlagLane.State(false, accounts.Rows.Length);
@@ -125,17 +132,22 @@ public sealed class Liquidations(
     /// <summary>Finds the rows that are below their margin. Only they are liquidated in this tick.</summary>
     private bool FindCandidates(int i)
     {
-        Mask found = false;
+        var isFound = false;
         var move = accounts.GetLargestMove(i);
         for (var row = 0; row < _rows.Length; row++)
         {
+            ref var state = ref _rows[row];
             var isSafe = (move < accounts.SafeMove[row, i]).All;
-            _rows[row].IsCandidate = isSafe ? false : accounts.IsBelowMargin(row, accounts.MarkPrices, i);
-            _rows[row].EquityChange = 0;
-            found |= _rows[row].IsCandidate;
+            state.IsCandidate = isSafe ? false : accounts.IsBelowMargin(row, accounts.MarkPrices, i);
+            if (state.IsCandidate.Any)
+            {
+                state.EquityChange = 0;
+                state.HasAcceptedPrices = accounts.HasAcceptedPrices(row, i);
+                isFound = true;
+            }
         }
 
-        return found.Any;
+        return isFound;
     }
 
     private Vec GetTokensToClose(int factor, bool isLong, bool hasCandidates, int i)
@@ -143,11 +155,10 @@ public sealed class Liquidations(
         var tokens = backstop.GetTokensToUnwind(factor, isLong, i);
         foreach (var leg in hasCandidates ? accounts.GetLegs(factor, isLong) : [])
         {
-            var row = accounts.Legs[leg].Row;
-            if (_rows[row].IsCandidate.Any)
+            ref var state = ref _rows[accounts.Legs[leg].Row];
+            if (state.IsCandidate.Any)
             {
-                var canAct = _rows[row].IsCandidate & accounts.HasAcceptedPrices(row, i);
-                tokens += Vec.Where(canAct, accounts.GetUnordered(leg, i));
+                tokens += Vec.Where(state.IsCandidate & state.HasAcceptedPrices, accounts.GetUnordered(leg, i));
             }
         }
 
@@ -258,7 +269,7 @@ public sealed class Liquidations(
             if (state.IsLiquidatable.Any)
             {
                 ReadRow(row, ref state, i);
-                state.CanAct = pass.CanAct & accounts.HasAcceptedPrices(row, i);
+                state.CanAct = pass.CanAct & state.HasAcceptedPrices;
             }
         }
     }
@@ -277,43 +288,44 @@ public sealed class Liquidations(
         state.Health = Vec.Where(state.IsLiquidatable, equity / maintenance);
         for (var leg = firstLeg; leg < endLeg && state.IsLiquidatable.Any; leg++)
         {
-            _hasWork[accounts.Legs[leg].Factor, accounts.Legs[leg].IsLong ? 0 : 1] = true;
+            _hasWork[accounts.Legs[leg].Side] = true;
         }
     }
 
     /// <summary>Places the orders for one side of a factor, and auto-deleverages what nobody else can take.</summary>
     private void CloseSide(int factor, bool isLong, ref Pass pass, int i)
     {
-        if (!_hasWork[factor, isLong ? 0 : 1])
+        if (!_hasWork[OpeningBook.GetSide(factor, isLong)])
         {
             return;
         }
 
-        var legs = accounts.GetLegs(factor, isLong);
-        Span<Vec> adlSizes = stackalloc Vec[legs.Length];
-        Span<Vec> orderSizes = stackalloc Vec[legs.Length];
-        adlSizes.Clear();
-        orderSizes.Clear();
+        var ladder = _orders[factor].GetLadder(isSale: isLong, i);
+        var count = 0;
         Vec orders = 0;
-        for (var k = 0; k < legs.Length; k++)
+        foreach (var leg in accounts.GetLegs(factor, isLong))
         {
-            if (_rows[accounts.Legs[legs[k]].Row].IsLiquidatable.Any)
+            if (_rows[accounts.Legs[leg].Row].IsLiquidatable.Any)
             {
-                (orderSizes[k], adlSizes[k]) = CloseLeg(legs[k], orders, ref pass, i);
-                orders += orderSizes[k];
+                var (ordered, deleveraged) = CloseLeg(leg, ladder, orders, ref pass, i);
+                _closing[count] = leg;
+                _orderSizes[count] = ordered;
+                _adlSizes[count] = deleveraged;
+                orders += ordered;
+                count++;
             }
         }
 
         if ((orders > 0).Any)
         {
-            var fillPrice = _orders[factor].Add(orders, isSale: isLong, i);
-            for (var k = 0; k < legs.Length; k++)
+            var fillPrice = _orders[factor].Add(ladder, orders, isSale: isLong, i);
+            for (var k = 0; k < count; k++)
             {
-                RecordOrder(legs[k], orderSizes[k], fillPrice, ref pass, i);
+                RecordOrder(_closing[k], _orderSizes[k], fillPrice, ref pass, i);
             }
         }
 
-        losses.Deleverage(factor, isLong, adlSizes, i);
+        losses.Deleverage(factor, isLong, _closing.AsSpan(0, count), _adlSizes, i);
     }
 
     /// <summary>
@@ -321,10 +333,11 @@ public sealed class Liquidations(
     /// the part whose loss the funds cannot pay, or that is bankrupt and too large for the vault.
     /// </summary>
     /// <returns>The tokens to order and to deleverage.</returns>
-    private (Vec Ordered, Vec Deleveraged) CloseLeg(int leg, Vec earlierOrders, ref Pass pass, int i)
+    private (Vec Ordered, Vec Deleveraged) CloseLeg(
+        int leg, in LiquidityLadder ladder, Vec earlierOrders, ref Pass pass, int i)
     {
         var (factor, isLong, _) = accounts.Legs[leg];
-        var state = _rows[accounts.Legs[leg].Row];
+        ref readonly var state = ref _rows[accounts.Legs[leg].Row];
         var held = GetRemainingSize(leg, i);
         var isLiquidatable = state.IsLiquidatable & (held > NegligibleTokens);
         if (isLiquidatable.None)
@@ -347,7 +360,7 @@ public sealed class Liquidations(
         var size = isLong ? held : -held;
         var limitPrice = PerpetualLiquidation.FillablePrice(
             size, size * accounts.MarkPrices.Gross[factor], maintenance, equity, maintenance, spread: p.FillSpread);
-        var capacity = _orders[factor].GetCapacity(limitPrice, isSale: isLong, i) - earlierOrders;
+        var capacity = _orders[factor].GetCapacity(ladder, limitPrice, isSale: isLong, i) - earlierOrders;
         var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - deleveraged, capacity), 0));
         var late = Vec.Where(isLiquidatable, Vec.Max(held - waiting - ordered - deleveraged, 0));
         var isUnabsorbed = isLiquidatable & state.CanAct & (needed - ordered - deleveraged > NegligibleShare * held);
@@ -415,6 +428,9 @@ public sealed class Liquidations(
 
         /// <summary>Those of them on which it still is.</summary>
         public Mask IsLiquidatable;
+
+        /// <summary>Paths on which the exchange accepts the row's prices. It is set only for a candidate.</summary>
+        public Mask HasAcceptedPrices;
 
         /// <summary>Paths on which keepers can liquidate the row.</summary>
         public Mask CanAct;

@@ -118,11 +118,11 @@ public sealed class LossAllocation(Accounts accounts) : Part
     /// <summary>Closes bankrupt legs against the other side of their factor, at their mean bankruptcy price.</summary>
     /// <param name="factor">The factor.</param>
     /// <param name="isLong">The bankrupt side.</param>
-    /// <param name="sizes">The unsigned tokens to close, in the order of <see cref="Accounts.GetLegs"/>.</param>
+    /// <param name="legs">Legs of that side, in the order of <see cref="Accounts.GetLegs"/>.</param>
+    /// <param name="sizes">The unsigned tokens to close in each of them.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    internal void Deleverage(int factor, bool isLong, ReadOnlySpan<Vec> sizes, int i)
+    internal void Deleverage(int factor, bool isLong, ReadOnlySpan<int> legs, ReadOnlySpan<Vec> sizes, int i)
     {
-        var legs = accounts.GetLegs(factor, isLong);
         Vec amount = 0;
         Vec quote = 0;
         for (var k = 0; k < legs.Length; k++)

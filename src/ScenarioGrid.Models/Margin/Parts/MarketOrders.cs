@@ -14,6 +14,7 @@ internal sealed class MarketOrders(PerpetualMarket market)
     /// <summary>Lower bound of the venue's spot price where it is a divisor.</summary>
     private const double MinSpot = 1e-12;
 
+    private readonly Vec[] _ladderMemory = new Vec[LiquidityLadder.ExtendedMemorySize];
     private SlicedSales _sales;
     private SlicedSales _purchases;
     private Recovery _recovery;
@@ -46,15 +47,20 @@ internal sealed class MarketOrders(PerpetualMarket market)
         Slices = Vec.Max(refilled, 1);
     }
 
+    /// <summary>Returns the exchange's share of one side of the venue. It is valid until the next call.</summary>
+    public LiquidityLadder GetLadder(bool isSale, int i) => isSale
+        ? market.Sales.Ladder(i, _ladderMemory, GetShare(isSale, i))
+        : market.Purchases.Ladder(i, _ladderMemory, GetShare(isSale, i));
+
     /// <summary>Returns the tokens that the pass can trade within a limit price. It is negative beyond it.</summary>
-    public Vec GetCapacity(Vec limitPrice, bool isSale, int i) =>
-        (GetDepth(limitPrice, isSale, i) - GetSide(isSale).Displacement) * Slices;
+    public Vec GetCapacity(in LiquidityLadder ladder, Vec limitPrice, bool isSale, int i) =>
+        (GetDepth(ladder, limitPrice, isSale, i) - GetSide(isSale).Displacement) * Slices;
 
     /// <summary>Adds the orders of a pass, and returns the mean price at which they are expected to fill.</summary>
-    public Vec Add(Vec tokens, bool isSale, int i)
+    public Vec Add(in LiquidityLadder ladder, Vec tokens, bool isSale, int i)
     {
         ref var trades = ref GetSide(isSale);
-        var price = EstimateFillPrice(Vec.Max(trades.Displacement, 0), tokens / Slices, isSale, i);
+        var price = EstimateFillPrice(ladder, Vec.Max(trades.Displacement, 0), tokens / Slices, isSale, i);
         trades.Add(tokens, Slices);
         return price;
     }
@@ -63,7 +69,7 @@ internal sealed class MarketOrders(PerpetualMarket market)
     public Vec GetRemainingCapacity(Vec limitPrice, bool isSale, int i)
     {
         ref var trades = ref GetSide(isSale);
-        var depth = GetDepth(limitPrice, isSale, i);
+        var depth = GetDepth(GetLadder(isSale, i), limitPrice, isSale, i);
         return depth + (_recovery.Refills - 1) * (depth + trades.Consumed) - trades.Total;
     }
 
@@ -83,7 +89,7 @@ internal sealed class MarketOrders(PerpetualMarket market)
         market.Purchases.Order[i] = 0;
         if ((_purchases.Total > 0).Any)
         {
-            var asks = GetLadder(isSale: false, stackalloc Vec[LiquidityLadder.ExtendedMemorySize], i);
+            var asks = GetLadder(isSale: false, i);
             var slices = Vec.Max(_purchases.Slices, 1);
             var cost = slices * asks.AmountIn(_purchases.Total / slices) / (1 - market.Sales.Fee[i]);
             market.Purchases.Order[i] = Vec.Where(_purchases.Total > 0, cost);
@@ -97,10 +103,9 @@ internal sealed class MarketOrders(PerpetualMarket market)
     private Vec GetShare(bool isSale, int i) => market.VenueClaims.GetShare(isSale, i);
 
     /// <summary>Returns the average price of a slice that follows tokens which the venue has not replaced.</summary>
-    private Vec EstimateFillPrice(Vec displacement, Vec tokens, bool isSale, int i)
+    private Vec EstimateFillPrice(in LiquidityLadder ladder, Vec displacement, Vec tokens, bool isSale, int i)
     {
         var feeFactor = 1 - market.Sales.Fee[i];
-        var ladder = GetLadder(isSale, stackalloc Vec[LiquidityLadder.ExtendedMemorySize], i);
         var total = displacement + tokens;
         var value = isSale
             ? ladder.AmountOut(feeFactor * total) - ladder.AmountOut(feeFactor * displacement)
@@ -116,11 +121,10 @@ internal sealed class MarketOrders(PerpetualMarket market)
     /// Returns the tokens that can be sold or bought on the venue before its price reaches the limit. The result is
     /// negative while the price is beyond the limit.
     /// </summary>
-    private Vec GetDepth(Vec limitPrice, bool isSale, int i)
+    private Vec GetDepth(in LiquidityLadder ladder, Vec limitPrice, bool isSale, int i)
     {
         var sales = market.Sales;
         var price = Vec.Max(limitPrice, MinLimitRatio * sales.Spot[i]);
-        var ladder = GetLadder(isSale, stackalloc Vec[LiquidityLadder.ExtendedMemorySize], i);
         var input = ladder.InputUntilPrice(price);
         var spot = Vec.Max(sales.Spot[i], MinSpot);
         var root = Vec.Sqrt(isSale ? spot / price : price / spot);
@@ -128,9 +132,4 @@ internal sealed class MarketOrders(PerpetualMarket market)
         var excess = reserve * Vec.Where(root < 1, 1 - root);
         return (isSale ? input / (1 - sales.Fee[i]) : ladder.AmountOut(input)) - excess;
     }
-
-    /// <summary>Returns the ladder of the exchange's share of the depth on one side of the venue.</summary>
-    private LiquidityLadder GetLadder(bool isSale, Span<Vec> memory, int i) => isSale
-        ? market.Sales.Ladder(i, memory, GetShare(isSale, i))
-        : market.Purchases.Ladder(i, memory, GetShare(isSale, i));
 }

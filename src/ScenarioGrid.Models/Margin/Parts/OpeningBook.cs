@@ -71,6 +71,9 @@ internal sealed class OpeningBook
             : new OpeningBook(p);
     }
 
+    /// <summary>Returns the index of one side of a factor among the sides of all factors.</summary>
+    public static int GetSide(int factor, bool isLong) => 2 * factor + (isLong ? 0 : 1);
+
     /// <summary>Returns the indices of the legs on one side of a factor, by descending leverage of their rows.
     /// </summary>
     public int[] ListLegs(int factor, bool isLong) => [.. _legsBySide[(factor, isLong)]];
@@ -160,7 +163,7 @@ internal sealed class OpeningBook
     /// <param name="Factor">The index of the factor.</param>
     /// <param name="IsLong">True for long positions.</param>
     /// <param name="Value">The unsigned value in dollars.</param>
-    public sealed record Leg(int Factor, bool IsLong, double Value)
+    public readonly record struct Leg(int Factor, bool IsLong, double Value)
     {
         /// <summary>The index of the row.</summary>
         public int Row { get; init; }
@@ -173,6 +176,9 @@ internal sealed class OpeningBook
 
         /// <summary>The maintenance margin as a share of the value.</summary>
         public required double MaintenanceRate { get; init; }
+
+        /// <summary>The index among the long and short sides of all factors.</summary>
+        public int Side { get; } = GetSide(Factor, IsLong);
 
         /// <summary>The value, which is negative for short positions.</summary>
         public double SignedValue => IsLong ? Value : -Value;

@@ -144,7 +144,7 @@ public class AccountsTests
     {
         var (accounts, losses) = Open(price: 85, values: [1000]);
         accounts.Ordered.Row(1).Fill(ordered);
-        losses.Deleverage(factor: 0, isLong: true, sizes: [10], i: 0);
+        losses.Deleverage(factor: 0, isLong: true, legs: [0], sizes: [10], i: 0);
         Assert.Equal(10 * (1 - share), accounts.CohortSize.Row(0)[0], 1e-12);
         Assert.Equal(-10 * (1 - share), accounts.CohortSize.Row(1)[0], 1e-12);
         Assert.Equal(-50 * (1 - share), Equity(accounts, 0), 1e-9);
