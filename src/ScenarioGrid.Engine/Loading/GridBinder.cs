@@ -152,7 +152,7 @@ internal sealed class GridBinder
         foreach (var needs in scheduler.Needs.Instances)
         {
             var isReplayed = scheduler.ReplaysPrices && !needs.Instance.Kind.IsAttack;
-            if (needs.RequiredLimit is { } required && !TickLengths.Fits(grid.LongestTick, required.LongestTick))
+            if (needs.RequiredLimit is { } required && !required.Allows(grid.LongestTick))
             {
                 var fitting = TickLengths.FormatSetting(TickLengths.FindDivisor(grid.Horizon, required.LongestTick));
                 var isAffordable = grid.Horizon / required.LongestTick <= GridScheduler.MaxTicks;

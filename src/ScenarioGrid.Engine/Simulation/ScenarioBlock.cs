@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Sharing;
-using ScenarioGrid.Engine.TimeSteps;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -155,12 +154,13 @@ public sealed class ScenarioBlock
     /// <remarks>Loading a campaign checks only some combinations of its settings.</remarks>
     private string? CheckTick(Component component)
     {
-        var tick = _plan.Campaign.Grid.LongestTick;
-        var exceeded = component.GetTickLimits(ComponentNeeds.DefaultBlockSeconds)
-            .FirstOrDefault(limit => limit.IsRequired && !TickLengths.Fits(tick, limit.LongestTick));
-        return exceeded is null || _plan.HasProvisionalGrid
+        var limits = _plan.HasProvisionalGrid ? [] : component.GetTickLimits(_plan.Campaign.BlockSeconds);
+        var exceeded = limits.FirstOrDefault(
+            limit => limit.IsRequired && !limit.Allows(_plan.Campaign.Grid.LongestTick));
+        return exceeded is null
             ? null
-            : $"tick must be at most {TickLengths.Format(exceeded.LongestTick)}, because {exceeded.Reason}";
+            : $"tick must be at most {QuantityFormat.Text(exceeded.LongestTick, Second.Info)}, because "
+                + exceeded.Reason;
     }
 
     /// <summary>

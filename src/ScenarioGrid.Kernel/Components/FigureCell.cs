@@ -11,4 +11,8 @@ public sealed record FigureCell(string Subjects, string Row, string Column)
     /// and shows other figures for the current one too.
     /// </summary>
     public bool IsAction { get; init; }
+
+    /// <summary>True if the rows are sorted by this column, largest first, so that a shortened table keeps them.
+    /// </summary>
+    public bool SortsRows { get; init; }
 }

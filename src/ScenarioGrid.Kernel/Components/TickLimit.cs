@@ -18,4 +18,7 @@ public sealed record TickLimit(double LongestTick, string Reason)
     /// the result. A required limit applies at all times.
     /// </summary>
     public bool IsRequired { get; init; }
+
+    /// <summary>Returns true if a tick of this many seconds meets the limit, apart from rounding errors.</summary>
+    public bool Allows(double seconds) => seconds <= LongestTick * (1 + 1e-9);
 }

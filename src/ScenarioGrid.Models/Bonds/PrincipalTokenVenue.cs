@@ -75,8 +75,8 @@ public sealed class PrincipalTokenVenue : Venue
         }
 
         /// <summary>
-        /// Yield at which principal tokens make up 90 % of the pool. Above it, little of the asset remains to sell them
-        /// for.
+        /// Yield at which principal tokens make up 90 % of a pool that starts half full. Above it, little of the asset
+        /// remains to sell them for.
         /// </summary>
         [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 10)] public Quantity<PerYear> MaxYield { get; init; } = new(0.3);
@@ -99,14 +99,7 @@ public sealed class PrincipalTokenVenue : Venue
         [Bounds(0.1, 1e4, AllowsNone = true)] public Quantity<Number> ScalarRoot { get; init; } = new(Quantity.None);
 
         /// <inheritdoc/>
-        public IEnumerable<(string Parameter, string Message)> Check()
-        {
-            if (ScalarRoot.IsNone && PrincipalShare.Value is <= 0.1 or >= 0.9)
-            {
-                yield return ("principalShare", "maxYield gives the slope of the curve only if principalShare is "
-                    + "between 10 % and 90 %; set scalarRoot to the value in the pool's contract");
-            }
-        }
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Reason)> GetOverridden() =>
@@ -167,7 +160,7 @@ public sealed class PrincipalTokenVenue : Venue
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
         var highestRate = LaneMath.Exp(_p.MaxYield * years);
         ScalarRoot[i] = _p.ScalarRoot.IsNone
-            ? NotionalCurve.ComputeScalarRoot(1 / discountFactor, highestRate, years, _p.PrincipalShare)
+            ? NotionalCurve.ComputeScalarRoot(1 / discountFactor, highestRate, years)
             : _p.ScalarRoot.Value;
         var principalPerAsset = _p.PrincipalShare / (1 - _p.PrincipalShare);
         HeldQuote[i] = _p.Liquidity / (1 + principalPerAsset * discountFactor);

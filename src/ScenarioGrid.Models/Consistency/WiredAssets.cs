@@ -24,6 +24,10 @@ internal static class WiredAssets
         return firstRoot == secondRoot || (IsPegged(firstRoot) && IsPegged(secondRoot));
     }
 
+    /// <summary>Returns true if a market follows another asset or the dollar.</summary>
+    public static bool IsPegged(IWiredInstance market) =>
+        market.Kind.Slots.Any(slot => slot.Name == WellKnownNames.Slots.Underlying);
+
     /// <summary>Returns true if two starting prices are too far apart to belong to one asset.</summary>
     public static bool PricesDiffer(double first, double second) =>
         Math.Max(first, second) > MaxPriceRatio * Math.Min(first, second);
@@ -37,9 +41,6 @@ internal static class WiredAssets
         string.Create(CultureInfo.InvariantCulture, $"{value:#,0.#########} USD");
 
     private static bool IsMarket(IWiredInstance instance) => instance.Kind.Family == Family.Markets;
-
-    private static bool IsPegged(IWiredInstance market) =>
-        market.Kind.Slots.Any(slot => slot.Name == WellKnownNames.Slots.Underlying);
 
     private static IEnumerable<IWiredInstance> GetPriceSources(IWiredInstance instance)
     {

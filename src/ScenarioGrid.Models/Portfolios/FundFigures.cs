@@ -8,36 +8,52 @@ internal sealed class FundFigures
     private const string Subjects = "Asset";
 
     private static readonly Column Weight = new(
-        "weight", "Weight", Fraction.Info, "The share of the portfolio's value at the start.",
+        "weight", "Weight", "weight", Fraction.Info,
+        "The share of the portfolio's value at the start.",
         (plan, token) => plan.Weights[token]);
 
     private static readonly Column RiskShare = new(
-        "riskShare", "Risk share", Fraction.Info,
+        "riskShare", "Risk share", "risk share", Fraction.Info,
         "The asset's contribution to the variance of the portfolio at the start, in calm markets. The shares sum to "
         + "100 %, and a hedge has a negative one.",
         (plan, token) => plan.GetRiskShare(plan.Weights, token));
 
     private static readonly Column Target = new(
-        "targetWeight", "Target", Fraction.Info, "The weight to which the portfolio rebalances.",
+        "targetWeight", "Target", "target weight", Fraction.Info,
+        "The weight to which the portfolio rebalances.",
         (plan, token) => plan.Targets[token], IsAction: true);
 
-    private static readonly Column TargetRiskShare = new(
-        "targetRiskShare", "Risk at target", Fraction.Info, "The risk share at the target weights.",
-        (plan, token) => plan.GetRiskShare(plan.Targets, token), IsAction: true);
+    private static readonly Column WeightAfter = new(
+        "weightAfter", "After", "weight after the trades", Fraction.Info,
+        "The weight after the trades. Their cost makes it miss the target.",
+        (plan, token) => plan.WeightsAfter[token], IsAction: true);
+
+    private static readonly Column RiskShareAfter = new(
+        "riskShareAfter", "Risk after", "risk share after the trades", Fraction.Info,
+        "The risk share after the trades.",
+        (plan, token) => plan.GetRiskShare(plan.WeightsAfter, token), IsAction: true);
 
     private static readonly Column Trade = new(
-        "trade", "Trade", Usd.Info, "The dollars to spend or, if negative, the market value to sell.",
+        "trade", "Trade", "trade", Usd.Info,
+        "The dollars to spend or, if negative, the market value to sell.",
         (plan, token) => plan.Trades[token], IsAction: true);
 
     private static readonly Column Tokens = new(
-        "tokensTraded", "Tokens", Number.Info, "The tokens that the trade buys or, if negative, sells.",
+        "tokensTraded", "Tokens", "tokens traded", Number.Info,
+        "The tokens that the trade buys or, if negative, sells.",
         (plan, token) => plan.GetTokensTraded(token), IsAction: true);
 
     private static readonly Column Cost = new(
-        "tradeCost", "Cost", Usd.Info,
+        "tradeCost", "Cost", "cost of the trade", Usd.Info,
         "The fee and price impact of one market order at the venue's initial depth, without gas. It is unbounded if "
         + "the venue cannot fill the order.",
         (plan, token) => plan.Costs[token], IsAction: true);
+
+    private static readonly Column CostShare = new(
+        "tradeCostShare", "Cost rate", "cost rate of the trade", Fraction.Info,
+        "The cost as a share of the trade.",
+        (plan, token) => plan.Trades[token] == 0 ? 0 : plan.Costs[token] / Math.Abs(plan.Trades[token]),
+        IsAction: true);
 
     private readonly IReadOnlyList<IWiredInstance> _venues;
     private readonly FundHoldings? _holdings;
@@ -55,14 +71,16 @@ internal sealed class FundFigures
     {
         Column[] columns = _holdings is null
             ? [Weight, RiskShare]
-            : [Weight, Target, RiskShare, TargetRiskShare, Trade, Tokens, Cost];
+            : [Weight, Target, WeightAfter, RiskShare, RiskShareAfter, Trade, Tokens, Cost, CostShare];
         List<ExactFigure> figures =
         [
             .. ListAssets().SelectMany(asset => columns.Select(column => Create(column, asset.Name, asset.Venue))),
             Create(Weight with { Compute = (plan, _) => GetCashShare(plan.Weights) }, FundHoldings.CashName, 0),
             CreateTotal(
                 "initialVolatility", "volatility at the start", Volatility.Info,
-                "The annual volatility of the portfolio in calm markets.", plan => plan.GetVolatility(plan.Weights)),
+                "The annual volatility of the portfolio in calm markets, from the scenario's correlations. Jumps and "
+                + "changes of volatility that markets do not share make their returns somewhat less correlated.",
+                plan => plan.GetVolatility(plan.Weights)),
         ];
         return _holdings is null ? figures : figures.Concat(ListTotalsOfTrades());
     }
@@ -70,13 +88,18 @@ internal sealed class FundFigures
     /// <summary>Returns the weight that remains for cash, without rounding errors.</summary>
     private static double GetCashShare(double[] weights) => Math.Max(Math.Round(1 - weights.Sum(), 12), 0);
 
+    private static FigureCell CreateCell(Column column, string row) =>
+        new(Subjects, row, column.Heading) { IsAction = column.IsAction, SortsRows = column == Cost };
+
     private IEnumerable<ExactFigure> ListTotalsOfTrades()
     {
         var cashTarget = Target with { Compute = (plan, _) => GetCashShare(plan.Targets) };
         yield return Create(cashTarget, FundHoldings.CashName, venue: 0);
+        var cashAfter = WeightAfter with { Compute = (plan, _) => GetCashShare(plan.WeightsAfter) };
+        yield return Create(cashAfter, FundHoldings.CashName, venue: 0);
         yield return CreateTotal(
-            "volatilityAtTarget", "volatility at the targets", Volatility.Info,
-            "The annual volatility at the target weights.", plan => plan.GetVolatility(plan.Targets));
+            "volatilityAfter", "volatility after the trades", Volatility.Info,
+            "The annual volatility at the weights after the trades.", plan => plan.GetVolatility(plan.WeightsAfter));
         yield return CreateTotal(
             "value", "value of the holdings", Usd.Info, "The tokens at the markets' initial prices, plus the cash.",
             plan => plan.Value);
@@ -86,7 +109,7 @@ internal sealed class FundFigures
         var cost = CreateTotal(
             "initialTradingCost", "cost of the first trades", Usd.Info, Cost.Definition,
             plan => plan.Costs.Contains(null) ? null : plan.Costs.Sum());
-        yield return cost with { Cell = new FigureCell(Subjects, "Total", Cost.Heading) { IsAction = true } };
+        yield return cost with { Cell = CreateCell(Cost, "Total") };
     }
 
     /// <summary>Returns the name of each asset with the position of its venue, which is -1 if it has none.</summary>
@@ -110,10 +133,10 @@ internal sealed class FundFigures
     {
         double? Compute() => venue >= 0 && _plan.Value is { } plan ? column.Compute(plan, venue) : null;
 
-        var label = $"{column.Heading.ToLowerInvariant()} ({asset})";
+        var label = $"{column.Label} ({asset})";
         return new ExactFigure($"{column.Name}.{asset}", label, column.Unit, column.Definition, Compute)
         {
-            Cell = new FigureCell(Subjects, asset, column.Heading) { IsAction = column.IsAction },
+            Cell = CreateCell(column, asset),
             IsExemptFromWildcard = asset == FundHoldings.CashName,
         };
     }
@@ -123,6 +146,6 @@ internal sealed class FundFigures
         new(name, label, unit, definition, () => _plan.Value is { } plan ? compute(plan) : null);
 
     private sealed record Column(
-        string Name, string Heading, UnitInfo Unit, string Definition, Func<FundPlan, int, double?> Compute,
-        bool IsAction = false);
+        string Name, string Heading, string Label, UnitInfo Unit, string Definition,
+        Func<FundPlan, int, double?> Compute, bool IsAction = false);
 }

@@ -29,7 +29,7 @@ internal sealed class FundPlan
         Targets = [.. tokens.Select(token => fund.Targets[token, 0][0])];
         Trades = new double[tokens.Count];
         Costs = new double?[tokens.Count];
-        PlanTrades(fund.Cash[0][0]);
+        WeightsAfter = PlanTrades(fund.Cash[0][0]);
     }
 
     /// <summary>The value of the portfolio in dollars.</summary>
@@ -40,6 +40,9 @@ internal sealed class FundPlan
 
     /// <summary>The target weight of each token.</summary>
     public double[] Targets { get; }
+
+    /// <summary>The weights after the trades. They differ from the targets because of the costs.</summary>
+    public double[] WeightsAfter { get; }
 
     /// <summary>The dollars spent on each token, or the negative market value of a sale.</summary>
     public double[] Trades { get; }
@@ -63,24 +66,28 @@ internal sealed class FundPlan
 
     private static Vec[] ToVectors(double[] values) => [.. values.Select(value => new Vec(value))];
 
-    private void PlanTrades(double cash)
+    /// <summary>Records the trades and their costs, and returns the resulting weights.</summary>
+    private double[] PlanTrades(double cash)
     {
-        var remainingValue = Value;
-        for (var token = 0; token < Trades.Length; token++)
+        double[] held = [.. Weights.Select(weight => weight * Value)];
+        for (var token = 0; token < held.Length; token++)
         {
-            var sale = Math.Max(Weights[token] - Targets[token], 0) * Value;
-            var proceeds = Execute(token, -sale);
-            cash += proceeds;
-            remainingValue -= sale - proceeds;
+            var sale = Math.Max(held[token] - Targets[token] * Value, 0);
+            cash += Execute(token, -sale);
+            held[token] -= sale;
         }
 
-        var purchases = Targets.Zip(Weights, (target, weight) => Math.Max(target * remainingValue - weight * Value, 0))
-            .ToArray();
-        var affordableShare = Math.Min(Math.Max(cash, 0) / Math.Max(purchases.Sum(), double.Epsilon), 1);
-        foreach (var (token, purchase) in purchases.Index().Where(item => item.Item > 0))
+        var valueAfterSales = cash + held.Sum();
+        double[] wanted = [.. Targets.Zip(held, (target, value) => Math.Max(target * valueAfterSales - value, 0))];
+        var affordableShare = Math.Min(Math.Max(cash, 0) / Math.Max(wanted.Sum(), double.Epsilon), 1);
+        foreach (var (token, purchase) in wanted.Index().Where(item => item.Item > 0 && Trades[item.Index] == 0))
         {
-            Execute(token, affordableShare * purchase);
+            held[token] += Execute(token, affordableShare * purchase);
+            cash -= affordableShare * purchase;
         }
+
+        var valueAfter = cash + held.Sum();
+        return [.. held.Select(value => value / valueAfter)];
     }
 
     /// <summary>Records a trade and its cost, and returns the market value that the fund receives.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Routing;
@@ -50,6 +51,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("risk-parity-portfolio", Family.Portfolios)]
 [MaxCount("venues", MaxTokens)]
+[HeldTokensHavePrices]
 [Slot("venues", "Venues at which the portfolio trades, one for each asset.")]
 [MainParameters("value", "weights", "targetVolatility", "interval", "lookback")]
 [MainMeasures("netAssetValue", "drawdown", "tradingCost", "largestRisk")]
@@ -152,7 +154,11 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         public IEnumerable<(string Parameter, string Remedy)> GetInactive()
         {
             var unused = Weights == Rule.Stated ? [] : Holdings?.Assets ?? [];
-            return unused.Select(asset => (StatedTargets.GetName(asset.Name), "set weights: stated"));
+            string[] unusedIfHeld = ["targetVolatility", "interval", StatedTargets.GetName(FundHoldings.CashName)];
+            var targets = unused.Select(asset => (StatedTargets.GetName(asset.Name), "set weights: stated"));
+            return Weights == Rule.Hold
+                ? targets.Concat(unusedIfHeld.Select(name => (name, "choose other weights than hold")))
+                : targets;
         }
 
         /// <inheritdoc/>

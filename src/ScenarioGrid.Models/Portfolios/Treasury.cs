@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// expenses    are due at the end of every paymentInterval
 /// native      the share saleShare of the native tokens is sold evenly over saleTime
 /// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
-///             Sale proceeds arrive after the bridge delay.
+///             A sale for a bill is 2 % larger than the bill. Proceeds arrive after the bridge delay.
 /// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
 /// </code>
 /// <para>
@@ -39,6 +39,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 {
     private const double Month = Tick.SecondsPerYear / 12;
     private const double MinPrice = 1e-12;
+
+    /// <summary>Extra ether that is sold to pay a bill, for the fee, the price impact and a fall (assumed).</summary>
+    private const double SaleMargin = 0.02;
 
     private double _expensesDue;
     private double _saleShareInTick;
@@ -100,6 +103,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     /// <summary>Initial number of native tokens.</summary>
     public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
+
+    /// <summary>Expenses that fell due in the previous tick.</summary>
+    public Lane<Usd> PreviousBill { get; } = Lane.State<Usd>();
 
     /// <summary>Expenses that are due.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();
@@ -177,8 +183,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] -= paid;
         Owed[i] = due - paid;
 
-        // A sale takes one tick, so even a solvent treasury without dollars pays one tick late.
-        var earlierBills = Vec.Max(Owed[i] - _expensesDue, 0);
+        // A sale takes one tick, or two at a router, so even a solvent treasury without dollars pays that late.
+        var newBills = _expensesDue + Vec.Where(EtherSales.Orders.Latency[i] > 1, PreviousBill[i]);
+        var earlierBills = Vec.Max(Owed[i] - newBills, 0);
+        PreviousBill[i] = _expensesDue;
         var uncovered = Owed[i] - GetExpectedDollars(i);
         Unpaid[i] = Vec.Max(earlierBills, uncovered);
 
@@ -193,7 +201,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var openEther = EtherSales.Orders.Open[i];
         var expectedCash = Cash[i] + InTransit[i] + openEther * etherPrice;
         var buffer = p.Expenses * p.Runway;
-        var shortfall = Owed[i] + Vec.Where(expectedCash - Owed[i] < 0.5 * buffer, buffer) - expectedCash;
+        var refill = Vec.Where(expectedCash - Owed[i] < 0.5 * buffer, buffer);
+        var shortfall = (1 + SaleMargin) * Owed[i] + refill - expectedCash;
         EtherSales.Send(i, Vec.Where(isOpen, Vec.Min(shortfall / etherPrice, EtherHeld[i] - openEther)), etherPrice);
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.

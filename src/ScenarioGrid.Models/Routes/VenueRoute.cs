@@ -254,7 +254,12 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent, IDep
 
     protected override void Start(in Tick tick, int i)
     {
-        // Venues start later, at the price of their market.
+        // Venues start later, at the price of their market. The last call of this method sees their initial depth.
+        if ((FirstSales.Reserve[i] * SecondSales.Reserve[i] > 0).All)
+        {
+            Quote(tick, i);
+        }
+
         Spot[i] = MarketPrice[i];
         AverageSellPrice[i] = MarketPrice[i];
         AverageBuyPrice[i] = MarketPrice[i];

@@ -25,7 +25,8 @@ namespace ScenarioGrid.Models.Services;
 /// <para>
 /// The mean-field model gives all servers the same load. It is therefore rejected for unequal servers (speedSpread)
 /// under a policy that sends requests to busy servers regardless of their queues, and for geo-nearest routing if a
-/// region's share of the requests exceeds its share of the servers.
+/// region's share of the requests exceeds its share of the servers. It is also rejected for consistent hashing with a
+/// boundFactor above 2, and if (servers compared - 1) * reportDelay * serviceRate exceeds 20, which causes herding.
 /// </para>
 /// <para>
 /// For an RPC gateway, use servers 16, serviceVariability 4 and hedge 5 %, which sends a second copy of the slowest 5 %
@@ -59,6 +60,12 @@ public sealed class ServicePool : Component
     private const double MaxDelay = 86_400;
     private const double ServicesPerStep = 20;
     private const double StepsPerTimeout = 5;
+
+    /// <summary>
+    /// Largest product of the other servers that a policy compares and the service times between load reports. Up to
+    /// this value, the mean-field latency of eight servers was at most 21 % below that of simulated requests.
+    /// </summary>
+    private const double MaxHerd = 20;
 
     /// <summary>Ratio of retries to new requests above which retries count as self-sustaining.</summary>
     private const double MaxRetryShare = 0.1;
@@ -171,6 +178,18 @@ public sealed class ServicePool : Component
             if (Fleet.MaxSize > 1 && Fleet.SpeedSpread > 0 && Dispatch.CanOverloadSlowServers)
             {
                 return ("speedSpread", "speedSpread can overload the slow servers under this policy");
+            }
+
+            var servicesPerReport = Dispatch.ReportDelay * Serving.ServiceRate;
+            if ((Dispatch.CountCompared(Fleet.MaxSize) - 1) * servicesPerReport > MaxHerd)
+            {
+                return ("reportDelay", "reportDelay is so long that requests pile up at the server that looked idle");
+            }
+
+            var isUneven = Fleet.MaxSize > 1 && Dispatch.KeySkew + Fleet.SpeedSpread > 0;
+            if (isUneven && Dispatch is { Policy: LoadBalancingPolicy.ConsistentHash, BoundFactor.Value: > 2 })
+            {
+                return ("boundFactor", "boundFactor is above 2 and lets the owners of popular keys become overloaded");
             }
 
             return Dispatch.CanOverloadRegions((int)Fleet.Servers, (int)Fleet.MaxSize)

@@ -45,7 +45,11 @@ internal static class SubjectsBlock
     private static IReadOnlyList<MemoTable> Tabulate(
         IGrouping<string, FigureValue> figures, Dictionary<string, FigureValue> current, bool namesInstance)
     {
-        var table = new TableBuilder<string>(figures.Select(value => GetCell(value).Row).Distinct());
+        static double GetRank(IEnumerable<FigureValue> row) =>
+            row.Where(value => GetCell(value).SortsRows).Sum(value => value.Value ?? double.PositiveInfinity);
+
+        var rows = figures.GroupBy(value => GetCell(value).Row).OrderByDescending(GetRank);
+        var table = new TableBuilder<string>(rows.Select(row => row.Key));
         var subjects = GetCell(figures.First()).Subjects;
         table.AddText(namesInstance ? $"{subjects} of {figures.Key}" : subjects, row => row);
         foreach (var column in figures.GroupBy(value => GetCell(value).Column))
@@ -57,15 +61,19 @@ internal static class SubjectsBlock
         return table.Build();
     }
 
+    private static string Format(FigureValue figure) => figure.Value is { } value && double.IsFinite(value)
+        ? BookFigures.Format(value, figure.Figure.Unit)
+        : Figures.FormatIfKnown(figure.Value, figure.Figure.Unit);
+
     private static string Format(FigureValue value, Dictionary<string, FigureValue> current)
     {
-        var text = Figures.FormatIfKnown(value.Value, value.Figure.Unit);
+        var text = Format(value);
         if (GetCell(value).IsAction || !current.TryGetValue(value.Measure, out var before))
         {
             return text;
         }
 
-        var textBefore = Figures.FormatIfKnown(before.Value, before.Figure.Unit);
+        var textBefore = Format(before);
         return textBefore == text ? text : Figures.Join(textBefore, "\u2192", text);
     }
 }

@@ -72,8 +72,8 @@ public class ServicePoolTests
 
     /// <summary>Pins the results of both queue models after an outage during a traffic burst.</summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Auto, 1200, 0.36991513257852876, 0.088888888888888892)]
-    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.38185528739934899, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.Auto, 1200, 0.45961761953588276, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.48184268288572757, 0.088888888888888892)]
     public void The_same_seed_gives_the_same_results(
         ServicePool.QueueModel resolution, double waiting, double criticalP99, double cost)
     {

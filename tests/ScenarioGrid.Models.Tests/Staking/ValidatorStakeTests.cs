@@ -47,15 +47,25 @@ public class ValidatorStakeTests
         Assert.Equal(1, Value(stake.IsUncovered));
     }
 
-    /// <summary>Validators who exit before their attack is proven are not slashed.</summary>
-    [Fact]
-    public void A_short_unbonding_lets_attackers_leave_unpunished()
+    /// <summary>Each slice of the attackers' stake is slashed unless it has left when the evidence arrives.</summary>
+    [Theory]
+    [InlineData(0.62)]
+    [InlineData(100)]
+    [InlineData(100_000)]
+    public void Attackers_escape_only_with_the_stake_that_the_exit_limit_lets_through(double exitLimit)
     {
-        var (stake, _) = Run(Calm with { UnbondingTime = new(3600), EvidenceTime = new(Day) });
-        Assert.Equal((1 - Math.Exp(-1 / 24.0)) * InitialStake / 3 * Price, Value(stake.Cost), 1e3);
+        const int Slices = 100_000;
+        var exitDays = 365 / (3 * exitLimit);
+        var caught = Enumerable.Range(0, Slices)
+            .Average(slice => 1 - Math.Exp(-1 / 24.0 - exitDays * (slice + 0.5) / Slices));
+
+        var (stake, _) =
+            Run(Calm with { UnbondingTime = new(3600), EvidenceTime = new(Day), ExitLimit = new(exitLimit) });
+
+        Assert.Equal(caught * InitialStake / 3 * Price, Value(stake.Cost), 1e3);
     }
 
-    /// <summary>Attackers join the exit queue in advance, so a long queue does not trap them.</summary>
+    /// <summary>Attackers may be first in the exit queue, so the exits of others do not delay them.</summary>
     [Fact]
     public void A_run_never_makes_the_chain_safer()
     {

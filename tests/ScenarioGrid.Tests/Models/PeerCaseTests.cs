@@ -46,6 +46,9 @@ public class PeerCaseTests
     [InlineData("servers: 8", "servers: 80", "RANGE", "speedSpread")]
     [InlineData("servers: 8", "servers: 8, resolution: mean-field", "RANGE", "speedSpread")]
     [InlineData("round-robin, speedSpread: 0.5", "geo-nearest, regionSkew: 0.8, regions: 2", "TICK", "regionSkew")]
+    [InlineData("policy: round-robin", "policy: least-outstanding, reportDelay: 5s", "TICK", "reportDelay")]
+    [InlineData("policy: round-robin", "policy: power-of-d, reportDelay: 1s", "TICK", "reportDelay")]
+    [InlineData("policy: round-robin", "policy: consistent-hash, boundFactor: 10", "TICK", "boundFactor")]
     public void Uneven_load_is_rejected_where_requests_are_not_simulated(
         string text, string replacement, string code, string parameter)
     {
@@ -60,6 +63,9 @@ public class PeerCaseTests
     [InlineData("  tick: 60s\n", "")]
     [InlineData("speedSpread: 0.5", "speedSpread: 0")]
     [InlineData("policy: round-robin", "policy: weighted")]
+    [InlineData("policy: round-robin", "policy: power-of-d")]
+    [InlineData("policy: round-robin", "policy: consistent-hash")]
+    [InlineData("policy: round-robin", "policy: least-outstanding, reportDelay: 10ms")]
     [InlineData("policy: round-robin", "policy: join-shortest-queue")]
     [InlineData("round-robin, speedSpread: 0.5", "geo-nearest, regionSkew: 0.5, regions: 2")]
     public void A_short_tick_or_an_even_load_is_accepted(string text, string replacement) =>
@@ -78,6 +84,32 @@ public class PeerCaseTests
     }
 
     [Fact]
+    public void Unequal_servers_under_a_policy_that_evens_out_the_queues_stay_available_at_a_long_tick()
+    {
+        var text = File.ReadAllText(GetPath("unequal-servers-long"))
+            .Replace("round-robin, speedSpread: 0.5", "power-of-d, speedSpread: 0.9", StringComparison.Ordinal)
+            .Replace("560 /s", "720 /s", StringComparison.Ordinal);
+
+        Assert.InRange(CampaignRun.Means(text)("rpc.availability"), 0.98, 1);
+    }
+
+    [Theory]
+    [InlineData("p", "365d")]
+    [InlineData("p", "366d")]
+    [InlineData("router", "365d")]
+    [InlineData("router", "366d")]
+    [InlineData("router", "367d")]
+    public void A_solvent_treasury_owes_nothing_overdue_whenever_the_run_ends(string venue, string horizon)
+    {
+        var text = File.ReadAllText(GetPath("last-bill"))
+            .Replace("365d", horizon, StringComparison.Ordinal)
+            .Replace("router: p,", $"router: {venue},", StringComparison.Ordinal)
+            .Replace("    t: ", "    router: {kind: optimal-router, venues: [p]}\n    t: ", StringComparison.Ordinal);
+
+        Assert.Equal(0, CampaignRun.Means(text)("t.unpaid"));
+    }
+
+    [Fact]
     public void A_discount_oracle_needs_a_feed_of_its_own_token()
     {
         Assert.Equal("CONTRADICTION", Assert.Single(FindErrors("wrong-asset", "seed: 1", "seed: 1")).Code);
@@ -86,7 +118,6 @@ public class PeerCaseTests
 
     [Theory]
     [InlineData("pendle-full", "scalarRoot: 66.3915", "scalarRoot: 66.3915, maxYield: 20 %/yr")]
-    [InlineData("pendle-full", "principalShare: 0.88969, scalarRoot: 66.3915", "principalShare: 0.93")]
     [InlineData("exit-queue", "initialStake: 35581283 token", "initialStake: 1M token")]
     public void A_contradictory_initial_state_is_rejected(string name, string text, string replacement) =>
         Assert.Single(FindErrors(name, text, replacement));

@@ -9,5 +9,5 @@ scenario:
   instances:
     rpc: {kind: service-pool, servers: 8, serviceRate: 100 /s, baseLoad: 560 /s,
       policy: round-robin, speedSpread: 0.5, serviceVariability: 1, priority: fifo, localRoundTrip: 0s,
-      reportDelay: 0s, retries: 0, burstMultiple: 1}
+      retries: 0, burstMultiple: 1}
 objectives: {checked: minimise rpc.availability.mean}

@@ -52,20 +52,14 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
     private readonly Vec Anchor => ExchangeRate - LaneMath.Log(Tokens / Asset) / _scalar;
 
     /// <summary>
-    /// Returns the scalar root for a range of rates. If tokens have the given share of the pool at the expected rate,
-    /// they are at least 10 % at a rate of 0 and at most 90 % at the highest rate.
+    /// Returns the scalar root for a range of rates. If tokens are half of the pool at the expected rate, they are at
+    /// least 10 % at a rate of 0 and at most 90 % at the highest rate.
     /// </summary>
     /// <param name="expected">Exchange rate at the expected interest rate, above 1.</param>
     /// <param name="highest">Exchange rate at the highest interest rate that the pool is designed for.</param>
     /// <param name="years">Time to maturity.</param>
-    /// <param name="share">Share of tokens in the pool at the expected rate, between 0.1 and 0.9 exclusive.</param>
-    public static Vec ComputeScalarRoot(Vec expected, Vec highest, Vec years, double share = 0.5)
-    {
-        var logOdds = LaneMath.Log(share / (1 - share));
-        var rangeAbove = (highest - expected) * (LogNine / (LogNine - logOdds));
-        var rangeBelow = (expected - 1) * (LogNine / (LogNine + logOdds));
-        return years * LogNine / Vec.Max(Vec.Max(rangeAbove, rangeBelow), 1e-9);
-    }
+    public static Vec ComputeScalarRoot(Vec expected, Vec highest, Vec years) =>
+        years * LogNine / Vec.Max(Vec.Max(highest - expected, expected - 1), 1e-9);
 
     /// <summary>
     /// Returns the exchange rate for a trade that sells the given number of tokens to the pool, or buys them if

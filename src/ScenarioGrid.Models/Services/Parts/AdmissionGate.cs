@@ -127,6 +127,24 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     }
 
     /// <summary>
+    /// Returns the share of a Poisson stream that the token bucket rejects in addition to any excess over its rate. A
+    /// model that treats requests as a steady flow lacks these random rejections.
+    /// </summary>
+    /// <param name="rate">Requests per second that need a token.</param>
+    /// <remarks>The tokens follow a Brownian motion between two barriers (Harrison, 1985, chapter 5).</remarks>
+    public Vec GetRandomRejections(Vec rate)
+    {
+        if (p.RateLimit.IsNone)
+        {
+            return 0;
+        }
+
+        const double MaxExponent = 50;
+        var gap = Vec.Clamp(Vec.Abs(p.RateLimit / Vec.Max(rate, 1e-9) - 1), 1e-9, MaxExponent);
+        return gap / LaneMath.Expm1(Vec.Min(2 * p.BucketSize * gap, MaxExponent));
+    }
+
+    /// <summary>
     /// Returns the share of requests that throttled clients reject locally.
     /// </summary>
     public static Vec ThrottledShare(Vec requested, Vec accepted, double multiple) =>

@@ -94,6 +94,14 @@ public sealed record LoadBalancerParameters : PartParameters
         _ => false,
     };
 
+    /// <summary>Returns the number of servers whose reported loads the policy compares, or 1 if it uses none.</summary>
+    internal double CountCompared(double servers) => Policy switch
+    {
+        LoadBalancingPolicy.PowerOfD => Math.Min(Choices, servers),
+        LoadBalancingPolicy.LeastOutstanding => servers,
+        _ => 1,
+    };
+
     /// <summary>Returns the region of a server. Each region holds a contiguous block of servers.</summary>
     internal double GetRegion(int server, int fleetSize) => Math.Floor(server * Regions / fleetSize);
 

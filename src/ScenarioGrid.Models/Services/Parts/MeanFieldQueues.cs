@@ -89,7 +89,10 @@ public sealed class MeanFieldQueues(
         flow.Retries = retries.TakeDue(tick, i, 0, seconds, 0, isExact: false, due);
         var attempts = flow.NewRequests + flow.Retries;
         flow.Attempts = attempts;
-        var ordinary = (1 - p.CriticalShare) * attempts * gate.Admit(i, attempts, out var criticalAdmission);
+        var findsToken = 1 - gate.GetRandomRejections((1 - p.ExemptShare) * attempts / seconds);
+        var admission = findsToken * gate.Admit(i, attempts, out var criticalAdmission);
+        criticalAdmission *= p.ExemptShare > 0 ? 1 : findsToken;
+        var ordinary = (1 - p.CriticalShare) * attempts * admission;
         var critical = p.CriticalShare * attempts;
         flow.Admitted = Vec.Min(critical * criticalAdmission + ordinary, attempts);
         flow.Tokens = p.ExemptShare > 0 ? ordinary : flow.Admitted;
@@ -204,7 +207,11 @@ public sealed class MeanFieldQueues(
         // A policy that evens out the queues but ignores the speeds lets requests wait longer at the slow servers.
         var usesSpeeds = d.Policy is LoadBalancingPolicy.Weighted or LoadBalancingPolicy.JoinShortestQueue;
         var spread = usesSpeeds ? 0 : fleet.Spread;
-        var scale = ComputeScale(Vec.Clamp(Shares[0, i], 0, 1), Vec.Clamp(load, 1e-3, 0.999));
+        var stableLoad = Vec.Clamp(load, 1e-3, 0.999);
+        var scale = ComputeScale(Vec.Clamp(Shares[0, i], 0, 1)) * (1 + spread * spread / 3);
+
+        // The policies that reach this model overload no server, so the factor leaves half of the spare capacity.
+        var maxScale = (1 + stableLoad) / (2 * stableLoad);
         var bound = d.Policy == LoadBalancingPolicy.ConsistentHash
             ? BoundedLoad.Capacity(waiting + 1, 1, Vec.Max(working, 1), d.BoundFactor)
             : 1e300;
@@ -212,11 +219,11 @@ public sealed class MeanFieldQueues(
         {
             Power = (int)Math.Min(choices, servers),
             RandomShare = isByReport ? -LaneMath.Expm1(-d.ReportDelay * _rate * Vec.Min(load, 1)) : 0,
-            Scale = scale * (1 + spread * spread / 3),
+            Scale = Vec.Min(scale, maxScale),
             Bound = bound,
         };
 
-        Vec ComputeScale(Vec busy, Vec stableLoad) => d.Policy switch
+        Vec ComputeScale(Vec busy) => d.Policy switch
         {
             LoadBalancingPolicy.JoinIdleQueue => busy * busy * (busy * busy) * (busy * busy) * busy,
             LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted =>

@@ -89,13 +89,37 @@ public class AdmissionGateTests
         Assert.Equal(0, Total(pool, Run(pool, paths: 8, seconds: 12), ticks: 50, s => s.Rejected), 1e-6);
     }
 
+    /// <summary>Random bursts empty a small bucket, although the mean load is within the limit.</summary>
+    [Theory]
+    [InlineData(100, 10)]
+    [InlineData(96, 20)]
+    [InlineData(110, 5)]
+    public void The_mean_field_model_rejects_as_many_bursts_as_the_simulation(double limit, double bucket)
+    {
+        double CountRejected(ServicePool.QueueModel resolution, double seconds)
+        {
+            var pool = new ServicePool(Gateway with
+            {
+                Admission = new() { RateLimit = new(limit), BucketSize = new(bucket) },
+                Retry = Gateway.Retry with { Retries = new(0) },
+                Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
+                Resolution = resolution,
+            });
+            return Total(pool, Run(pool, paths: 8, seconds), (int)(600 / seconds) + 1, s => s.Rejected);
+        }
+
+        var simulated = CountRejected(ServicePool.QueueModel.Auto, seconds: 0.02);
+
+        Assert.Equal(simulated, CountRejected(ServicePool.QueueModel.MeanField, seconds: 60), 0.25 * simulated);
+    }
+
     /// <summary>A fifth of the load is critical and needs no tokens.</summary>
     [Fact]
     public void Critical_requests_do_not_count_towards_the_rate_limit()
     {
         var pool = new ServicePool(new()
         {
-            Admission = new() { RateLimit = new(390), BucketSize = new(10) },
+            Admission = new() { RateLimit = new(400) },
             Serving = new() { CriticalShare = new(0.2) },
             Traffic = new() { BurstMultiple = new(1) },
         });

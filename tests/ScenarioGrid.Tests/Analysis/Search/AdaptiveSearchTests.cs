@@ -215,7 +215,8 @@ public class AdaptiveSearchTests
               horizon: 1d
               tick: 1h
               instances:
-                bridge: {kind: multisig-bridge, limit: both,
+                ethereum: {kind: proof-of-stake-chain}
+                bridge: {kind: multisig-bridge, chain: ethereum, limit: both,
                   dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
             uncertainties: {}
             limits: [{{limits}}]

@@ -42,11 +42,11 @@ public class ScenarioBinderTests
     public void A_slot_with_too_many_instances_is_rejected()
     {
         var problems = new DiagnosticBag();
-        var venues = Enumerable.Range(0, 7).Select(v => $"v{v}").ToArray();
+        var venues = Enumerable.Range(0, 33).Select(v => $"v{v}").ToArray();
         var system = string.Concat(venues.Select(v => $"\n    {v}: {{kind: constant-product-venue, market: eth}}"))
             + $"\n    fund: {{kind: risk-parity-portfolio, venues: [{string.Join(", ", venues)}]}}";
         Assert.Null(CampaignFile.Read(UncertaintyBinderTests.Text("", system), BuiltInComponents.Catalog, problems));
-        Assert.Contains("venues names 7 instances; a risk-parity-portfolio takes at most 6", problems.ToString(),
+        Assert.Contains("venues names 33 instances; a risk-parity-portfolio takes at most 32", problems.ToString(),
             StringComparison.Ordinal);
     }
 

@@ -24,8 +24,8 @@ public sealed class FundTests : IDisposable
         AssertByToken(figures, "weight", token => weights[token], 1e-12);
         AssertByToken(figures, "targetWeight", token => targets[token], 1e-12);
         AssertByToken(figures, "riskShare", token => GetContribution(weights, token) / GetVariance(weights), 1e-9);
-        AssertByToken(
-            figures, "targetRiskShare", token => GetContribution(targets, token) / GetVariance(targets), 1e-9);
+        double[] after = [.. Tokens.Select(token => figures[$"weightAfter.{GetName(token)}"])];
+        AssertByToken(figures, "riskShareAfter", token => GetContribution(after, token) / GetVariance(after), 1e-9);
         Assert.Equal(Math.Sqrt(GetVariance(weights)), figures["initialVolatility"], 1e-9);
         Assert.Equal(Cash / Value, figures["weight.cash"], 1e-9);
         Assert.Equal(Value, figures["value"], 1e-6);
@@ -47,7 +47,6 @@ public sealed class FundTests : IDisposable
         var figures = GetFigures(_fund.Load(Holdings, "fund.weights=equal-risk"));
 
         AssertByToken(figures, "targetWeight", token => (1 - CashTarget) * x[token] / x.Sum(), 1e-7);
-        AssertByToken(figures, "targetRiskShare", _ => 1.0 / Count, 1e-7);
     }
 
     [Fact]
@@ -70,6 +69,9 @@ public sealed class FundTests : IDisposable
         AssertByToken(figures, "trade", token => purchases[token] - sales[token], 1e-3);
         AssertByToken(figures, "tradeCost", token => GetCost(token, purchases[token] + sales[token]), 1e-3);
         var total = figures["initialTradingCost"];
+        double GetValueAfter(int token) =>
+            GetValue(token) - sales[token] + purchases[token] - GetCost(token, purchases[token]);
+        AssertByToken(figures, "weightAfter", token => GetValueAfter(token) / (Value - total), 1e-9);
         Assert.Equal(total, simulated("fund.tradingCost"), 0.005 * total);
         Assert.Equal(Value - total, simulated("fund.netAssetValue"), 0.005 * total);
     }
@@ -77,7 +79,7 @@ public sealed class FundTests : IDisposable
     [Fact]
     public void A_fund_that_holds_never_trades()
     {
-        var campaign = _fund.Load(Holdings, "fund.weights=hold", "fund.interval=1s", "scenario.horizon=3s");
+        var campaign = _fund.Load(Holdings, "fund.weights=hold", "scenario.horizon=8d", "scenario.tick=1d");
 
         Assert.Equal(0, GetFigures(campaign)["initialTurnover"]);
         Assert.Equal(0, CampaignRun.Means(campaign)("fund.tradingCost"));
