@@ -105,10 +105,11 @@ public class AdmissionGateTests
                 Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
                 Resolution = resolution,
             });
-            return Total(pool, Run(pool, paths: 8, seconds), (int)(600 / seconds) + 1, s => s.Rejected);
+            return Total(pool, Run(pool, paths: 8, seconds), (int)Math.Round(180 / seconds) + 1, s => s.Rejected);
         }
 
-        var simulated = CountRejected(ServicePool.QueueModel.Auto, seconds: 0.02);
+        // The tokens of a step come on top of the bucket, so the reference needs steps of less than one token.
+        var simulated = CountRejected(ServicePool.QueueModel.Auto, seconds: 0.005);
 
         Assert.Equal(simulated, CountRejected(ServicePool.QueueModel.MeanField, seconds: 60), 0.25 * simulated);
     }
