@@ -26,7 +26,8 @@ namespace ScenarioGrid.Models.Services;
 /// The mean-field model gives all servers the same load. It is therefore rejected for unequal servers (speedSpread)
 /// under a policy that sends requests to busy servers regardless of their queues, and for geo-nearest routing if a
 /// region's share of the requests exceeds its share of the servers. It is also rejected for consistent hashing with a
-/// boundFactor above 2, and if (servers compared - 1) * reportDelay * serviceRate exceeds 20, which causes herding.
+/// keySkew, and for herding. Herding is assumed if (servers compared - 1) * reportDelay exceeds 20 service times, or
+/// uses more than a quarter of the timeout or of the queue limit.
 /// </para>
 /// <para>
 /// For an RPC gateway, use servers 16, serviceVariability 4 and hedge 5 %, which sends a second copy of the slowest 5 %
@@ -62,10 +63,13 @@ public sealed class ServicePool : Component
     private const double StepsPerTimeout = 5;
 
     /// <summary>
-    /// Largest product of the other servers that a policy compares and the service times between load reports. Up to
-    /// this value, the mean-field latency of eight servers was at most 21 % below that of simulated requests.
+    /// Largest product of the other servers that a policy compares and the service times between load reports. At
+    /// this value, the mean latency of eight servers was about a fifth below that of simulated requests.
     /// </summary>
     private const double MaxHerd = 20;
+
+    /// <summary>Largest share of the timeout and of the queue limit that such a herd may use (assumed).</summary>
+    private const double MaxHerdShare = 0.25;
 
     /// <summary>Ratio of retries to new requests above which retries count as self-sustaining.</summary>
     private const double MaxRetryShare = 0.1;
@@ -165,7 +169,8 @@ public sealed class ServicePool : Component
                 var remedy = Fleet.MaxSize > ServerFleet.MaxRows
                     ? $"model a part of the pool with at most {ServerFleet.MaxRows} servers and its share of the load"
                     : "remove resolution";
-                yield return (parameter, $"{cause}, which the mean-field model cannot represent at any tick; {remedy}");
+                var message = $"{cause}, which the mean-field model cannot represent at any tick";
+                yield return (parameter, $"{message}; change {parameter}, or {remedy}");
             }
         }
 
@@ -180,16 +185,19 @@ public sealed class ServicePool : Component
                 return ("speedSpread", "speedSpread can overload the slow servers under this policy");
             }
 
-            var servicesPerReport = Dispatch.ReportDelay * Serving.ServiceRate;
-            if ((Dispatch.CountCompared(Fleet.MaxSize) - 1) * servicesPerReport > MaxHerd)
+            // A report sends the requests of the other compared servers to one server for this time.
+            var herdSeconds = (Dispatch.CountCompared(Fleet.MaxSize) - 1) * Dispatch.ReportDelay;
+            var maxHerd = Math.Min(MaxHerd, MaxHerdShare * Serving.QueueLimit);
+            var slowestSpeed = 1 - Fleet.SpeedSpread;
+            var mayTimeOut = herdSeconds / slowestSpeed > MaxHerdShare * Retry.Timeout;
+            if (mayTimeOut || herdSeconds * Serving.ServiceRate > maxHerd)
             {
                 return ("reportDelay", "reportDelay is so long that requests pile up at the server that looked idle");
             }
 
-            var isUneven = Fleet.MaxSize > 1 && Dispatch.KeySkew + Fleet.SpeedSpread > 0;
-            if (isUneven && Dispatch is { Policy: LoadBalancingPolicy.ConsistentHash, BoundFactor.Value: > 2 })
+            if (Fleet.MaxSize > 1 && Dispatch is { Policy: LoadBalancingPolicy.ConsistentHash, KeySkew.Value: > 0 })
             {
-                return ("boundFactor", "boundFactor is above 2 and lets the owners of popular keys become overloaded");
+                return ("keySkew", "keySkew can overload the servers that own the popular keys");
             }
 
             return Dispatch.CanOverloadRegions((int)Fleet.Servers, (int)Fleet.MaxSize)

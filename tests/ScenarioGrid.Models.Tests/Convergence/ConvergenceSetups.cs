@@ -14,7 +14,7 @@ internal static class ConvergenceSetups
     {
         // The request-by-request simulation is too slow for these horizons. Its own tests compare it with this one.
         // The mean-field model divides long ticks into short steps, so hours would cost more than all other kinds.
-        Setup("service-pool", ("resolution", 2), (LongestTick, 60)),
+        Setup("service-pool", ("resolution", 1), (LongestTick, 60)),
 
         // Under the rules of Compound v2, an account needs many calls.
         Setup("cdp-lending", ("initialInsuranceFund", 1e6)),

@@ -48,7 +48,10 @@ public class PeerCaseTests
     [InlineData("round-robin, speedSpread: 0.5", "geo-nearest, regionSkew: 0.8, regions: 2", "TICK", "regionSkew")]
     [InlineData("policy: round-robin", "policy: least-outstanding, reportDelay: 5s", "TICK", "reportDelay")]
     [InlineData("policy: round-robin", "policy: power-of-d, reportDelay: 1s", "TICK", "reportDelay")]
-    [InlineData("policy: round-robin", "policy: consistent-hash, boundFactor: 10", "TICK", "boundFactor")]
+    [InlineData("policy: round-robin", "policy: power-of-d, timeout: 200ms", "TICK", "reportDelay")]
+    [InlineData("policy: round-robin", "policy: power-of-d, queueLimit: 10", "TICK", "reportDelay")]
+    [InlineData("policy: round-robin", "policy: consistent-hash, keySkew: 0", "TICK", "speedSpread")]
+    [InlineData("round-robin, speedSpread: 0.5", "consistent-hash", "TICK", "keySkew")]
     public void Uneven_load_is_rejected_where_requests_are_not_simulated(
         string text, string replacement, string code, string parameter)
     {
@@ -64,7 +67,7 @@ public class PeerCaseTests
     [InlineData("speedSpread: 0.5", "speedSpread: 0")]
     [InlineData("policy: round-robin", "policy: weighted")]
     [InlineData("policy: round-robin", "policy: power-of-d")]
-    [InlineData("policy: round-robin", "policy: consistent-hash")]
+    [InlineData("round-robin, speedSpread: 0.5", "consistent-hash, keySkew: 0")]
     [InlineData("policy: round-robin", "policy: least-outstanding, reportDelay: 10ms")]
     [InlineData("policy: round-robin", "policy: join-shortest-queue")]
     [InlineData("round-robin, speedSpread: 0.5", "geo-nearest, regionSkew: 0.5, regions: 2")]
@@ -87,7 +90,7 @@ public class PeerCaseTests
     public void Unequal_servers_under_a_policy_that_evens_out_the_queues_stay_available_at_a_long_tick()
     {
         var text = File.ReadAllText(GetPath("unequal-servers-long"))
-            .Replace("round-robin, speedSpread: 0.5", "power-of-d, speedSpread: 0.9", StringComparison.Ordinal)
+            .Replace("round-robin, speedSpread: 0.5", "power-of-d, speedSpread: 0.75", StringComparison.Ordinal)
             .Replace("560 /s", "720 /s", StringComparison.Ordinal);
 
         Assert.InRange(CampaignRun.Means(text)("rpc.availability"), 0.98, 1);

@@ -90,6 +90,7 @@ public sealed record LoadBalancerParameters : PartParameters
     {
         LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Random => true,
         LoadBalancingPolicy.GeoNearest or LoadBalancingPolicy.JoinIdleQueue => true,
+        LoadBalancingPolicy.ConsistentHash => true,
         LoadBalancingPolicy.PowerOfD => Choices < 2,
         _ => false,
     };

@@ -228,7 +228,6 @@ public sealed class MeanFieldQueues(
             LoadBalancingPolicy.JoinIdleQueue => busy * busy * (busy * busy) * (busy * busy) * busy,
             LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted =>
                 RoundRobin.BusyProbability(stableLoad, servers) / stableLoad,
-            LoadBalancingPolicy.ConsistentHash => 1 + d.KeySkew * d.KeySkew / 3,
             _ => 1,
         };
     }
@@ -409,10 +408,9 @@ public sealed class MeanFieldQueues(
             flow.CriticalLatency = CreateMoments(priorityWait, 2 * priorityWait * waitIfBusy);
         }
 
-        // Consistent hashing loads the servers unequally. Other policies even out over a tick.
+        // The loads even out over a tick.
         flow.HerdIndex = ServiceFlow.ComputeHerdIndex(mean, squares);
-        var isHashed = d.Policy == LoadBalancingPolicy.ConsistentHash;
-        flow.LoadImbalance = isHashed ? Math.Min(1 + d.KeySkew, d.BoundFactor) : 1;
+        flow.LoadImbalance = 1;
 
         LatencyMoments CreateMoments(Vec wait, Vec square) => new()
         {

@@ -79,7 +79,7 @@ public class MeanFieldQueuesTests
         var pool = Settle(LargePool with
         {
             Traffic = LargePool.Traffic with { BaseLoad = new(128) },
-            Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.ConsistentHash },
+            Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.ConsistentHash, KeySkew = new(0) },
         }, ticks: 200);
         Assert.Equal(0, pool.MeanFieldQueues.Shares.AllRows[8]);
         Assert.Equal(0.5, pool.MeanFieldQueues.Shares.AllRows[0], 1e-6);
