@@ -60,6 +60,10 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     private const int MaxTokens = FundHoldings.MaxAssets;
     private const double MinVariance = 1e-8;
 
+    /// <summary>Bound on the initial correlations. Tokens that cancel each other out have no equal-risk weights.
+    /// </summary>
+    private const double MaxCorrelation = 0.9999;
+
     private readonly double _cashTarget = StatedTargets.Get(p.TargetWeights, FundHoldings.CashName);
 
     /// <summary>The row of the holdings for each venue, or null if it has none.</summary>
@@ -338,12 +342,19 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             return p.InitialCorrelation * Vec.Sqrt(firstVariance * secondVariance);
         }
 
-        var firstSystemic = SystemicRisks[first][i];
-        var secondSystemic = SystemicRisks[second][i];
-        var firstOwn = Vec.Max(firstVariance - firstSystemic * firstSystemic, 0);
-        var secondOwn = Vec.Max(secondVariance - secondSystemic * secondSystemic, 0);
+        var firstSystemic = GetSystemicRisk(i, first, firstVariance);
+        var secondSystemic = GetSystemicRisk(i, second, secondVariance);
+        var firstOwn = firstVariance - firstSystemic * firstSystemic;
+        var secondOwn = secondVariance - secondSystemic * secondSystemic;
         var correlation = _correlations.Length > 0 ? _correlations[first][second] : 0;
-        return correlation * Vec.Sqrt(firstOwn * secondOwn) + firstSystemic * secondSystemic;
+        var ownCovariance = Math.Clamp(correlation, -MaxCorrelation, MaxCorrelation) * Vec.Sqrt(firstOwn * secondOwn);
+        return ownCovariance + firstSystemic * secondSystemic;
+    }
+
+    private Vec GetSystemicRisk(int i, int token, Vec variance)
+    {
+        var bound = MaxCorrelation * Vec.Sqrt(variance);
+        return Vec.Clamp(SystemicRisks[token][i], -bound, bound);
     }
 
     private void StartFromHoldings(int i, double cash)

@@ -53,9 +53,14 @@ internal sealed class EveryParameterMatters : ComponentProperty
             return isUsed || attempts.All(IsOverridden) ? [] : [$"parameter {p.Name} affects no output or push"];
         }
 
-        // Every pair of choices must give different results in some scenario.
-        return from second in Enumerable.Range(1, p.Choices.Count - 1)
-               from first in Enumerable.Range(0, second)
+        // A choice that needs input data is rejected in every scenario, so it is not ignored either.
+        bool Accepts(Trial trial, int choice) =>
+            !kind.Check([.. trial.Case.Values.Select((value, index) => index == parameter ? choice : value)]).Any();
+        var choices = Enumerable.Range(0, p.Choices.Count).Where(c => attempts.Any(a => Accepts(a, c))).ToList();
+
+        // Every pair of the other choices must give different results in some scenario.
+        return from second in choices
+               from first in choices.TakeWhile(choice => choice < second)
                where !attempts.Any(a => Differ(a, parameter, first, second))
                select $"parameter {p.Name}: {p.Choices[first]} and {p.Choices[second]} never differ";
     }

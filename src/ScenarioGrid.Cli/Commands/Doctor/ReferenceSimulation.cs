@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "2a3a02ed0c8ed039a3568c1858835fdcbf0764906154c36e642699564c127665";
+    public const string Hash = "7e805def2a7f232e3980b7fd3e5f8b8315e4ac2e2ce39bb1c6266c76e33658c6";
 
     private const string Text = """
         version: 1

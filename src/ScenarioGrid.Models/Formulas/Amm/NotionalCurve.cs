@@ -33,6 +33,10 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
     private const int Iterations = 8;
     private const double MaxExponent = 60;
 
+    /// <summary>Log of the smallest ratio of tokens to the asset. A flat curve would otherwise sell every token.
+    /// </summary>
+    private const double MinExponent = -14;
+
     private static readonly double LogNine = LaneMath.Log(9);
 
     private readonly Vec _scalar = scalarRoot / years;
@@ -132,5 +136,5 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
     }
 
     private readonly Vec Exponent(Vec exchangeRate) =>
-        Vec.Clamp((exchangeRate - Anchor) * _scalar, -MaxExponent, MaxExponent);
+        Vec.Clamp((exchangeRate - Anchor) * _scalar, MinExponent, MaxExponent);
 }

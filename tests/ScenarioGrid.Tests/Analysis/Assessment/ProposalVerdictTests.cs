@@ -241,9 +241,13 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
             File.Copy(Path.Combine(folder, "compound-v2-2023-05-09", name), Path.Combine(_folder.FullName, name));
         }
 
+        // Sales of WBTC in the thin pool of ETH would lower its price, and raise the bad debt by 3 %.
+        const string BtcVenue = "scenario.instances.btc-dex={kind: aggregator-venue, market: eth, "
+            + "depthAt2Percent: 13k USD}";
         var (data, _) = await RunAsync(Create(
-            book: null, Tight, Propose("WBTC-old.liquidationThreshold: 60 %"),
-            "lending.oracles={ETH: feed, BTC: feed, ALT: feed}", "lending.routers={ETH: dex, BTC: dex, ALT: dex}"));
+            book: null, Tight, Propose("WBTC-old.liquidationThreshold: 60 %"), BtcVenue,
+            "lending.oracles={ETH: feed, BTC: feed, ALT: feed}",
+            "lending.routers={ETH: dex, BTC: btc-dex, ALT: dex}"));
 
         Assert.Equal(RunStatus.Pass, data.Assessment.Status);
         Assert.Equal(26_100, Assert.Single(data.Outcome.Evidence.ChangeCosts).Liquidatable, tolerance: 50);
