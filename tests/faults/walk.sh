@@ -20,10 +20,15 @@ crisis=("$root/examples/whole-systems/coupled-crisis.yaml" --paths 16 --set extr
 grid cluster up --silos 3 | tee up
 id=$(grid submit "${crisis[@]}" --id survivor --no-wait)
 victim=$(sed -n 's/^silo 2 *pid \([0-9]*\).*/\1/p' up)
+# A silo is idle between two tasks, so the first sighting counts.
+is_working=false
 for _ in $(seq 600); do
-  grid cluster status -o json | grep -q "$id cell" && break
+  if [[ $(grid cluster status -o json || true) == *"$id cell"* ]]; then
+    is_working=true
+    break
+  fi
 done
-grid cluster status -o json | grep -q "$id cell" || { echo "no silo ever worked on $id" >&2; exit 1; }
+$is_working || { echo "no silo ever worked on $id" >&2; exit 1; }
 grid watch "$id" >watched 2>&1 &
 watcher=$!
 kill -9 "$victim"
