@@ -35,8 +35,8 @@ internal sealed class FundFigures
 
     private static readonly Column Trade = new(
         "trade", "Trade", "trade", Usd.Info,
-        "The dollars to spend or, if negative, the market value to sell.",
-        (plan, token) => plan.Trades[token], IsAction: true);
+        "The size of the sale or the purchase. The sign of the tokens gives its direction.",
+        (plan, token) => Math.Abs(plan.Trades[token]), IsAction: true);
 
     private static readonly Column Tokens = new(
         "tokensTraded", "Tokens", "tokens traded", Number.Info,

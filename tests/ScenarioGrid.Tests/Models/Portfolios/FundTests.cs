@@ -66,7 +66,9 @@ public sealed class FundTests : IDisposable
         var figures = GetFigures(campaign);
         var simulated = CampaignRun.Means(campaign);
 
-        AssertByToken(figures, "trade", token => purchases[token] - sales[token], 1e-3);
+        AssertByToken(figures, "trade", token => purchases[token] + sales[token], 1e-3);
+        double GetValueTraded(int token) => purchases[token] - GetCost(token, purchases[token]) - sales[token];
+        AssertByToken(figures, "tokensTraded", token => GetValueTraded(token) / GetPrice(token), 1e-3);
         AssertByToken(figures, "tradeCost", token => GetCost(token, purchases[token] + sales[token]), 1e-3);
         var total = figures["initialTradingCost"];
         double GetValueAfter(int token) =>
