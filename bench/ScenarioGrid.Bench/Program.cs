@@ -7,6 +7,8 @@ return args switch
         InstanceCosts.Run(file, ReferenceRun.GetIntOption(rest, "--block", ScenarioPlan.DefaultBlockPaths)),
     ["first", var file, .. var rest] =>
         FirstCells.Run(file, ReferenceRun.GetIntOption(rest, "--cells", 10), rest.Contains("--warm")),
+    ["tail", var file, .. var rest] => TailSampling.Run(
+        file, ReferenceRun.GetIntOption(rest, "--cell", 0), ReferenceRun.GetIntOption(rest, "--seeds", 200)),
     ["reference", .. var rest] => ReferenceRun.Run(rest),
     ["cells", .. var rest] => EmptyCells.Run(rest),
     ["survival", .. var rest] => SurvivalRun.Run(rest),
@@ -27,6 +29,7 @@ static int Usage()
                bench cells [--count N] [--workers N]                                      measure overhead per cell
                bench instances FILE [--block N]                                           time each instance
                bench first FILE [--cells N] [--warm]                                      measure cold-start cost
+               bench tail FILE [--cell N] [--seeds N]                                     test stratified sampling
                bench survival RUN_FOLDER... [--paths N] [--cases N] [--tactics N] [--seed N]
                                                                                           test recommendations
                bench sharing FILE... [--paths N] [--cells N] [--megabytes N] [--decide]   compare with no sharing

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
@@ -49,6 +50,10 @@ public sealed class StoredCaseRunner : ICaseRunner, IDisposable
             batch.Length == 0 ? [] : _inner.Run(batch, (index, result) => Keep(keys[missing[index]], result)));
         return [.. keys.Select(key => _earlier.GetValueOrDefault(key) ?? simulated.Dequeue())];
     }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) =>
+        _folder.IsInMemory ? [] : new PathTable(_folder, earlier: _folder).Read(cell);
 
     /// <inheritdoc/>
     public void BeginStep(string name)

@@ -35,7 +35,8 @@ public sealed record ComparedMeasure(
             ? BatchResiduals.Difference(
                 after, to.FindResiduals(measure, statistic), before, from.FindResiduals(measure, statistic))
             : BatchResiduals.Difference(after, null, before, null);
-        if (from.HasShortBaseCase || to.HasShortBaseCase)
+        var isUnsupported = !Pareto.Difference.IsSupported(before, after) && difference.StandardError > 0;
+        if (from.HasShortBaseCase || to.HasShortBaseCase || isUnsupported)
         {
             difference = Estimate.Unbounded(difference.Value, difference.Paths);
         }

@@ -86,7 +86,7 @@ public static class PathForecast
             return null;
         }
 
-        // The interval of a case that received extra paths is widened, which already doubles the forecast.
+        // The interval of a case that received extra paths is wider, which about doubles the forecast.
         var paths = Math.Max(campaign.Paths, Estimate.CountPaths(criteria));
         var safetyFactor = paths > campaign.Paths ? 2 : 4;
         var needs = new List<Need>();

@@ -1,4 +1,6 @@
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -15,6 +17,14 @@ internal sealed class RefinementRule : IFindingRule
                 .With("cases", paths.UndecidedCases);
         }
 
+        foreach (var objective in FindUnsupportedObjectives(context.Frontier))
+        {
+            yield return new Finding(FindingCode.ObjectiveNotSupported, FindingSeverity.Warning)
+            {
+                Subject = objective.Label,
+            };
+        }
+
         // Configurations that only an earlier recommendation needed are no longer of interest.
         var needed = context.Frontier.Recommendation?.MissingSettings ?? [];
         foreach (var cell in context.Evidence.RejectedCells.Where(cell => needed.Any(cell.HasSettings)))
@@ -26,5 +36,20 @@ internal sealed class RefinementRule : IFindingRule
                 Parent = cell.Error,
             };
         }
+    }
+
+    /// <summary>Returns the terms of the goal on which passing cells differ, although none has an interval.</summary>
+    private static IEnumerable<Objective> FindUnsupportedObjectives(Frontier frontier)
+    {
+        if (frontier.Recommendation is not { Reason: DecisionReason.CurrentFails or DecisionReason.NoCurrent })
+        {
+            return [];
+        }
+
+        var weights = new Goal(frontier.Objectives).Weights;
+        var passing = frontier.Cells.Where(cell => cell.Passes).ToList();
+        bool IsUnsupported(int term) => passing.TrueForAll(cell => !cell.Objectives[term].HasInterval)
+            && passing.DistinctBy(cell => cell.Objectives[term].Value).Count() > 1;
+        return frontier.Objectives.Where((_, term) => weights[term] != 0 && IsUnsupported(term));
     }
 }

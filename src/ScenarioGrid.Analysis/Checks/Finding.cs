@@ -71,6 +71,9 @@ public enum FindingCode
 
     /// <summary>A limited annual loss leaves out a route that has no rate.</summary>
     RouteNotRated,
+
+    /// <summary>An objective had no part in the choice, because too few paths determine it.</summary>
+    ObjectiveNotSupported,
 }
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>

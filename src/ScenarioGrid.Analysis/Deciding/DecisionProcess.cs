@@ -123,6 +123,7 @@ public static class DecisionProcess
     private static IDecisionStep[] CreateSteps(MorePathsStep sampling) =>
     [
         .. CreateVerdictSteps(sampling),
+        new TailEstimateStep(),
         new MissingCellsStep(),
         new ChangeEffectStep(),
         .. CreateCheckSteps(),

@@ -95,12 +95,13 @@ public sealed class SweepDecision
     /// <param name="stop">Cancels the process between its steps.</param>
     public DecisionEvidence GatherEvidence(ICaseRunner runner, bool forReport, CancellationToken stop)
     {
+        var appending = new AppendingRunner(_campaign, runner);
         if (SearchWork is not null)
         {
-            return SearchWork(Shortlist, runner, stop);
+            return SearchWork(Shortlist, appending, stop);
         }
 
-        var evidence = DecisionProcess.Run(_campaign, Shortlist, runner, stop);
+        var evidence = DecisionProcess.Run(_campaign, Shortlist, appending, stop);
         if (!forReport || _grid.Count > MaxRankedCells)
         {
             return evidence;

@@ -20,8 +20,15 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
     public double Error =>
         Estimate.StandardError + Math.Max(GetHalfMargin(From.Value, UpperBound), GetHalfMargin(To.Value, UpperBound));
 
+    /// <summary>True if the paths support the comparison, and it <see cref="ExceedsError"/>.</summary>
+    public bool IsMaterial => IsSupported(From, To) && ExceedsError;
+
     /// <summary>True if the difference exceeds two standard errors plus the indifference margin.</summary>
-    public bool IsMaterial => Math.Abs(Estimate.Value) > BatchResiduals.CriticalValue * Error;
+    public bool ExceedsError => Math.Abs(Estimate.Value) > BatchResiduals.CriticalValue * Error;
+
+    /// <summary>Returns false if neither of two estimates has an interval, so that their errors mean little.</summary>
+    /// <remarks>One interval is enough, because a configuration with few losses is better than one with many.</remarks>
+    public static bool IsSupported(Estimate first, Estimate second) => first.HasInterval || second.HasInterval;
 
     /// <summary>Computes the paired difference of an objective between two cells in the base case.</summary>
     public static Difference Compute(

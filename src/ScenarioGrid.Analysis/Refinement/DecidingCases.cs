@@ -8,17 +8,18 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// <summary>The selection of the cases whose verdict could alter the decision or the status of a run.</summary>
 internal static class DecidingCases
 {
-    /// <summary>Returns the cases in order of priority. Some of them may already be decided.</summary>
+    /// <summary>Returns groups of cases in order of priority. Some of them may already be decided.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="frontier">The evaluated cells and the present recommendation.</param>
     /// <returns>
-    /// First the cases of the current configuration and those that the recommended one must pass, and then the others.
+    /// First the cases of the current configuration and those that the recommended one must pass. Then come those of
+    /// each step of a cap ladder, from the lowest, and finally the others.
     /// </returns>
-    public static (CaseAddress[] First, CaseAddress[] Second) Find(Campaign campaign, Frontier frontier)
+    public static List<CaseAddress[]> Find(Campaign campaign, Frontier frontier)
     {
         if (frontier.Recommendation is not { } recommendation)
         {
-            return ([.. GetRequired(campaign, frontier.FindReported(campaign.Current))], []);
+            return [[.. GetRequired(campaign, frontier.FindReported(campaign.Current))]];
         }
 
         CaseAddress Locate(UndecidedCase undecided) => new(undecided.Cell, undecided.StressCase is { } name
@@ -28,7 +29,9 @@ internal static class DecidingCases
             [.. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep)];
         var byPriority = cases.Distinct().ToLookup(
             address => address.Cell == recommendation.Current?.Index || address.Cell == recommendation.Cell.Index);
-        return ([.. byPriority[true]], [.. byPriority[false]]);
+        var steps = campaign.SweptCap is { } axis ? new CapLadder(frontier.Cells, axis).Steps : [];
+        var ladder = steps.Select(step => GetRequired(campaign, step).Except(byPriority[true]).ToArray()).ToList();
+        return [[.. byPriority[true]], .. ladder, [.. byPriority[false].Except(ladder.SelectMany(step => step))]];
     }
 
     /// <summary>Returns the cases on which the verdict of a cell depends, if it is undecided.</summary>

@@ -9,19 +9,21 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// <summary>Sequential sampling of the undecided cases that could alter the decision or the status.</summary>
 /// <remarks>
 /// <para>
-/// Each call doubles the paths of those cases, within the <see cref="PathBudget"/>. The first paths of a case are the
-/// same as in the sweep, so its batch residuals remain paired with those of other cells.
+/// Each call appends paths to those cases, within the <see cref="PathBudget"/>. The first paths of a case are the same
+/// as in the sweep, so its batch residuals remain paired with those of other cells.
 /// </para>
 /// <para>
-/// A limit that was undecided is tested again because of its own result. Its interval is therefore widened in every
-/// later test, including the last (<see cref="Estimate.WidenForRepeatedTest"/>). The result stores the wider interval,
-/// so every reader of the result obtains the same verdict.
+/// A limit that was undecided is tested again because of its own result, so all its later tests are stages of a
+/// <see cref="SequentialTest"/>. The result stores the interval of that test, and every reader of the result obtains
+/// the same verdict. Stages at which a limit cannot pass are skipped.
 /// </para>
 /// </remarks>
 internal sealed class MorePathsStep : IDecisionStep
 {
+    /// <summary>The number of paths of a case that no stage can decide. It exceeds every budget.</summary>
+    private const int Hopeless = int.MaxValue;
+
     private readonly OrderedDictionary<CaseAddress, Retest> _retests = [];
-    private readonly Dictionary<int, int?> _pathsToPass = [];
     private PathBudget? _budget;
 
     /// <inheritdoc/>
@@ -37,17 +39,15 @@ internal sealed class MorePathsStep : IDecisionStep
 
         _budget ??= PathBudget.Create(state.Campaign, state.Results);
         var results = state.Results.ToDictionary(result => result.Cell);
-        var (first, second) = DecidingCases.Find(state.Campaign, state.Frontier);
         var used = state.Evidence.ExtraPaths?.Used ?? 0;
         var undecided = 0;
-        foreach (var cases in new[] { first, second })
+        foreach (var cases in DecidingCases.Find(state.Campaign, state.Frontier))
         {
-            var open = cases.Select(address => Plan(state.Campaign, address, results[address.Cell]))
-                .OfType<Retest>().ToList();
+            var open = cases.Select(address => Plan(state, address, results[address.Cell])).OfType<Retest>().ToList();
             var batch = TakeAffordable(open, _budget.Total - used);
             if (batch.Count > 0)
             {
-                var use = new ExtraPathUse(_budget.Total, used + batch.Sum(test => (long)test.Paths), 0);
+                var use = new ExtraPathUse(_budget.Total, used + batch.Sum(test => (long)test.Cost), 0);
                 return state.Evidence.WithResults(Run(state, results, batch, runner)) with { ExtraPaths = use };
             }
 
@@ -63,94 +63,117 @@ internal sealed class MorePathsStep : IDecisionStep
     public DecisionEvidence? Equalise(DecisionState state, IEnumerable<CaseAddress> cases, ICaseRunner runner)
     {
         var campaign = state.Campaign;
+        _budget ??= PathBudget.Create(campaign, state.Results);
         var results = state.Results.ToDictionary(result => result.Cell);
-        int CountPaths(CaseAddress address) => Math.Max(
-            address.CountPaths(campaign, results[address.Cell]), _retests.GetValueOrDefault(address)?.Paths ?? 0);
-        int[] GetRepeatedLimits(CaseAddress address) =>
-            (Plan(campaign, address, results[address.Cell]) ?? _retests.GetValueOrDefault(address))?.Limits ?? [];
         var tests =
-            from sameCase in cases.GroupBy(address => address.StressCase)
-            let paths = sameCase.Max(CountPaths)
-            from address in sameCase
-            where CountPaths(address) < paths
-            select new Retest(address, paths, GetRepeatedLimits(address));
+            from address in cases
+            group Continue(campaign, address, results[address.Cell]) by address.StressCase into sameCase
+            let paths = sameCase.Max(test => test.Paths)
+            from test in sameCase
+            where test.Paths < paths
+            select test with { Paths = paths };
         var batch = tests.ToList();
         return batch.Count == 0 ? null : state.Evidence.WithResults(Run(state, results, batch, runner));
     }
 
-    /// <summary>Plans the next test of a case, or returns null if the case is decided.</summary>
-    private Retest? Plan(Campaign campaign, CaseAddress address, CellResult result)
+    private static LimitVerdict[] EvaluateLimits(Campaign campaign, CaseAddress address, CellResult result)
     {
         var criteria = result.Error is null ? address.GetCriteria(campaign, result) : [];
-        var limits = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
+        return criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
+    }
+
+    private static int[] FindUndecided(LimitVerdict[] limits) =>
+        [.. Enumerable.Range(0, limits.Length).Where(index => limits[index].Verdict == Verdict.Undecided)];
+
+    /// <summary>Returns the test of a case at its present paths, including the limits that are now undecided.</summary>
+    private Retest Continue(Campaign campaign, CaseAddress address, CellResult result)
+    {
         var earlier = _retests.GetValueOrDefault(address);
-        int[] open = [.. Enumerable.Range(0, limits.Length).Where(i => limits[i].Verdict == Verdict.Undecided)];
+
+        // A conditional measure can have fewer values than there are paths.
+        var paths = Math.Max(address.CountPaths(campaign, result), earlier?.Paths ?? 0);
+        var stages = earlier?.Test.Stages ?? _budget!.CreateStages(campaign, paths);
+        var limits = FindUndecided(EvaluateLimits(campaign, address, result)).Union(earlier?.Test.Limits ?? []);
+        return new Retest(address, paths, new SequentialTest(stages, [.. limits]));
+    }
+
+    /// <summary>Plans the next test of a case, or returns null if the case is decided.</summary>
+    private Retest? Plan(DecisionState state, CaseAddress address, CellResult result)
+    {
+        var campaign = state.Campaign;
+        var limits = EvaluateLimits(campaign, address, result);
+        var open = FindUndecided(limits);
         if (open.Length == 0 || limits.Any(limit => limit.Verdict == Verdict.Fail))
         {
             return null;
         }
 
-        // A conditional measure can have fewer values than there are paths.
-        var done = address.StressCase is null ? result.Paths : Estimate.CountPaths(criteria);
-        var paths = Math.Max(2L * Math.Max(done, earlier?.Paths ?? 0), 2 * campaign.InitialPaths);
-
         // An estimate that breaches a limit can fail with any number of paths. To pass, every limit needs enough.
+        var present = Continue(campaign, address, result);
         var canFail = open.Any(limit => limits[limit].Margin < 0);
-        var needed = canFail ? 0 : open.Max(limit =>
-            GetPathsToPass(campaign, limit, criteria, isWidened: earlier?.Limits.Contains(limit) == true));
-        while (paths < needed)
+        var needed = canFail ? present.DoubledPaths : open.Max(limit => GetPathsToPass(state, present, result, limit));
+        var paths = present.Test.Stages.FirstOrDefault(stage => stage >= needed && stage > present.Paths, Hopeless);
+        return present with
         {
-            paths *= 2;
-        }
-
-        var count = (int)Math.Min(paths, int.MaxValue);
-        return new Retest(address, count, [.. open.Union(earlier?.Limits ?? [])])
-        {
-            OnlyServesPass = !canFail && campaign.StressCases.MaxFailures == 0,
+            Paths = paths,
+            Cost = paths == Hopeless || campaign.RareEvent is not null ? paths : paths - present.Paths,
+            CanFail = canFail,
+            IsRequired = campaign.StressCases.MaxFailures == 0,
         };
     }
 
-    /// <summary>Returns the smallest number of paths with which a limit can pass a repeated test.</summary>
-    private int GetPathsToPass(Campaign campaign, int index, Estimate[] criteria, bool isWidened)
+    /// <summary>Returns the smallest number of paths with which it is worth testing whether a limit passes.</summary>
+    private double GetPathsToPass(DecisionState state, Retest present, CellResult result, int index)
     {
-        var limit = campaign.Limits[index];
-        var statistic = StatisticCatalog.Find(limit.Statistic)!;
-        var estimate = criteria[campaign.Objectives.Count + index];
+        var campaign = state.Campaign;
+        var estimate = present.Address.GetCriteria(campaign, result)[campaign.Objectives.Count + index];
         if (!estimate.HasData)
         {
-            return int.MaxValue;
+            return Hopeless;
+        }
+
+        var earlier = _retests.GetValueOrDefault(present.Address);
+        var settings = present.Address.CreateRequest(campaign, state.Grid, result, present.Paths).Settings;
+        if (CountedLimit.From(campaign, index, campaign.UsesMedians(settings)) is { } counted)
+        {
+            // Another step may have revised the case since its breaches were counted.
+            var breaches = earlier?.Counts.ElementAtOrDefault(index) is { } last && last.Estimate == estimate
+                ? last.Breaches
+                : 0;
+            var definedShare = (double)estimate.Paths / present.Paths;
+            return present.Test.FindPassingStage(counted.ToleratedShare, present.Paths, breaches, definedShare)
+                ?? Hopeless;
         }
 
         if (campaign.RareEvent is not null)
         {
-            return 0;
-        }
-
-        if (!_pathsToPass.TryGetValue(index, out var paths))
-        {
-            paths = RequiredSampleSize.Compute(
-                statistic, limit.Comparison, limit.Limit, isRepeatedTest: true);
-            _pathsToPass[index] = paths;
+            return present.DoubledPaths;
         }
 
         // Further paths can move the estimate as far as its favourable bound.
-        var repeated = isWidened ? estimate : statistic.WidenForRepeatedTest(estimate);
+        var limit = campaign.Limits[index];
+        var isWidened = earlier?.Test.Limits.Contains(index) == true;
+        var repeated = isWidened ? estimate : TailMean.WidenForRepeatedTest(estimate);
         var growth = limit.GetGrowthForAllowance(repeated, limit.IsUpper ? estimate.Low : estimate.High);
-        return (int)Math.Clamp(growth * estimate.Paths, paths ?? int.MaxValue, int.MaxValue);
+        var fewest = limit.GetFewestPathsToPass() ?? Hopeless;
+        return Math.Max(growth * estimate.Paths, Math.Max(fewest, present.DoubledPaths));
     }
 
     /// <summary>Returns the tests, in order of priority, that fit into the remaining budget.</summary>
-    private List<Retest> TakeAffordable(List<Retest> tests, long remaining)
+    private static List<Retest> TakeAffordable(List<Retest> tests, long remaining)
     {
+        // If one required case is likely to fail, the paths for the other cases of its cell would be wasted.
+        var postponed = tests.Where(test => test.CanFail).Select(test => test.Address.Cell).ToHashSet();
+        var due = tests.Where(test => !test.OnlyServesPass || !postponed.Contains(test.Address.Cell));
         var batch = new List<Retest>();
-        foreach (var group in tests.GroupBy(test => test.OnlyServesPass ? test.Address.Cell : (object)test.Address))
+        foreach (var group in due.GroupBy(test => test.OnlyServesPass ? test.Address.Cell : (object)test.Address))
         {
             // A cell passes only if all of its required cases do, so it is useless to decide only some of them.
-            var paths = group.Sum(test => (long)test.Paths);
-            if (paths <= remaining && group.All(test => test.Paths <= _budget!.MaxPathsPerCase))
+            var cost = group.Sum(test => (long)test.Cost);
+            if (cost <= remaining)
             {
                 batch.AddRange(group);
-                remaining -= paths;
+                remaining -= cost;
             }
         }
 
@@ -162,15 +185,19 @@ internal sealed class MorePathsStep : IDecisionStep
         DecisionState state, Dictionary<long, CellResult> results, List<Retest> batch, ICaseRunner runner)
     {
         var campaign = state.Campaign;
-        var simulated = runner.Run([.. batch.Select(
-            test => test.Address.CreateMinimalRequest(campaign, state.Grid, results[test.Address.Cell], test.Paths))]);
+        CaseRequest[] requests = [.. batch.Select(test => CreateRequest(state, results[test.Address.Cell], test))];
+        var simulated = runner.Run(requests);
+        foreach (var (index, test) in batch.Index())
+        {
+            _retests[test.Address] = test with { Counts = CountBreaches(campaign, requests[index], simulated[index]) };
+        }
+
         var revised = new List<CellResult>();
         foreach (var ofCell in batch.Zip(simulated).GroupBy(pair => pair.First.Address.Cell))
         {
             var result = results[ofCell.Key];
             foreach (var (test, outcome) in ofCell)
             {
-                _retests[test.Address] = test;
                 result = result.Error is null ? Revise(campaign, result, test, outcome) : result;
             }
 
@@ -178,6 +205,23 @@ internal sealed class MorePathsStep : IDecisionStep
         }
 
         return StressCaseCompletion.Complete(campaign, state.Grid, revised, runner);
+    }
+
+    private static CaseRequest CreateRequest(DecisionState state, CellResult result, Retest test) =>
+        test.Address.CreateMinimalRequest(state.Campaign, state.Grid, result, test.Paths) with
+        {
+            Retest = test.Test,
+            ContinuedCell = test.Address.Cell,
+            KeepsPathValues = state.Campaign.RareEvent is null,
+        };
+
+    private static BreachCount?[] CountBreaches(Campaign campaign, CaseRequest request, CellResult outcome)
+    {
+        BreachCount? Count(double[] values, int index) =>
+            CountedLimit.From(campaign, index, campaign.UsesMedians(request.Settings)) is { } limit
+                ? new(outcome.GetBaseCriteria(campaign)[campaign.Objectives.Count + index], limit.CountBreaches(values))
+                : null;
+        return [.. outcome.PathValues.Select(Count)];
     }
 
     /// <summary>Replaces one case of a cell's result.</summary>
@@ -190,23 +234,39 @@ internal sealed class MorePathsStep : IDecisionStep
             return outcome with { Cell = result.Cell };
         }
 
-        var widened = RepeatedTest.Widen(campaign, outcome, test.Limits);
         if (index is null)
         {
-            return widened with { Cell = result.Cell, StressCases = result.StressCases };
+            return outcome with { Cell = result.Cell, StressCases = result.StressCases, PathValues = [] };
         }
 
-        var criteria = widened.GetBaseCriteria(campaign);
+        var criteria = outcome.GetBaseCriteria(campaign);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
     }
 
-    /// <summary>A further test of one case.</summary>
+    /// <summary>The number of paths that breach a limit, with the estimate from the same paths.</summary>
+    private sealed record BreachCount(Estimate Estimate, int Breaches);
+
+    /// <summary>A test of one case.</summary>
     /// <param name="Address">The case.</param>
-    /// <param name="Paths">The number of paths. It exceeds every budget if more paths cannot decide the case.</param>
-    /// <param name="Limits">The indices of the limits that are tested repeatedly.</param>
-    private sealed record Retest(CaseAddress Address, int Paths, int[] Limits)
+    /// <param name="Paths">The number of paths, or <see cref="Hopeless"/>.</param>
+    /// <param name="Test">The stages of the case and the limits that are tested repeatedly.</param>
+    private sealed record Retest(CaseAddress Address, int Paths, SequentialTest Test)
     {
-        /// <summary>True if the cell must pass this case, and no estimate suggests that it fails.</summary>
-        public bool OnlyServesPass { get; init; }
+        /// <summary>The paths that the test adds. Importance splitting simulates all of them again.</summary>
+        public int Cost { get; init; }
+
+        /// <summary>True if an estimate breaches its limit.</summary>
+        public bool CanFail { get; init; }
+
+        /// <summary>True if the cell must pass this case.</summary>
+        public bool IsRequired { get; init; }
+
+        /// <summary>The breaches of each counted limit, once the test has been simulated.</summary>
+        public BreachCount?[] Counts { get; init; } = [];
+
+        public bool OnlyServesPass => IsRequired && !CanFail;
+
+        /// <summary>The paths of the next test where no count of breaches determines it.</summary>
+        public int DoubledPaths => Math.Min(2 * Paths, Test.Stages[^1]);
     }
 }

@@ -12,10 +12,7 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
     /// <summary>The default budget is the number of paths in the sweep divided by this number (assumed).</summary>
     private const int SweepDivisor = 4;
 
-    /// <summary>The smallest default budget in multiples of the initial paths: three doublings of one case.</summary>
-    private const int MinMultiple = 2 + 4 + 8;
-
-    /// <summary>The default bound on one case in multiples of the initial paths: four doublings.</summary>
+    /// <summary>The default bound on one case in multiples of its initial paths.</summary>
     private const int MaxMultiplePerCase = 16;
 
     /// <summary>The number of per-path values that one case may hold. They take 256 MiB.</summary>
@@ -36,7 +33,15 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
 
         var swept = Racing.CountExhaustivePaths(campaign, results);
         var perCase = campaign.InitialPaths < campaign.Paths ? campaign.Paths : MaxMultiplePerCase * campaign.Paths;
-        return new PathBudget(
-            Math.Max(swept / SweepDivisor, (long)MinMultiple * campaign.InitialPaths), Math.Min(perCase, fitsInMemory));
+        var oneCase = (MaxMultiplePerCase - 1L) * campaign.InitialPaths;
+        return new PathBudget(Math.Max(swept / SweepDivisor, oneCase), Math.Min(perCase, fitsInMemory));
+    }
+
+    /// <summary>Returns the numbers of paths at which a case may be tested, from those of its first test.</summary>
+    public int[] CreateStages(Campaign campaign, int firstPaths)
+    {
+        var block = campaign.RareEvent is null ? SequentialTest.BlockPaths : RareEventSpec.GroupSize;
+        var last = (int)Math.Min(firstPaths + Total, MaxPathsPerCase);
+        return SequentialTest.CreateStages(firstPaths, campaign.RareEvent is null ? last : last / block * block, block);
     }
 }

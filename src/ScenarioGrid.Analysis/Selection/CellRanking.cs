@@ -44,12 +44,12 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
     {
         var best = candidates.MinBy(rule.Goal.GetCost)!;
         int[] orderedAxes = [.. Enumerable.Range(0, rule.Axes.Count).Where(axis => rule.Axes[axis].Unit is not null)];
-        var equallyGood = candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell));
+        var equallyGood = candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell)).ToList();
         return equallyGood
             .OrderBy(GetChangeSize)
             .ThenByDescending(cell => Neighbourhood.CountPassingNeighbours(cell, orderedAxes))
             .ThenBy(cell => cell.StressCases.Count(result => result.IsInconclusive))
-            .ThenBy(rule.Goal.GetCost)
+            .ThenBy(rule.Goal.GetSupportedCost(equallyGood))
             .ThenByDescending(cell => cell.Margin)
             .ThenBy(cell => cell.Index)
             .First();

@@ -33,15 +33,14 @@ public sealed class Goal
     public IReadOnlyList<double> Weights { get; }
 
     /// <summary>Returns the cost of a cell, for which lower is better. It is infinite if a term has no data.</summary>
-    public double GetCost(EvaluatedCell cell)
-    {
-        var cost = 0.0;
-        for (var j = 0; j < Weights.Count; j++)
-        {
-            cost += Weights[j] == 0 ? 0 : Weights[j] * cell.Objectives[j].Value;
-        }
+    public double GetCost(EvaluatedCell cell) => GetCost(cell, Weights);
 
-        return double.IsNaN(cost) ? double.PositiveInfinity : cost;
+    /// <summary>Returns the cost of a cell without the terms that none of some rivals has an interval for.</summary>
+    public Func<EvaluatedCell, double> GetSupportedCost(IReadOnlyList<EvaluatedCell> rivals)
+    {
+        bool IsSupported(int term) => rivals.Any(cell => cell.Objectives[term].HasInterval);
+        double[] weights = [.. Weights.Select((weight, term) => IsSupported(term) ? weight : 0)];
+        return cell => GetCost(cell, weights);
     }
 
     /// <summary>Estimates the improvement from a reference cell to another cell, paired by path.</summary>
@@ -67,9 +66,28 @@ public sealed class Goal
             return gain.Value > 0;
         }
 
+        // A figure that neither cell's paths support can count against a change, but never for it.
+        foreach (var (j, weight) in Weights.Index().Where(term => term.Item != 0))
+        {
+            var term = weight * (reference.Objectives[j].Value - cell.Objectives[j].Value);
+            var isIgnored = term > 0 && !Difference.IsSupported(reference.Objectives[j], cell.Objectives[j]);
+            gain = gain with { Value = isIgnored ? gain.Value - term : gain.Value };
+        }
+
         var difference = new Difference(
             reference.Objectives[primary], cell.Objectives[primary], gain, _objectives[primary].UpperBound);
-        return gain.Value > 0 && difference.IsMaterial;
+        return gain.Value > 0 && difference.ExceedsError;
+    }
+
+    private static double GetCost(EvaluatedCell cell, IReadOnlyList<double> weights)
+    {
+        var cost = 0.0;
+        for (var j = 0; j < weights.Count; j++)
+        {
+            cost += weights[j] == 0 ? 0 : weights[j] * cell.Objectives[j].Value;
+        }
+
+        return double.IsNaN(cost) ? double.PositiveInfinity : cost;
     }
 
     /// <summary>Estimates the cost and its batch residuals, which are weighted sums over its terms.</summary>

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Analysis.Tactics;
 internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Settings, int AttackIndex, int Paths)
 {
     /// <summary>The factor by which the paths of an undecided tactic grow.</summary>
-    public const int PathGrowth = 4;
+    private const int PathGrowth = 4;
 
     /// <summary>The name of the stress case, or null for the base case.</summary>
     public string? StressCase { get; init; }
@@ -47,6 +47,18 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
     public int MaxPaths => SweptLimits.Any(limit => limit.Verdict != Verdict.Pass)
         ? Paths
         : Math.Max(PathGrowth * Paths, Campaign.Paths);
+
+    /// <summary>Returns the numbers of paths at which a tactic is tested while it is undecided.</summary>
+    public int[] GetStages()
+    {
+        List<int> stages = [Paths];
+        while (stages[^1] < MaxPaths)
+        {
+            stages.Add(Math.Min(PathGrowth * stages[^1], MaxPaths));
+        }
+
+        return [.. stages];
+    }
 
     /// <summary>The indices of the uncertainties that differ from the base case.</summary>
     public IEnumerable<int> ChangedUncertainties => Settings.Skip(Campaign.Sweep.Axes.Count).Index()

@@ -230,7 +230,12 @@ internal sealed class LosingAttackStep : IDecisionStep
     private static DecisionEvidence? Exclude(DecisionState state, List<LosingCase> cases, ICaseRunner runner)
     {
         var campaign = state.Campaign;
-        var simulated = Run(runner, cases.Select(c => ExcludedAttack.Remove(c.Case.FullRequest, c.Attacks)));
+
+        // A case with more than the initial paths has been tested before.
+        var stages = PathBudget.Create(campaign, state.Results).CreateStages(campaign, campaign.InitialPaths);
+        var retest = new SequentialTest(stages, [.. Enumerable.Range(0, campaign.Limits.Count)]);
+        var requests = cases.Select(losing => ExcludedAttack.Remove(losing.Case.FullRequest, losing.Attacks));
+        var simulated = Run(runner, requests.Select(r => r.Paths > stages[0] ? r with { Retest = retest } : r));
         var accepted = cases.Zip(simulated).Where(pair => IsJustified(campaign, pair.First, pair.Second)).ToList();
         if (accepted.Count == 0)
         {
@@ -282,15 +287,12 @@ internal sealed class LosingAttackStep : IDecisionStep
 
     private static CellResult Revise(Campaign campaign, CellResult result, LosingCase losing, CellResult without)
     {
-        // A case with more than the initial paths has been tested before.
-        var isRetest = losing.Case.FullRequest.Paths > campaign.InitialPaths;
-        var source = RepeatedTest.Widen(campaign, without, Enumerable.Range(0, isRetest ? campaign.Limits.Count : 0));
         if (losing.Case.Address.StressCase is not { } index)
         {
-            return ExcludingRunner.ReplaceLimits(campaign, result, source, losing.Attacks);
+            return ExcludingRunner.ReplaceLimits(campaign, result, without, losing.Attacks);
         }
 
-        var replaced = ExcludingRunner.ReplaceLimits(campaign, losing.WithAttacks, source, losing.Attacks);
+        var replaced = ExcludingRunner.ReplaceLimits(campaign, losing.WithAttacks, without, losing.Attacks);
         var criteria = replaced.GetBaseCriteria(campaign);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
     }

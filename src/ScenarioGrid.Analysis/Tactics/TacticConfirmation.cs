@@ -31,10 +31,7 @@ internal sealed class TacticConfirmation(TrialRunner runner)
             var earlier = open.Where(trial => !IsFinal(trial))
                 .Where(trial => !decided.Exists(other => other.ClearlyBreaks && other.Target == trial.Target))
                 .ToList();
-            var requests =
-                earlier.Select(t => new TrialRequest(t.Target, t.Tactic, GetPaths(t), TrialStage.Confirmation));
-            var next = runner.Run(requests).Zip(earlier, (trial, previous) => trial?.AsRetestOf(previous));
-            open = [.. next.OfType<TacticTrial>()];
+            open = [.. runner.Run(earlier.Select(CreateNextRequest)).OfType<TacticTrial>()];
         }
 
         return decided;
@@ -52,7 +49,10 @@ internal sealed class TacticConfirmation(TrialRunner runner)
         _ => trial.Paths >= (trial.Verdict == Verdict.Undecided ? trial.Target.MaxPaths : trial.Target.Paths),
     };
 
-    private static int GetPaths(TacticTrial trial) => trial.Paths < trial.Target.Paths
-        ? trial.Target.Paths
-        : Math.Min(AttackTarget.PathGrowth * trial.Paths, trial.Target.MaxPaths);
+    private static TrialRequest CreateNextRequest(TacticTrial trial)
+    {
+        var stages = trial.Target.GetStages();
+        var paths = stages.FirstOrDefault(stage => stage > trial.Paths, stages[^1]);
+        return new(trial.Target, trial.Tactic, paths, TrialStage.Confirmation) { Retest = trial.ContinueTest() };
+    }
 }

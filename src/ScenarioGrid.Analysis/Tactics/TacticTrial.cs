@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -63,7 +62,7 @@ internal sealed class TacticTrial
 
     /// <summary>True if the attacker's loss does not significantly exceed the loss that it accepts.</summary>
     public bool IsAcceptable =>
-        !((RetestedLimits.Length > 0 ? Profit.WidenForRepeatedTest() : Profit).High < -Target.Space.MaxLoss);
+        !((_request.Retest is not null ? Profit.WidenForRepeatedTest() : Profit).High < -Target.Space.MaxLoss);
 
     /// <summary>True if the attacker's mean loss is within the loss that it accepts.</summary>
     public bool Pays => Profit.Value >= -Target.Space.MaxLoss;
@@ -104,9 +103,6 @@ internal sealed class TacticTrial
     /// </summary>
     public bool IsSuspected => IsAttempted && IsAcceptable && Margin < 0;
 
-    /// <summary>The indices of the limits that an earlier test of this tactic left undecided.</summary>
-    private int[] RetestedLimits { get; init; } = [];
-
     private bool IsDisregarded => Verdict == Verdict.Pass && !StressCaseVerdict.Passes(CountedLimits);
 
     private bool IsFeasible => !HasError
@@ -117,19 +113,18 @@ internal sealed class TacticTrial
     /// <summary>Returns true if the other trial has the same profit and the same limits.</summary>
     public bool HasSameOutcome(TacticTrial other) => Profit == other.Profit && Limits.SequenceEqual(other.Limits);
 
-    /// <summary>Returns the trial with wider intervals if an earlier one on fewer paths could have passed.</summary>
-    /// <remarks>Without them, each further test would be another chance of a false pass.</remarks>
-    public TacticTrial AsRetestOf(TacticTrial earlier)
+    /// <summary>Returns the test to which a trial on more paths belongs, or null if this one could not pass.</summary>
+    /// <remarks>Without it, each further trial would be another chance of a false pass.</remarks>
+    public SequentialTest? ContinueTest()
     {
-        if (HasError || earlier.LacksSplitting || earlier.Paths < Target.Paths)
+        if (LacksSplitting || Paths < Target.Paths)
         {
-            return this;
+            return null;
         }
 
-        var undecided = earlier.Limits.Index().Where(limit => limit.Item.Verdict == Verdict.Undecided);
-        int[] limits = [.. undecided.Select(limit => limit.Index).Union(earlier.RetestedLimits)];
-        var widened = RepeatedTest.Widen(Target.Campaign, _result, limits);
-        return new TacticTrial(Target, Tactic, _request, widened) { RetestedLimits = limits };
+        var undecided = Limits.Index().Where(limit => limit.Item.Verdict == Verdict.Undecided);
+        int[] limits = [.. undecided.Select(limit => limit.Index).Union(_request.Retest?.Limits ?? [])];
+        return new SequentialTest(Target.GetStages(), limits);
     }
 
     /// <summary>Returns the trial in the form in which a run stores it.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;
 
@@ -7,7 +8,11 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <param name="Tactic">The tactic.</param>
 /// <param name="Paths">The number of paths.</param>
 /// <param name="Stage">The stage of the search, which determines the random numbers.</param>
-internal sealed record TrialRequest(AttackTarget Target, Tactic Tactic, int Paths, TrialStage Stage);
+internal sealed record TrialRequest(AttackTarget Target, Tactic Tactic, int Paths, TrialStage Stage)
+{
+    /// <summary>The test of which the trial is a later stage, or null.</summary>
+    public SequentialTest? Retest { get; init; }
+}
 
 /// <summary>The purpose of a trial.</summary>
 internal enum TrialStage
@@ -77,8 +82,10 @@ internal sealed class TrialRunner(ICaseRunner runner)
         var values = string.Join(' ', overrides.Select(input => BitConverter.DoubleToInt64Bits(input.Value)));
         var key = string.Join(
             '|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, values);
+        key += request.Retest is { } retest ? $"|{string.Join(' ', retest.Limits)}" : "";
         return new PreparedTrial(request, key, new CaseRequest(target.Settings, paths)
         {
+            Retest = request.Retest,
             Overrides = overrides,
             SeedOffset = seedOffset,
             SkipsSplitting = !splits,

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -79,6 +80,27 @@ public sealed record CaseRequest(double[] Settings, int Paths)
 
     /// <summary>The values to return from one block of <see cref="Paths"/> paths, or null for statistics.</summary>
     public BlockRequest? Block { get; init; }
+
+    /// <summary>The test of which this request is a later stage, or null for a first test.</summary>
+    public SequentialTest? Retest { get; init; }
+
+    /// <summary>
+    /// The cell of the sweep whose case this request continues, or null. An <see cref="AppendingRunner"/> then
+    /// simulates only the paths that it does not have yet.
+    /// </summary>
+    public long? ContinuedCell { get; init; }
+
+    /// <summary>
+    /// The number of the first path to simulate, or null for statistics. The result has only
+    /// <see cref="CellResult.PathValues"/>, for the measures of <see cref="GetValueColumns"/> from that path up to
+    /// <see cref="Paths"/>. It cannot be combined with importance splitting.
+    /// </summary>
+    public int? ValuesFrom { get; init; }
+
+    /// <summary>Returns the indices of the measures that <see cref="ValuesFrom"/> returns, in order.</summary>
+    public int[] GetValueColumns(Campaign campaign) => MeasuresOnlyCriteria
+        ? [.. campaign.CriterionStatistics().Select(criterion => criterion.Measure).Distinct().Order()]
+        : [.. Enumerable.Range(0, campaign.Measures.Count)];
 
     /// <summary>Reads the output of <see cref="ToJson"/>.</summary>
     public static CaseRequest FromJson(string json) => JsonSerializer.Deserialize<CaseRequest>(json, Format)!;

@@ -23,6 +23,9 @@ public static class CaseSimulator
         ? CreateBlockPlan(CreateCampaign(campaign, request with { SkipsSplitting = true }), block)
         : new(CreateCampaign(campaign, request))
         {
+            Retest = request.Retest,
+            ValuesFrom = request.ValuesFrom,
+            ValueColumns = request.GetValueColumns(campaign),
             MeasuresOnlyCriteria = request.MeasuresOnlyCriteria,
             KeepsPathValues = request.KeepsPathValues,
         };
@@ -79,7 +82,8 @@ public static class CaseSimulator
         var campaign = single with { Grid = block.Grid ?? single.Grid };
         var observed = block.MonitorsService ? ServiceMonitor.AddTo(campaign) : campaign;
         var paddedPaths = (single.Paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
-        return new ScenarioPlan(observed, paddedPaths, block.OmitsFeedback) { Block = block };
+        var blockPaths = block.ScreensMarkets ? MarketScreening.BlockPaths : paddedPaths;
+        return new ScenarioPlan(observed, blockPaths, block.OmitsFeedback) { Block = block };
     }
 
     private static Campaign ApplyOverrides(Campaign campaign, CaseRequest request)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -23,6 +24,9 @@ public interface ICaseRunner
 
         return results;
     }
+
+    /// <summary>Returns the values that the sweep has kept of the cases of a cell. They only save time.</summary>
+    IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => [];
 
     /// <summary>Receives the name of the step to which the following batches belong, such as "time step".</summary>
     void BeginStep(string name)

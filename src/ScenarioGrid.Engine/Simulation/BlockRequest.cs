@@ -16,6 +16,12 @@ public sealed record BlockRequest(int[] Measures)
     /// <summary>The number of the block's first path. It is a multiple of 8.</summary>
     public int FirstPath { get; init; }
 
+    /// <summary>The numbers of the paths, or null for consecutive ones. Their count is a multiple of 8.</summary>
+    public int[]? PathNumbers { get; init; }
+
+    /// <summary>True to return the columns of a <see cref="MarketScreening"/> instead.</summary>
+    public bool ScreensMarkets { get; init; }
+
     /// <summary>The indices of the measures whose values over time are returned.</summary>
     public int[] Series { get; init; } = [];
 

@@ -20,7 +20,11 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
     public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
         (limit.CoversEveryPath() || StatisticCatalog.Find(limit.Statistic) is TailMean)
-        && GetTerms(campaign, limit.Measure).Any(t => IsExposed(campaign, t.Measure, GetSign(limit) * t.Factor));
+        && IsExposed(campaign, limit.Measure, limit.AdverseSign);
+
+    /// <summary>Returns true if a path that loses an exposure moves a measure upwards (1) or downwards (-1).</summary>
+    public static bool IsExposed(Campaign campaign, int measure, int sign) =>
+        GetTerms(campaign, measure).Any(term => IsExposed(campaign, term.Measure, sign * term.Factor));
 
     /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
     public double GetLargest(IEnumerable<int> instances) =>
@@ -32,11 +36,18 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     public WorstPath? FindWorstPath(int measure, int sign)
     {
         var campaign = plan.Campaign;
-        if (!campaign.Limits.Any(l => l.Measure == measure && GetSign(l) == sign && AppliesTo(campaign, l)))
-        {
-            return null;
-        }
+        bool Applies(LimitSpec l) => l.Measure == measure && l.AdverseSign == sign && AppliesTo(campaign, l);
+        return campaign.Limits.Any(Applies) ? GetWorstPath(measure, sign) : null;
+    }
 
+    /// <summary>Returns true if a port is a flag or a share, whose exposure is its range.</summary>
+    internal static bool IsShare(PortInfo port) => (port.IsFlag || port.IsEvent || port.Unit == Fraction.Info)
+        && port is { High: > 0 and <= MaxShare, Aggregation: not Aggregation.Total };
+
+    /// <summary>Returns the path that loses every exposure on one side of a measure.</summary>
+    internal WorstPath GetWorstPath(int measure, int sign)
+    {
+        var campaign = plan.Campaign;
         var extreme = plan.GetFixedAmount(campaign.Measures[measure], settings);
         var increment = 0.0;
         var isComplete = true;
@@ -55,11 +66,6 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
 
         return isComplete ? new WorstPath(extreme) : new WorstPath(increment, IsIncrement: true);
     }
-
-    private static int GetSign(LimitSpec limit) => limit.AdverseSign;
-
-    private static bool IsShare(PortInfo port) => (port.IsFlag || port.IsEvent || port.Unit == Fraction.Info)
-        && port is { High: > 0 and <= MaxShare, Aggregation: not Aggregation.Total };
 
     private static bool IsExposed(Campaign campaign, MeasureSpec measure, double direction)
     {

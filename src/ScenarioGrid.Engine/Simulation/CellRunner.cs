@@ -34,7 +34,7 @@ public sealed class CellRunner
     private readonly List<CellResult> _results = [];
     private StressCaseSequence? _stressCases;
     private ScenarioBlock? _block;
-    private RequestedBlock? _requested;
+    private IBlockSimulation? _requested;
     private int _blockIndex;
     private long _pathTicks;
 
@@ -51,7 +51,8 @@ public sealed class CellRunner
         _pathCache = plan.Campaign.RareEvent is null ? pathCache : null;
         _instances = instances;
         _cells = new Queue<long>(cells);
-        _values = [.. Enumerable.Range(0, BlockRange.CountColumns(plan)).Select(_ => new double[plan.Campaign.Paths])];
+        var columns = plan.Block is null ? BlockRange.CountColumns(plan) : 0;
+        _values = [.. Enumerable.Range(0, columns).Select(_ => new double[plan.Campaign.Paths])];
     }
 
     /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
@@ -145,7 +146,9 @@ public sealed class CellRunner
         if (_requested is null)
         {
             Cell = _cells.Dequeue();
-            _requested = new RequestedBlock(_plan, request, _instances);
+            _requested = request.ScreensMarkets
+                ? new MarketScreening(_plan, _instances)
+                : new RequestedBlock(_plan, request, _instances);
         }
 
         var simulated = _requested.Advance(pathTicks);

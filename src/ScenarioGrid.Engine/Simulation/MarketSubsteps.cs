@@ -91,7 +91,8 @@ internal sealed class MarketSubsteps
         shocks.Apply(tick);
     }
 
-    private static bool IsIndependentMarket(ComponentKind kind) =>
+    /// <summary>Returns true for a market that reads no other instance and publishes no amount per tick.</summary>
+    public static bool IsIndependentMarket(ComponentKind kind) =>
         kind.Family == Family.Markets && kind.Ports.All(port => port is
         {
             Kind: not (LaneKind.Input or LaneKind.Push), Aggregation: not Aggregation.Total, BalanceAsset: null,

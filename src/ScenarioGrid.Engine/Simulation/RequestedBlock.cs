@@ -3,7 +3,19 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The simulation of a <see cref="BlockRequest"/> in cell 0 of a plan, a few ticks at a time.</summary>
-internal sealed class RequestedBlock
+internal interface IBlockSimulation
+{
+    bool IsDone { get; }
+
+    /// <summary>Simulates approximately this many path-ticks, and returns their actual number.</summary>
+    long Advance(long pathTicks);
+
+    /// <summary>Returns the result after the last tick.</summary>
+    CellResult GetResult();
+}
+
+/// <summary>The simulation of all instances on the paths of a request.</summary>
+internal sealed class RequestedBlock : IBlockSimulation
 {
     private readonly ScenarioPlan _plan;
     private readonly BlockRequest _request;
@@ -28,6 +40,7 @@ internal sealed class RequestedBlock
         {
             Substeps = request.MarketGrid is { } grid ? new MarketSubsteps(plan, grid, instances) : null,
             CellPathCount = request.FirstPath + plan.Campaign.Paths,
+            PathNumbers = request.PathNumbers?.Select(path => (ulong)path).ToArray(),
             AfterTick = Record,
         };
         _block.Start(request.FirstPath);
@@ -35,7 +48,6 @@ internal sealed class RequestedBlock
 
     public bool IsDone => _block.TicksDone == _plan.Campaign.Ticks;
 
-    /// <summary>Simulates approximately this many path-ticks, and returns their actual number.</summary>
     public long Advance(long pathTicks)
     {
         // The substeps of the markets count as ticks, so that they do not lengthen a time slice.
@@ -46,7 +58,6 @@ internal sealed class RequestedBlock
         return ticks * perTick;
     }
 
-    /// <summary>Returns the result after the last tick.</summary>
     public CellResult GetResult()
     {
         var values = CreateColumns(_plan.Campaign.Measures.Count);

@@ -89,6 +89,9 @@ public sealed class ScenarioBlock
     /// <summary>Callback that receives the tick index after each tick. Only traces and time series use it.</summary>
     public Action<int>? AfterTick { get; set; }
 
+    /// <summary>The number of each path including the padding, or null if they are consecutive.</summary>
+    internal ulong[]? PathNumbers { get; init; }
+
     /// <summary>The stepping of the markets on a finer grid, or null if they use the campaign's grid.</summary>
     internal MarketSubsteps? Substeps { get; init; }
 
@@ -147,6 +150,17 @@ public sealed class ScenarioBlock
         foreach (var measure in _measures)
         {
             measure?.Clear();
+        }
+    }
+
+    /// <summary>Starts some instances again on other paths. They must read no other instance.</summary>
+    internal void Restart(int firstPath, int[] instances)
+    {
+        FirstPath = firstPath;
+        foreach (var instance in instances)
+        {
+            _instances[instance].Reset();
+            _instances[instance].Start(CreateTick(instance, 0));
         }
     }
 
@@ -319,7 +333,7 @@ public sealed class ScenarioBlock
     public Lane LaneAt(LaneAddress address) => _instances[address.Instance].Lanes[address.Port][address.Item];
 
     private FaultLocation Locate(int pathInBlock, int tick) =>
-        new(FirstPath + pathInBlock, tick, _plan.Campaign.Grid.GetStart(tick));
+        new((int?)PathNumbers?[pathInBlock] ?? FirstPath + pathInBlock, tick, _plan.Campaign.Grid.GetStart(tick));
 
     private void CopyDelays()
     {
@@ -474,7 +488,10 @@ public sealed class ScenarioBlock
         }
 
         return new Tick(
-            _time, FirstPath, _instances[instance].Paths, _plan.Keys[instance], _plan.SharedKey, _resampler?.Ancestors);
+            _time, FirstPath, _instances[instance].Paths, _plan.Keys[instance], _plan.SharedKey, _resampler?.Ancestors)
+        {
+            PathNumbers = PathNumbers,
+        };
     }
 
     /// <summary>

@@ -108,6 +108,15 @@ public sealed class ScenarioPlan
     /// <summary>True if the plan is only started and never stepped, so that the length of its ticks is free.</summary>
     internal bool HasProvisionalGrid { get; init; }
 
+    /// <summary>The test of which the only cell is a later stage, or null.</summary>
+    internal SequentialTest? Retest { get; init; }
+
+    /// <summary>The first path whose values are the result of the only cell, or null to compute statistics.</summary>
+    internal int? ValuesFrom { get; init; }
+
+    /// <summary>The indices of the measures whose values are returned.</summary>
+    internal int[] ValueColumns { get; init; } = [];
+
     /// <summary>The block whose values are the result of the only cell, or null to compute statistics.</summary>
     internal BlockRequest? Block { get; init; }
 

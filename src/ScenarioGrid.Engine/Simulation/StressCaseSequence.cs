@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
@@ -30,8 +31,7 @@ public sealed class StressCaseSequence
     private readonly List<StressCasePaths> _cachedCases;
     private readonly List<StressCasePaths> _pathsToCache = [];
     private readonly bool _isRaced;
-    private Statistic[] _statistics = [];
-    private CaseExposure? _exposure;
+    private CaseEstimator _estimator;
     private bool _isPilot;
     private bool _isStopped;
     private float[][] _baseResiduals = [];
@@ -96,6 +96,13 @@ public sealed class StressCaseSequence
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
     public bool Advance()
     {
+        if (_plan.ValuesFrom is { } first)
+        {
+            var columns = _plan.ValueColumns.Select(measure => _values[measure][first..Paths]);
+            _baseResult = new CellResult(_cell, [], Error: null) { PathValues = [.. columns] };
+            return false;
+        }
+
         var (estimates, residuals) = EstimateCriteria();
         var isInterim = IsInterim;
         var isBaseCase = _baseResult is null;
@@ -159,7 +166,7 @@ public sealed class StressCaseSequence
             StressCases = [.. _stressResults],
             Residuals = _baseResiduals,
             IsStopped = _isStopped,
-            PathValues = _plan.KeepsPathValues ? CopyPathValues() : [],
+            PathValues = _plan.KeepsPathValues ? CopyPathValues() : _baseResult.PathValues,
         };
     }
 
@@ -180,8 +187,7 @@ public sealed class StressCaseSequence
         }
 
         _baseResiduals = residuals;
-        _baseResult = CellStatistics.Compute(
-            _cell, _plan.Campaign.Measures.Select((_, m) => CreateSample(m)), _statistics);
+        _baseResult = new CellResult(_cell, _estimator.EvaluateAll(Paths), Error: null);
     }
 
     /// <summary>
@@ -208,12 +214,12 @@ public sealed class StressCaseSequence
         foreach (var criteriaOfMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
         {
             var paths = _values[criteriaOfMeasure.Key].AsSpan(0, Paths);
-            var sample = CreateSample(criteriaOfMeasure.Key);
-            foreach (var (j, (_, statistic)) in criteriaOfMeasure)
+            var sample = _estimator.CreateSample(criteriaOfMeasure.Key, Paths);
+            foreach (var (j, (measure, statistic)) in criteriaOfMeasure)
             {
-                estimates[j] = _statistics[statistic].Evaluate(sample);
+                estimates[j] = _estimator.Evaluate(measure, statistic, sample, Paths);
                 var error = estimates[j].StandardError;
-                residuals[j] = BatchResiduals.Compute(_statistics[statistic], sample, paths, error);
+                residuals[j] = BatchResiduals.Compute(_estimator.Statistics[statistic], sample, paths, error);
             }
         }
 
@@ -231,8 +237,7 @@ public sealed class StressCaseSequence
             return false;
         }
 
-        var verdicts = EvaluateInterim(
-            estimates, (e, j) => _statistics[_criteria[j].Statistic].WidenForRepeatedTest(e));
+        var verdicts = EvaluateInterim(estimates);
         if (Array.Exists(verdicts, IsFailure))
         {
             return false;
@@ -248,19 +253,8 @@ public sealed class StressCaseSequence
     /// </summary>
     private bool Fails(Estimate[] estimates)
     {
-        var verdicts = EvaluateLimits(estimates);
-        if (!IsInterim || !Array.Exists(verdicts, IsFailure))
-        {
-            return Array.Exists(verdicts, IsFailure);
-        }
-
-        Estimate Widen(Estimate estimate, int criterion)
-        {
-            var (measure, statistic) = _criteria[criterion];
-            return _statistics[statistic].WidenForEarlyTest(estimate, CreateSample(measure));
-        }
-
-        return Array.Exists(EvaluateInterim(estimates, Widen), IsFailure);
+        var fails = Array.Exists(EvaluateLimits(estimates), IsFailure);
+        return fails && (!IsInterim || Array.Exists(EvaluateInterim(estimates), IsFailure));
     }
 
     /// <summary>Returns the verdicts of a test that is followed by further tests of the same case.</summary>
@@ -268,22 +262,27 @@ public sealed class StressCaseSequence
     /// Repeated testing raises the error rate. Such a test therefore widens the intervals, and treats an event that
     /// has not been observed yet as undetermined.
     /// </remarks>
-    private LimitVerdict[] EvaluateInterim(Estimate[] estimates, Func<Estimate, int, Estimate> widen) =>
-        EvaluateLimits([.. estimates.Select((e, j) =>
-            !e.HasData || (e.Low == e.High && IsUnobserved(e, j))
-                ? Estimate.Unbounded(e.Value, e.Paths)
-                : widen(e, j))]);
+    private LimitVerdict[] EvaluateInterim(Estimate[] estimates)
+    {
+        Estimate Widen(Estimate estimate, int criterion)
+        {
+            if (!estimate.HasData || (estimate.Low == estimate.High && IsUnobserved(estimate, criterion)))
+            {
+                return Estimate.Unbounded(estimate.Value, estimate.Paths);
+            }
+
+            var (measure, statistic) = _criteria[criterion];
+            return _estimator.Statistics[statistic]
+                .WidenForInterimTest(estimate, _estimator.CreateSample(measure, Paths));
+        }
+
+        return EvaluateLimits([.. estimates.Select(Widen)]);
+    }
 
     private bool IsUnobserved(Estimate estimate, int criterion) => estimate is { StandardError: 0, Value: var value }
-        && !_statistics[_criteria[criterion].Statistic].BoundsUnobservedEvents
+        && !_estimator.Statistics[_criteria[criterion].Statistic].BoundsUnobservedEvents
         && _plan.Campaign.GetBounds(_criteria[criterion].Measure) is var (lowest, highest)
         && (value == 0 || value <= lowest || value >= highest);
-
-    private Sample CreateSample(int measure)
-    {
-        _exposure ??= new CaseExposure(_plan, Settings);
-        return _plan.CreateSample(measure, _values, Paths, _exposure);
-    }
 
     private static bool IsFailure(LimitVerdict limit) => limit.Verdict == Verdict.Fail;
 
@@ -307,7 +306,8 @@ public sealed class StressCaseSequence
             return false;
         }
 
-        Estimate[] baseCase = [.. _criteria.Select(j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))];
+        var statistics = _estimator.Statistics.Length;
+        Estimate[] baseCase = [.. _criteria.Select(j => _baseResult!.At(j.Measure, j.Statistic, statistics))];
         var settings = StressCaseSettings.Get(_plan.Campaign, _stressResults.Count, baseCase, _stressResults);
         var isCombined = StressCases.All[_stressResults.Count].Settings is null;
         if (_isPilot && isCombined && !StressCaseSettings.HasKnownDirections(StressCases, settings))
@@ -331,17 +331,15 @@ public sealed class StressCaseSequence
     }
 
     /// <summary>Starts a case and loads any cached values for it.</summary>
+    [MemberNotNull(nameof(_estimator))]
     private void BeginCase(double[] settings)
     {
         // A case is only tested early if its failure would end the sequence, or in the pilot run.
         var decidesFailure = _baseResult is null || _isPilot || _failedCases >= StressCases.MaxFailures;
-        var names = _plan.Campaign.Statistics;
-        _statistics = CellStatistics.FromNames(
-            _plan.Campaign.UsesMedians(settings) ? [.. names.Select(StressCase.ToMedian)] : names);
+        _estimator = new CaseEstimator(_plan, settings, _values);
         Settings = settings;
-        _exposure = null;
         Paths = _isRaced && decidesFailure ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
-        _pathsDone = 0;
+        _pathsDone = _plan.ValuesFrom ?? 0;
         if (_cachedCases.Where(c => c.Settings.AsSpan().SequenceEqual(settings)).MaxBy(c => c.Count) is { } cached)
         {
             _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);

@@ -85,6 +85,14 @@ public static class BatchResiduals
         return residuals;
     }
 
+    /// <summary>Returns the residuals of an estimate to which each batch has added an amount.</summary>
+    internal static float[] Scale(double[] amounts, double error)
+    {
+        var mean = amounts.Aggregate((sum, amount) => sum + amount) / amounts.Length;
+        var norm = Math.Sqrt(amounts.Aggregate(0.0, (sum, amount) => sum + (amount - mean) * (amount - mean)));
+        return Array.ConvertAll(amounts, amount => norm > 0 ? (float)(error * (amount - mean) / norm) : 0);
+    }
+
     /// <summary>Estimates the difference a - b, with an interval of two standard errors on each side.</summary>
     public static Estimate Difference(in Estimate a, float[]? residualsA, in Estimate b, float[]? residualsB)
     {

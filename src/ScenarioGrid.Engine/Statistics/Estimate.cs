@@ -37,6 +37,9 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>True if at least one path has a value.</summary>
     public bool HasData => Paths > 0;
 
+    /// <summary>False if the paths bound the value on neither side.</summary>
+    public bool HasInterval => !double.IsNegativeInfinity(Low) || !double.IsPositiveInfinity(High);
+
     /// <summary>Creates an estimate without sampling error.</summary>
     public static Estimate Exact(double value, int paths) => new(value, value, value, 0, paths);
 
@@ -64,6 +67,10 @@ public readonly record struct Estimate(double Value, double Low, double High, do
             ? this with { Low = Value - factor * (Value - Low), High = Value + factor * (High - Value) }
             : this;
     }
+
+    /// <summary>Returns the estimate with no bounds. Its standard error still describes the values that occurred.
+    /// </summary>
+    internal Estimate WithoutInterval() => this with { Low = double.NegativeInfinity, High = double.PositiveInfinity };
 
     /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
     internal Estimate ClampTo(Sample sample) => this with

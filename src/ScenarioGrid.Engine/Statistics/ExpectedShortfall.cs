@@ -15,7 +15,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// all paths (Hong, Hu and Liu, ACM TOMACS 24, 2014, section 3). Unlike a bootstrap, it needs only one pass and no
 /// random numbers. The interval uses Student's t with k - 1 degrees of freedom, because only the k tail paths carry
 /// information. It is unbounded if the tail has fewer than two paths or a value is infinite.
-/// <see cref="TailMean"/> extends it for a measure with an exposure.
+/// <see cref="TailMean"/> extends it for values that did not occur.
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]

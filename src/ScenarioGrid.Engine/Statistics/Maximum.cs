@@ -10,7 +10,7 @@ internal sealed class Maximum() : Statistic("max")
 
     public override string GetLabel(string measure) => $"highest {measure} on any path";
 
-    public override Estimate WidenForRepeatedTest(Estimate estimate) => estimate;
+    internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample) => estimate;
 
     protected override Estimate Compute(Sample sample)
     {

@@ -24,7 +24,58 @@ internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
     Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
         weighted.Probability(value => value > 0);
 
+    internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample)
+    {
+        if (sample.Weighted is not null)
+        {
+            var widened = estimate.WidenForRepeatedTest();
+            return widened with { Low = Math.Max(widened.Low, 0), High = Math.Min(widened.High, 1) };
+        }
+
+        var hits = CountHits(sample);
+        return estimate with
+        {
+            Low = Proportion.LowerBound(hits, sample.Paths, Estimate.RepeatedTestLevel),
+            High = Proportion.UpperBound(hits, sample.Paths, Estimate.RepeatedTestLevel),
+        };
+    }
+
+    /// <summary>Uses the confidence levels at which the interval excludes the limit exactly when the test does.
+    /// </summary>
+    internal override Estimate WidenForLaterStage(Estimate estimate, Sample sample, TestStage[] stages, double limit)
+    {
+        if (sample.Weighted is not null || limit <= 0 || limit >= 1)
+        {
+            return WidenForInterimTest(estimate, sample);
+        }
+
+        var hits = CountHits(sample);
+        return estimate with
+        {
+            Low = Proportion.LowerBound(hits, sample.Paths, GetNominalLevel(stages, 1 - limit)),
+            High = Proportion.UpperBound(hits, sample.Paths, GetNominalLevel(stages, limit)),
+        };
+    }
+
     protected override Estimate Compute(Sample sample)
+    {
+        var hits = CountHits(sample);
+        var lower = 1 - UpperBounds.Get((sample.Paths - hits, sample.Paths));
+        var upper = UpperBounds.Get((hits, sample.Paths));
+        return new Estimate(
+            (double)hits / sample.Paths, lower, upper, (upper - lower) / (2 * Estimate.Z), sample.Paths);
+    }
+
+    /// <summary>Returns a level at which a single test accepts the boundary count, but not one more.</summary>
+    private static double GetNominalLevel(TestStage[] stages, double probability)
+    {
+        var boundary = BinomialBoundary.Compute(stages, probability)[^1];
+        var accepted = BinomialTail.AtMost(stages[^1].Trials, boundary, probability);
+        var rejected = BinomialTail.AtMost(stages[^1].Trials, boundary + 1, probability);
+        return Math.Clamp(1 - (accepted + rejected) / 2, Estimate.OneSidedLevel, Math.BitDecrement(1.0));
+    }
+
+    private static int CountHits(Sample sample)
     {
         var paths = sample.Sorted;
 
@@ -44,10 +95,6 @@ internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
             }
         }
 
-        var hits = paths.Length - first;
-        var lower = 1 - UpperBounds.Get((paths.Length - hits, paths.Length));
-        var upper = UpperBounds.Get((hits, paths.Length));
-        return new Estimate(
-            (double)hits / paths.Length, lower, upper, (upper - lower) / (2 * Estimate.Z), paths.Length);
+        return paths.Length - first;
     }
 }

@@ -62,8 +62,23 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
 
     /// <summary>Uses the ranks of a stricter level, because tied values give an interval with no width to scale.
     /// </summary>
-    internal override Estimate WidenForEarlyTest(Estimate estimate, Sample sample) =>
-        Compute(sample, Estimate.RepeatedTestLevel);
+    internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample) => sample.Weighted is null
+        ? Compute(sample, Estimate.RepeatedTestLevel)
+        : base.WidenForInterimTest(estimate, sample);
+
+    /// <summary>Uses the values at the boundary counts, so that interval and test agree for every limit.</summary>
+    internal override Estimate WidenForLaterStage(Estimate estimate, Sample sample, TestStage[] stages, double limit)
+    {
+        if (sample.Weighted is not null)
+        {
+            return WidenForInterimTest(estimate, sample);
+        }
+
+        var pathsBelow = BinomialBoundary.Compute(stages, _share)[^1];
+        var pathsAbove = BinomialBoundary.Compute(stages, 1 - _share)[^1];
+        var bounded = SelectRanks(sample, pathsBelow + 1, sample.Paths - pathsAbove);
+        return bounded with { StandardError = estimate.StandardError };
+    }
 
     protected override Estimate Compute(Sample sample) => Compute(sample, Estimate.OneSidedLevel);
 
@@ -72,6 +87,12 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
         var n = sample.Paths;
         var lowerRank = FirstRanks.Get(new RankQuery(n, _share, 1 - oneSidedLevel, IsStrict: true)) - 1;
         var upperRank = FirstRanks.Get(new RankQuery(n, _share, oneSidedLevel, IsStrict: false));
+        return SelectRanks(sample, lowerRank, upperRank);
+    }
+
+    private Estimate SelectRanks(Sample sample, int lowerRank, int upperRank)
+    {
+        var n = sample.Paths;
         var lower = lowerRank >= 1 ? sample.Sorted[lowerRank - 1] : double.NegativeInfinity;
         var upper = upperRank <= n ? sample.Sorted[upperRank - 1] : double.PositiveInfinity;
         var error = upper == lower ? 0 : (upper - lower) / (2 * Estimate.Z);

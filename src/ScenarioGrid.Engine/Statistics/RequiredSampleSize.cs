@@ -18,9 +18,7 @@ public static class RequiredSampleSize
     /// <param name="comparison">The comparison that must hold.</param>
     /// <param name="limit">The limit value.</param>
     /// <param name="atLeast">The smallest sample size to consider.</param>
-    /// <param name="isRepeatedTest">True to use the wider interval of a limit that is tested repeatedly.</param>
-    public static int? Compute(
-        Statistic statistic, Comparison comparison, double limit, int atLeast = 1, bool isRepeatedTest = false)
+    public static int? Compute(Statistic statistic, Comparison comparison, double limit, int atLeast = 1)
     {
         ArgumentNullException.ThrowIfNull(statistic);
         var isBelow = comparison is Comparison.Less or Comparison.LessOrEqual;
@@ -56,7 +54,6 @@ public static class RequiredSampleSize
             var values = new double[paths];
             Array.Fill(values, passing);
             var estimate = statistic.Evaluate(new Sample(values));
-            estimate = isRepeatedTest ? statistic.WidenForRepeatedTest(estimate) : estimate;
             return LimitVerdict.Evaluate("", estimate, comparison, limit).Verdict == Verdict.Pass;
         }
     }

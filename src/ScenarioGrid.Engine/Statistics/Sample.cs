@@ -9,6 +9,8 @@ namespace ScenarioGrid.Engine.Statistics;
 public sealed class Sample
 {
     private readonly double[] _sorted;
+    private WorstPath? _highest;
+    private WorstPath? _lowest;
 
     /// <param name="values">One value per path, in path order; at least one.</param>
     /// <param name="lowest">The lower bound of the measure.</param>
@@ -46,10 +48,18 @@ public sealed class Sample
     public WeightedSample? Weighted { get; init; }
 
     /// <summary>The highest path that upper confidence bounds must allow for, or null.</summary>
-    public WorstPath? Highest { get; init; }
+    public WorstPath? Highest
+    {
+        get => _highest;
+        init => _highest = value;
+    }
 
     /// <summary>The lowest path that lower confidence bounds must allow for, or null.</summary>
-    public WorstPath? Lowest { get; init; }
+    public WorstPath? Lowest
+    {
+        get => _lowest;
+        init => _lowest = value;
+    }
 
     /// <summary>Lower bound of the measure, or -infinity if it has none.</summary>
     public double LowerBound { get; }
@@ -95,6 +105,15 @@ public sealed class Sample
     /// </summary>
     /// <param name="q">Share of the paths, in (0, 1).</param>
     public double Quantile(double q) => _sorted[Rank(q, Paths) - 1];
+
+    /// <summary>Returns the same values with other worst paths.</summary>
+    internal Sample WithWorstPaths(WorstPath? highest, WorstPath? lowest)
+    {
+        var copy = (Sample)MemberwiseClone();
+        copy._highest = highest;
+        copy._lowest = lowest;
+        return copy;
+    }
 
     /// <summary>
     /// Returns ceil(n * q), clamped to the range 1 to n. A product within rounding error of an integer is treated as

@@ -41,19 +41,23 @@ public abstract class Statistic(string name)
         return AllowForUnobservedPaths(estimate, sample);
     }
 
-    /// <summary>Returns an estimate with the wider interval that one of several tests of a limit must use.</summary>
-    public virtual Estimate WidenForRepeatedTest(Estimate estimate) => estimate.WidenForRepeatedTest();
-
     /// <summary>
     /// True if the confidence interval allows for events that were not observed on any path. For other statistics, an
     /// unobserved event gives an interval of zero width, unless the sample has a <see cref="WorstPath"/>.
     /// </summary>
     public virtual bool BoundsUnobservedEvents => false;
 
-    /// <summary>
-    /// Returns an estimate with the interval for an early test, which stops a case if it fails on its first paths.
-    /// </summary>
-    internal virtual Estimate WidenForEarlyTest(Estimate estimate, Sample sample) => estimate.WidenForRepeatedTest();
+    /// <summary>Returns an estimate with the interval at <see cref="Estimate.RepeatedTestLevel"/>.</summary>
+    internal virtual Estimate WidenForInterimTest(Estimate estimate, Sample sample) =>
+        estimate.WidenForRepeatedTest().ClampTo(sample);
+
+    /// <summary>Returns an estimate with the interval for the last of the stages of a sequential test.</summary>
+    /// <param name="estimate">The result of <see cref="Evaluate"/>. It has data.</param>
+    /// <param name="sample">The sample of the last stage.</param>
+    /// <param name="stages">The stages so far.</param>
+    /// <param name="limit">The value with which the interval is compared.</param>
+    internal virtual Estimate WidenForLaterStage(Estimate estimate, Sample sample, TestStage[] stages, double limit) =>
+        WidenForInterimTest(estimate, sample);
 
     /// <summary>
     /// Returns the influence function, which maps the value of one path to its first-order effect on the statistic, up

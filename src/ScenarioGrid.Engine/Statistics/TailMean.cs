@@ -17,6 +17,9 @@ namespace ScenarioGrid.Engine.Statistics;
 /// With importance splitting, the interval of the groups covers losses up to the largest one observed. The rest of the
 /// exposure is added for 3.7 paths, at the typical weight of the paths that carry the estimate.
 /// </para>
+/// <para>
+/// On a side without an exposure, the bound allows for more paths like the most extreme one (<see cref="SkewedTail"/>).
+/// </para>
 /// <para>The estimate and its standard error do not change, and so neither do comparisons between cells.</para>
 /// </remarks>
 /// <param name="name">The name of the statistic.</param>
@@ -46,8 +49,8 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
         return allowance > 0 ? allowance : 0;
     }
 
-    /// <inheritdoc/>
-    public override Estimate WidenForRepeatedTest(Estimate estimate)
+    /// <summary>Returns an estimate with the wider interval that one of several tests of a limit must use.</summary>
+    public static Estimate WidenForRepeatedTest(Estimate estimate)
     {
         const double Extra = AllowanceWideningFactor - Estimate.InterimWideningFactor;
         var widened = estimate.WidenForRepeatedTest();
@@ -64,23 +67,63 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     internal double GetFewestPaths(double exposure, double headroom) =>
         headroom > 0 ? Math.Ceiling(UnobservedCount * exposure / (TailShare * headroom)) : double.PositiveInfinity;
 
+    internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample) =>
+        WidenForRepeatedTest(estimate).ClampTo(sample);
+
+    /// <summary>Returns false if so few paths determine an estimate that they cannot support an interval.</summary>
+    internal bool HasEnoughPaths(Sample sample, Estimate estimate) =>
+        MeasureTail(sample, sign: 1).Supports(estimate.Value)
+        && (TailShare < 1 || MeasureTail(sample, sign: -1).Supports(estimate.Value));
+
     private protected override Estimate AllowForUnobservedPaths(Estimate estimate, Sample sample)
     {
-        if (sample is { IsFinite: true, Highest: { } highest })
+        if (!sample.IsFinite)
         {
-            estimate = estimate with { High = ComputeBound(sample, 1, highest, estimate.High) };
+            return estimate.ClampTo(sample);
         }
+
+        var extended = estimate with { High = ComputeHighBound(sample, 1, sample.Highest, estimate) };
 
         // An unobserved low value does not affect the upper tail.
-        if (TailShare == 1 && sample is { IsFinite: true, Lowest: { } lowest })
+        if (TailShare == 1)
         {
-            estimate = estimate with { Low = -ComputeBound(sample, -1, lowest.Negate(), -estimate.Low) };
+            var negated = estimate with { Value = -estimate.Value, Low = -estimate.High, High = -estimate.Low };
+            extended = extended with { Low = -ComputeHighBound(sample, -1, sample.Lowest?.Negate(), negated) + 0.0 };
         }
 
-        return estimate.ClampTo(sample);
+        return extended.ClampTo(sample);
     }
 
-    /// <summary>Returns the upper bound for the measure times a sign.</summary>
+    /// <summary>Returns the upper bound for the measure times a sign, from its approximate interval.</summary>
+    private double ComputeHighBound(Sample sample, int sign, WorstPath? worst, Estimate approximate)
+    {
+        if (worst is { } path)
+        {
+            return ComputeBound(sample, sign, path, approximate.High);
+        }
+
+        // The interval of importance splitting already allows for its skew.
+        return sample.Weighted is null && double.IsFinite(approximate.High)
+            ? Math.Max(approximate.High, approximate.Value + MeasureTail(sample, sign).GetHalfWidth(approximate))
+            : approximate.High;
+    }
+
+    /// <summary>Measures the paths above the quantile, or those on one side of the median for the mean.</summary>
+    private SkewedTail MeasureTail(Sample sample, int sign)
+    {
+        var origin = sample.Quantile(TailShare < 1 ? 1 - TailShare : 0.5);
+        var weight = 1 / (sample.Paths * TailShare);
+        var values = sample.Sorted;
+        var paths = default(SkewedTail);
+        for (var i = sign > 0 ? values.Length - 1 : 0; sign * (values[i] - origin) > 0; i -= sign)
+        {
+            paths.Add(weight * sign * (values[i] - origin));
+        }
+
+        return paths;
+    }
+
+    /// <summary>Returns the same bound for a measure with an exposure.</summary>
     private double ComputeBound(Sample sample, int sign, WorstPath worst, double approximateBound)
     {
         if (double.IsInfinity(worst.Value))

@@ -61,7 +61,8 @@ public readonly struct Tick
     /// <summary>
     /// Returns a copy of this tick that draws all random numbers, including shared ones, from the given key.
     /// </summary>
-    public Tick WithKey(PhiloxKey key) => new(_time, FirstPath, Paths, key, key, _ancestors);
+    public Tick WithKey(PhiloxKey key) =>
+        new(_time, FirstPath, Paths, key, key, _ancestors) { PathNumbers = PathNumbers };
 
     /// <summary>
     /// Zero-based ordinal of this tick. Ticks differ in length, so use <see cref="Start"/> to measure time.
@@ -119,6 +120,11 @@ public readonly struct Tick
     /// <summary>Index of the first path of the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int FirstPath { get; }
 
+    /// <summary>
+    /// The number of each path of the block, which selects its random numbers, or null if the paths are consecutive.
+    /// </summary>
+    public ulong[]? PathNumbers { private get; init; }
+
     /// <summary>Number of paths in the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int Paths { get; }
 
@@ -172,6 +178,7 @@ public readonly struct Tick
         Philox.Generate(Counters(i), (uint)_time.RandomCounter, (uint)draw, _time.RandomCounter >> 32 << 1, key);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Vector<ulong> Counters(int i) =>
-        Vector.Create((ulong)(FirstPath + i * Vec.Width)) + Vector<ulong>.Indices;
+    private Vector<ulong> Counters(int i) => PathNumbers is null
+        ? Vector.Create((ulong)(FirstPath + i * Vec.Width)) + Vector<ulong>.Indices
+        : new Vector<ulong>(PathNumbers, i * Vec.Width);
 }

@@ -137,6 +137,7 @@ public static class Figures
         return (estimate.Low, estimate.High) switch
         {
             _ when !estimate.HasData => "not observed",
+            _ when estimate is { HasInterval: false, Value: 0, StandardError: 0 } => "no loss observed",
             (double.NegativeInfinity or 0, double.PositiveInfinity) => "too few paths",
             (double.PositiveInfinity, _) => "unbounded",
             (double.NegativeInfinity, _) => $"at most {high}",

@@ -13,12 +13,9 @@ internal sealed class Criterion
     /// <summary>The digits of an estimate that are free of the rounding errors of recovering it.</summary>
     private const int RecoveredDigits = 13;
 
-    /// <summary>The relative standard error of a mean that rests on about six equal losses.</summary>
-    private const double RoughError = 0.4;
-
     private readonly double[] _limitValues;
     private readonly bool _isApproximate;
-    private readonly bool _isLoss;
+    private readonly bool _isTailMean;
 
     private Criterion(Campaign campaign, int measure, string statistic, int position)
     {
@@ -32,9 +29,8 @@ internal sealed class Criterion
         IsExact = campaign.Measures[measure].IsExact;
         Label = IsExact ? Prose.Capitalise(noun) : $"{Prose.Capitalise(noun)}, {StatisticLabel}";
         _limitValues = Figures.GetLimits(campaign, measure, statistic);
-        _isApproximate = StatisticCatalog.Find(statistic) is TailMean
-            && !campaign.Limits.Any(limit => limit.Measure == measure && CaseExposure.AppliesTo(campaign, limit));
-        _isLoss = campaign.Measures[measure].GetMeasuredTerms(measure).Any(m => campaign.Measures[m].Port.HasExposure);
+        _isTailMean = StatisticCatalog.Find(statistic) is TailMean;
+        _isApproximate = _isTailMean && !CaseExposure.IsExposed(campaign, measure, sign: 1);
     }
 
     /// <summary>The index of the measure in the campaign.</summary>
@@ -109,13 +105,13 @@ internal sealed class Criterion
 
     /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
     public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues)
-        + (_isApproximate && estimate.StandardError is > 0 and < double.PositiveInfinity ? " (approx.)" : "");
+        + (_isApproximate && estimate.StandardError > 0 && double.IsFinite(estimate.High) ? " (approx.)" : "");
 
-    /// <summary>Formats an estimate, and marks an objective that rests on a handful of losses.</summary>
+    /// <summary>Formats an estimate, and marks an objective that rests on too few paths for an interval.</summary>
     public string FormatEstimate(Estimate estimate)
     {
-        var isRough = Limit is null && _isLoss && StatisticCatalog.Find(Statistic) is TailMean
-            && estimate.Value > 0 && estimate.StandardError > RoughError * estimate.Value;
+        var hasError = estimate.StandardError is > 0 and < double.PositiveInfinity;
+        var isRough = _isTailMean && hasError && !estimate.HasInterval;
         return Format(estimate.Value) + (isRough ? " (rough)" : "");
     }
 

@@ -71,7 +71,7 @@ internal static class MemoCaveats
             => CaveatRank.Status,
         { Code: FindingCode.PeakExceedsLimit or FindingCode.TimeStepChangesTactic } => CaveatRank.Contradiction,
         { Code: FindingCode.RouteNotStaged } => CaveatRank.Contradiction,
-        { Code: FindingCode.ConfigurationNotEvaluated } => CaveatRank.Choice,
+        { Code: FindingCode.ConfigurationNotEvaluated or FindingCode.ObjectiveNotSupported } => CaveatRank.Choice,
         _ => CaveatRank.Unchecked,
     };
 
@@ -90,7 +90,11 @@ internal static class MemoCaveats
         var rises = campaign.Measures.Index()
             .Where(m => !m.Item.IsSum && m.Item.Port.Name == WellKnownNames.Ports.Downtime && !shown.Contains(m.Index))
             .Select(m => (m.Item, Before: GetMean(current, m.Index), After: GetMean(proposed, m.Index)));
-        var material = rises.Where(rise => rise.After.Low > 2 * rise.Before.High
+
+        // A rare outage has no interval, which must not hide that the change makes it common.
+        static double Shift(Estimate mean, int sign) =>
+            mean.Value + sign * BatchResiduals.CriticalValue * mean.StandardError;
+        var material = rises.Where(rise => Shift(rise.After, -1) > 2 * Shift(rise.Before, 1)
             && rise.After.Value - rise.Before.Value > MaterialDowntimeShare * campaign.Grid.Horizon);
         return material.OrderByDescending(rise => rise.After.Value).Take(1).Select(rise =>
             $"The change raises the mean of {rise.Item.Name} from {Figures.Format(rise.Before.Value, Second.Info)} "

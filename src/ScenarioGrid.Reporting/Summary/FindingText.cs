@@ -38,6 +38,8 @@ internal static class FindingText
             FindingCode.ExtraPathsInsufficient => FormattableString.Invariant(
                 $"The budget of {finding.Figures["budget"]:N0} extra paths cannot decide every result. ")
                 + "Set a larger extraPaths.",
+            FindingCode.ObjectiveNotSupported => $"The choice does not rest on the {finding.Subject}, because too few "
+                + "paths determine it. Raise paths to compare the passing configurations by it.",
             FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "
                 + $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}.",
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),

@@ -331,7 +331,7 @@ public sealed class StarterCampaign
             # Reports quote the description as it is. Update it if you change the book or the question.
             description: {{Quote($"{question} Borrowers are assumed not to defend their positions.")}}
             {{include}}seed: 1
-            paths: 384
+            paths: 256
             scenario:
               horizon: 24h
               tick: 6m

@@ -191,7 +191,7 @@ public sealed class SystemCampaign
             draft: true  # Delete this line when the values are your own.
             description: {Quote(description)}
             {(files.Length > 0 ? $"include: [{files}]\n" : "")}seed: 1
-            paths: 384
+            paths: 256
             scenario:
               horizon: 24h
               tick: 6m

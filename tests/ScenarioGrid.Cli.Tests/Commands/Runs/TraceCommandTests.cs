@@ -69,11 +69,8 @@ public class TraceCommandTests(SmallRun run)
             .Select(p => PathTrace.Replay(plan, 7, p, (_, _, _) => { }))];
         double[][] values = [.. plan.Campaign.Measures.Select((_, m) => paths.Select(p => p[m]).ToArray())];
 
-        var again = CellStatistics.Compute(
-            7,
-            values.Select((_, m) =>
-                plan.CreateSample(m, values, plan.Campaign.Paths, new CaseExposure(plan, plan.Cells.Settings(7)))),
-            CellStatistics.FromNames(plan.Campaign.Statistics));
+        var estimator = new CaseEstimator(plan, plan.Cells.Settings(7), values);
+        var again = new CellResult(Cell: 7, estimator.EvaluateAll(plan.Campaign.Paths), Error: null);
         var kept = folder.Results.Single(r => r.Cell == 7) with { Residuals = [] };
         Assert.Equal(kept.ToBytes(), again.ToBytes());
         Assert.Equal(values, PathTrace.ComputeValues(plan, 7));

@@ -22,20 +22,19 @@ public sealed class MorePathsStepTests
 
         Assert.Equal(Verdict.Undecided, rig.Swept.Frontier.Cells[0].Verdict);
         Assert.Equal(expected, state.Frontier.Cells[0].Verdict);
-        Assert.Equal(new ExtraPathUse(100_000, rig.Requests.Sum(r => r.Paths), 0), state.Evidence.ExtraPaths);
+        Assert.Equal(new ExtraPathUse(100_000, rig.Requests[^1].Paths - 64, 0), state.Evidence.ExtraPaths);
     }
 
     [Fact]
-    public void A_revised_result_has_the_values_and_residuals_of_a_larger_sweep_and_a_wider_interval()
+    public void A_revised_result_has_the_values_and_residuals_of_a_larger_sweep()
     {
         var campaign = Create("eth.price.p99 < 2000 USD", Objective);
         var revised = new StepRig(campaign).Apply(new MorePathsStep()).Results[0];
-        var direct = CellRunner.Run(new ScenarioPlan(campaign with { Paths = 512, InitialPaths = 512 }))[0];
+        var direct = CellRunner.Run(new ScenarioPlan(campaign with { Paths = 448, InitialPaths = 448 }))[0];
 
         Assert.Equal(direct.Estimates.Select(e => e.Value), revised.Estimates.Select(e => e.Value));
         Assert.Equal(direct.Residuals, revised.Residuals);
-        var (plain, wide) = Assert.Single(direct.Estimates.Zip(revised.Estimates), pair => pair.First != pair.Second);
-        Assert.Equal(1.5 * (plain.High - plain.Value), wide.High - wide.Value, tolerance: 1e-9);
+        Assert.All(direct.Estimates.Zip(revised.Estimates), pair => Assert.False(pair.Second.Low > pair.First.Low));
     }
 
     [Fact]
@@ -50,10 +49,10 @@ public sealed class MorePathsStepTests
             var rig = new StepRig(campaign with { Seed = seed });
             var passes = rig.Apply(new MorePathsStep()).Frontier.Cells[0].Passes;
             added += passes && !rig.Swept.Frontier.Cells[0].Passes ? 1 : 0;
-            retested += rig.Requests.Count == 3 ? 1 : 0;
+            retested += rig.Requests.Count == 4 ? 1 : 0;
         }
 
-        // Three further tests add about 0.3 %. With 95 % intervals they would add about 4 %, or 8 of the seeds.
+        // Four further tests add about 0.4 %. With 95 % intervals they would add about 5 %, or 10 of the seeds.
         Assert.InRange(added, 0, 3);
         Assert.InRange(retested, 170, 200);
     }
@@ -61,7 +60,7 @@ public sealed class MorePathsStepTests
     [Theory]
     [InlineData("eth.price.mean < 2000 USD", "", "64")]
     [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 0", "64")]
-    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 511", "64")]
+    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 319", "64")]
     [InlineData("eth.price.p99.9 < 2000 USD", "", "64")]
     [InlineData("eth.price.p99 < 2000 USD", "", "{from: 64, to: 256}")]
     public void No_paths_are_spent_where_they_are_not_needed_or_cannot_decide(string limit, string rest, string paths)
@@ -77,9 +76,10 @@ public sealed class MorePathsStepTests
     [Fact]
     public void No_case_is_decided_if_the_budget_cannot_decide_all_that_the_configuration_must_pass()
     {
-        var rig = new StepRig(Create("eth.price.p99 < 3000 USD", "uncertainties: {eth.spot: [1100 USD]}"));
+        const string Rest = "extraPaths: 600\nuncertainties: {eth.spot: [1100 USD]}";
+        var rig = new StepRig(Create("eth.price.p99 < 3000 USD", Rest));
 
-        Assert.Equal(new ExtraPathUse(14 * 64, 0, 2), rig.Apply(new MorePathsStep()).Evidence.ExtraPaths);
+        Assert.Equal(new ExtraPathUse(600, 0, 2), rig.Apply(new MorePathsStep()).Evidence.ExtraPaths);
     }
 
     [Fact]
@@ -90,8 +90,21 @@ public sealed class MorePathsStepTests
 
         var result = state.Results[0];
         Assert.True(state.Frontier.Cells[0].Passes);
-        Assert.All(result.StressCases, criteria => Assert.Equal(512, criteria[0].Paths));
+        Assert.All(result.StressCases, criteria => Assert.Equal(448, criteria[0].Paths));
         Assert.Equal(result.StressCases.Max(criteria => criteria[0].Value), result.StressCases[^1][0].Value);
+    }
+
+    [Fact]
+    public void A_percentile_at_its_limit_passes_no_more_often_than_a_single_test_allows()
+    {
+        // The exact p95 is 1000 * exp(1.644854 * s - s * s / 2), with s = sqrt(88 / 8760).
+        var campaign = Create("eth.price.p95 < 1173.32 USD");
+
+        var rigs = Enumerable.Range(1, 300).Select(seed => new StepRig(campaign with { Seed = (ulong)seed }));
+        var passes = rigs.Count(rig => rig.Apply(new MorePathsStep()).Frontier.Cells[0].Passes);
+
+        // The mean is 7.5, and its standard deviation 2.7.
+        Assert.InRange(passes, 1, 15);
     }
 
     [Fact]
@@ -134,7 +147,7 @@ public sealed class MorePathsStepTests
         var cells = rig.Apply(sampling, new EqualPathsStep(sampling)).Frontier.Cells;
 
         Assert.Equal([Verdict.Pass, Verdict.Fail], cells.Select(cell => cell.Verdict));
-        Assert.Equal(512, cells[0].Objectives[0].Paths);
+        Assert.Equal(448, cells[0].Objectives[0].Paths);
         Assert.Equal(cells[0].Objectives, cells[1].Objectives);
     }
 

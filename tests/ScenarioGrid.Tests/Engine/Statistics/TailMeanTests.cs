@@ -20,7 +20,7 @@ public sealed class TailMeanTests(ITestOutputHelper output)
         Array.Fill(values, Exposure, 0, losses);
 
         var mean = Evaluate("mean", values);
-        var repeatedCount = new Mean().WidenForRepeatedTest(mean).High * PopulationSize / Exposure;
+        var repeatedCount = TailMean.WidenForRepeatedTest(mean).High * PopulationSize / Exposure;
 
         Assert.Equal(count, mean.High * PopulationSize / Exposure, tolerance: 0.002);
         Assert.Equal(100 * mean.High, Evaluate("es99", values).High, tolerance: 0.01);
@@ -82,6 +82,7 @@ public sealed class TailMeanTests(ITestOutputHelper output)
         string[] names = ["mean", "es95", "es99", "p99", "prob", "max"];
         var limits = names.ToDictionary(name => name, name => Evaluate(name, population).Value);
         var passes = names.ToDictionary(name => name, _ => 0);
+        var stages = new SequentialTest([384, 768, 1536, 3072], Limits: []);
         for (var seed = 0; seed < Seeds; seed++)
         {
             var values = new Random(seed).GetItems(population, 3072);
@@ -89,7 +90,9 @@ public sealed class TailMeanTests(ITestOutputHelper output)
             foreach (var name in names)
             {
                 var statistic = StatisticCatalog.Find(name)!;
-                var repeated = tests.Skip(1).Select(statistic.Evaluate).Select(statistic.WidenForRepeatedTest);
+                var repeated = tests.Skip(1).Select(test => statistic.WidenForLaterStage(
+                    statistic.Evaluate(test), test, stages.GetCompletedStages(values.AsSpan(0, test.Paths)),
+                    limits[name]));
                 passes[name] += repeated.Append(statistic.Evaluate(tests[0])).Any(e => e.High < limits[name]) ? 1 : 0;
             }
         }

@@ -1,0 +1,74 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Bench.Scaling;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+
+namespace ScenarioGrid.Bench.Commands;
+
+/// <summary>
+/// The <c>tail</c> command, which compares stratified and ordinary estimates of an expected shortfall over many seeds.
+/// </summary>
+public sealed class TailSampling(Campaign campaign) : ICaseRunner, IPathValueCache
+{
+    private IReadOnlyList<StressCasePaths> _swept = [];
+
+    bool IPathValueCache.HasRoom => true;
+
+    /// <summary>Measures the first objective that is an expected shortfall, in the base case of one cell.</summary>
+    public static int Run(string file, int cell, int seeds)
+    {
+        var problems = new DiagnosticBag();
+        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
+            ?? throw new InvalidOperationException(problems.ToString());
+        campaign = campaign with { StressCases = campaign.StressCases with { All = [] }, IsExhaustive = true };
+        var objective = campaign.Objectives.ToList().FindIndex(o => o.Statistic is ['e', 's', ..]);
+
+        // Seed 0 only warms up the process.
+        var trials = Enumerable.Range(0, seeds + 1)
+            .Select(seed => new TailSampling(campaign with { Seed = (ulong)seed }).Measure(cell, objective))
+            .ToList()[1..];
+        var plain = new Sample([.. trials.Select(trial => trial.Plain.Value)]);
+        var stratified = new Sample([.. trials.Select(trial => trial.Stratified.Value)]);
+        var variance = stratified.Variance / plain.Variance;
+        var cost = trials.Sum(trial => trial.TotalSeconds) / trials.Sum(trial => trial.PlainSeconds);
+        var printed = trials.Select(trial => trial.Stratified).Where(estimate => estimate.HasInterval).ToList();
+        var misses = printed.Count(estimate => stratified.Mean < estimate.Low || stratified.Mean > estimate.High);
+        Console.WriteLine(FormattableString.Invariant($"""
+            mean {plain.Mean:G4} ordinary, {stratified.Mean:G4} stratified
+            variance {variance:0.000}, CPU time {cost:0.00}, product {variance * cost:0.000}
+            {printed.Count} of {seeds} seeds have an interval, and {misses} of those miss the stratified mean
+            """));
+        return 0;
+    }
+
+    IReadOnlyList<CellResult> ICaseRunner.Run(IReadOnlyList<CaseRequest> requests) =>
+        [.. requests.Select(request => CaseSimulator.Run(campaign, request))];
+
+    IReadOnlyList<StressCasePaths> ICaseRunner.ReadSweptPaths(long cell) => _swept;
+
+    IReadOnlyList<StressCasePaths> IPathValueCache.Read(long cell) => [];
+
+    void IPathValueCache.Write(long cell, IReadOnlyList<StressCasePaths> cases) => _swept = cases;
+
+    private Trial Measure(long cell, int objective)
+    {
+        var clock = new ThreadClock();
+        var results = CellRunner.Run(new ScenarioPlan(campaign), [cell], this);
+        var plainSeconds = clock.Lap();
+
+        var swept = new DecisionState(campaign, results, DecisionEvidence.None);
+        var evidence = new TailEstimateStep().Advance(swept, new AppendingRunner(campaign, this));
+        var revised = swept.With(evidence ?? DecisionEvidence.None);
+        return new Trial(
+            swept.Frontier.Cells[0].Objectives[objective], revised.Frontier.Cells[0].Objectives[objective],
+            plainSeconds, plainSeconds + clock.Lap());
+    }
+
+    private sealed record Trial(Estimate Plain, Estimate Stratified, double PlainSeconds, double TotalSeconds);
+}

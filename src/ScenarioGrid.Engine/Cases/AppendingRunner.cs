@@ -1,0 +1,134 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Cases;
+
+/// <summary>A runner that keeps the values of continued cases, and simulates only the paths that they lack.</summary>
+/// <remarks>
+/// A path depends only on its number, so the estimates are those of a simulation from path 0. A case that is too large
+/// to keep, or uses importance splitting, is simulated from path 0. This class is not thread-safe.
+/// </remarks>
+/// <param name="campaign">The campaign of <paramref name="inner"/>.</param>
+/// <param name="inner">The executor of the simulations.</param>
+public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICaseRunner
+{
+    /// <summary>The number of values that are kept, and also that one batch may hold (32 MiB).</summary>
+    private const long MaxValues = 1 << 22;
+
+    /// <summary>The number of values that one result may have, unless it is a single block (2 MiB).</summary>
+    private const int MaxValuesPerResult = 1 << 18;
+
+    /// <summary>The values of each case by measure, least recently used first. A missing measure is null.</summary>
+    private readonly OrderedDictionary<string, StressCasePaths> _kept = [];
+
+    /// <inheritdoc/>
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
+    {
+        var room = MaxValues;
+        var cases = new List<AppendedCase?>();
+        foreach (var request in requests)
+        {
+            var columns = request.ContinuedCell is null ? 0 : request.GetValueColumns(campaign).Length;
+            var size = (long)columns * request.Paths;
+            var isAppended = size > 0 && size <= room && campaign.RareEvent is null;
+            room -= isAppended ? size : 0;
+            cases.Add(isAppended ? Begin(request) : null);
+        }
+
+        CaseRequest[] batch = [.. requests.Zip(cases).SelectMany(pair => pair.Second?.Missing ?? [pair.First])];
+        var simulated = new Queue<CellResult>(batch.Length == 0 ? [] : inner.Run(batch));
+        return cases.ConvertAll(appended => appended is null
+            ? simulated.Dequeue()
+            : Complete(appended, [.. appended.Missing.Select(_ => simulated.Dequeue())]));
+    }
+
+    /// <inheritdoc/>
+    public void BeginStep(string name) => inner.BeginStep(name);
+
+    /// <summary>Returns the request without the fields that do not affect the value of a path.</summary>
+    private static CaseRequest GetSimulation(CaseRequest request) =>
+        request with { Retest = null, ContinuedCell = null, ValuesFrom = null, KeepsPathValues = false };
+
+    private static string GetKey(CaseRequest request) =>
+        (GetSimulation(request) with { Paths = 0, MeasuresOnlyCriteria = false }).ToJson();
+
+    private AppendedCase Begin(CaseRequest request)
+    {
+        var columns = request.GetValueColumns(campaign);
+        bool HasColumns(StressCasePaths paths) => Array.TrueForAll(columns, m => paths.Values[m] is not null);
+        var known = FindKnown(request).FirstOrDefault(HasColumns);
+        var blocksPerResult = Math.Max(1, MaxValuesPerResult / columns.Length / SequentialTest.BlockPaths);
+        var missing = new List<CaseRequest>();
+        for (var first = known?.Count ?? 0; first < request.Paths; first = missing[^1].Paths)
+        {
+            var end = Math.Min(first + blocksPerResult * SequentialTest.BlockPaths, request.Paths);
+            missing.Add(GetSimulation(request) with { ValuesFrom = first, Paths = end });
+        }
+
+        return new AppendedCase(request, columns, known, [.. missing]);
+    }
+
+    private IEnumerable<StressCasePaths> FindKnown(CaseRequest request)
+    {
+        var key = GetKey(request);
+        if (_kept.TryGetValue(key, out var kept))
+        {
+            yield return kept;
+        }
+
+        var isSweptCase = key == GetKey(new CaseRequest(request.Settings, request.Paths));
+        var swept = isSweptCase ? inner.ReadSweptPaths(request.ContinuedCell!.Value) : [];
+        foreach (var paths in swept.Where(paths => paths.Settings.AsSpan().SequenceEqual(request.Settings)))
+        {
+            yield return paths;
+        }
+    }
+
+    private CellResult Complete(AppendedCase appended, CellResult[] parts)
+    {
+        if (Array.Find(parts, part => part.Error is not null) is { } failed)
+        {
+            return failed;
+        }
+
+        var request = appended.Request;
+        var values = new double[]?[campaign.Measures.Count];
+        foreach (var (column, measure) in appended.Columns.Index())
+        {
+            var known = appended.Known?.Values[measure] ?? [];
+            values[measure] = [.. known, .. parts.SelectMany(part => part.PathValues[column])];
+        }
+
+        Keep(GetKey(request), new StressCasePaths(request.Settings, values));
+        if (request.ValuesFrom is { } first)
+        {
+            var columns = appended.Columns.Select(measure => values[measure]![first..request.Paths]);
+            return new CellResult(Cell: 0, [], Error: null) { PathValues = [.. columns] };
+        }
+
+        var undefined = new double[request.Paths];
+        Array.Fill(undefined, double.NaN);
+        var plan = CaseSimulator.CreatePlan(campaign, request);
+        var sequence = new StressCaseSequence(plan, cell: 0, Array.ConvertAll(values, column => column ?? undefined));
+        sequence.Advance();
+        return sequence.Complete();
+    }
+
+    private void Keep(string key, StressCasePaths paths)
+    {
+        _kept.Remove(key);
+        _kept.Add(key, paths);
+        while (_kept.Values.Sum(kept => kept.Values.Sum(column => (long)(column?.Length ?? 0))) > MaxValues)
+        {
+            _kept.RemoveAt(0);
+        }
+    }
+
+    /// <param name="Request">The request of the whole case.</param>
+    /// <param name="Columns">The indices of the measures that it needs.</param>
+    /// <param name="Known">The values of its first paths, or null.</param>
+    /// <param name="Missing">The requests of the other paths, in order.</param>
+    private sealed record AppendedCase(
+        CaseRequest Request, int[] Columns, StressCasePaths? Known, CaseRequest[] Missing);
+}

@@ -1,0 +1,149 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The estimates of one case, each with the interval that its use requires.</summary>
+/// <remarks>
+/// A limit needs an interval for its verdict, however wide. Any other mean or expected shortfall gets only the bounds
+/// that the paths support. See docs/method/statistics.md.
+/// </remarks>
+internal sealed class CaseEstimator
+{
+    /// <summary>The multiple of an estimate beyond which a bound from the exposure carries no information.</summary>
+    private const double MaxInformativeRatio = 10;
+
+    private readonly ScenarioPlan _plan;
+    private readonly Campaign _campaign;
+    private readonly double[][] _values;
+    private readonly CaseExposure _exposure;
+
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="settings">The settings of the case.</param>
+    /// <param name="values">The buffer with the values of each measure.</param>
+    public CaseEstimator(ScenarioPlan plan, double[] settings, double[][] values)
+    {
+        _plan = plan;
+        _campaign = plan.Campaign;
+        _values = values;
+        _exposure = new CaseExposure(plan, settings);
+        var names = _campaign.UsesMedians(settings)
+            ? _campaign.Statistics.Select(StressCase.ToMedian)
+            : _campaign.Statistics;
+        Statistics = [.. names.Select(name => StatisticCatalog.Find(name)!)];
+    }
+
+    /// <summary>The statistics of the campaign, as this case computes them.</summary>
+    public Statistic[] Statistics { get; }
+
+    /// <summary>Returns the sample of a measure on the first paths.</summary>
+    public Sample CreateSample(int measure, int paths) => _plan.CreateSample(measure, _values, paths, _exposure);
+
+    /// <summary>Computes every statistic of every measure, ordered by measure.</summary>
+    public Estimate[] EvaluateAll(int paths)
+    {
+        var estimates = new Estimate[_campaign.Measures.Count * Statistics.Length];
+        for (var measure = 0; measure < _campaign.Measures.Count; measure++)
+        {
+            var sample = CreateSample(measure, paths);
+            for (var statistic = 0; statistic < Statistics.Length; statistic++)
+            {
+                estimates[measure * Statistics.Length + statistic] = Evaluate(measure, statistic, sample, paths);
+            }
+        }
+
+        return estimates;
+    }
+
+    /// <summary>Computes one statistic from the result of <see cref="CreateSample"/>.</summary>
+    public Estimate Evaluate(int measure, int statistic, Sample sample, int paths)
+    {
+        var estimate = Statistics[statistic].Evaluate(sample);
+        if (!estimate.HasData)
+        {
+            return estimate;
+        }
+
+        var name = _campaign.Statistics[statistic];
+        if (IsLimited(measure, name))
+        {
+            var retested = _plan.Retest?.Limits.Select(index => _campaign.Limits[index]) ?? [];
+            foreach (var limit in retested.Where(limit => limit.Measure == measure && limit.Statistic == name))
+            {
+                // Several limits can share one estimate, which then has the widest of their intervals.
+                var stages = _plan.Retest!.GetCompletedStages(_values[measure].AsSpan(0, paths));
+                var plain = Statistics[statistic].Evaluate(sample);
+                var wide = Statistics[statistic].WidenForLaterStage(plain, sample, stages, limit.Limit);
+                estimate = Cover(estimate, wide);
+            }
+
+            return estimate;
+        }
+
+        return Statistics[statistic] is TailMean tailMean && sample is { IsFinite: true, Weighted: null }
+            ? KeepSupportedBounds(measure, tailMean, sample, estimate)
+            : estimate;
+    }
+
+    private static Estimate Cover(Estimate estimate, Estimate other) =>
+        estimate with { Low = Math.Min(estimate.Low, other.Low), High = Math.Max(estimate.High, other.High) };
+
+    private bool IsLimited(int measure, string statistic)
+    {
+        for (var index = 0; index < _campaign.Limits.Count; index++)
+        {
+            if (_campaign.Limits[index].Measure == measure && _campaign.Limits[index].Statistic == statistic)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private Estimate KeepSupportedBounds(int measure, TailMean statistic, Sample sample, Estimate estimate)
+    {
+        var spec = _campaign.Measures[measure];
+        if (!spec.IsSum && CaseExposure.IsShare(spec.Port) && double.IsFinite(sample.LowerBound))
+        {
+            // The range of a share bounds what any unobserved path can add, so every sample supports an interval.
+            var range = sample.WithWorstPaths(new WorstPath(sample.UpperBound), new WorstPath(sample.LowerBound));
+            return statistic.Evaluate(range);
+        }
+
+        var hasNoLoss = sample is { Min: 0, Max: 0 } && spec.GetMeasuredTerms(measure).Any(CanLose);
+        if (hasNoLoss || !statistic.HasEnoughPaths(sample, estimate))
+        {
+            return estimate.WithoutInterval();
+        }
+
+        var high = GetBound(measure, statistic, sample, estimate, sign: 1);
+        var low = statistic.TailShare < 1 ? estimate.Low : GetBound(measure, statistic, sample, estimate, sign: -1);
+        return estimate with { Low = low, High = high };
+    }
+
+    private bool CanLose(int measure) =>
+        _campaign.Measures[measure].Port is { IsLoss: true } or { HasExposure: true } or { IsExpectedLoss: true };
+
+    /// <summary>Returns the bound on one side, which is open if an unobserved loss could dwarf the estimate.</summary>
+    private double GetBound(int measure, TailMean statistic, Sample sample, Estimate estimate, int sign)
+    {
+        double Select(Estimate interval) => sign > 0 ? interval.High : interval.Low;
+        if (!CaseExposure.IsExposed(_campaign, measure, sign))
+        {
+            return Select(estimate);
+        }
+
+        // Reading an exposure starts all instances, which is worth its cost only for an objective.
+        var open = sign > 0 ? sample.UpperBound : sample.LowerBound;
+        if (!_campaign.Objectives.Any(objective => objective.Measure == measure))
+        {
+            return open;
+        }
+
+        var worst = _exposure.GetWorstPath(measure, sign);
+        var exposed = sign > 0 ? sample.WithWorstPaths(worst, null) : sample.WithWorstPaths(null, worst);
+        var bound = Select(Cover(estimate, statistic.Evaluate(exposed)));
+        return Math.Abs(bound) <= MaxInformativeRatio * Math.Abs(estimate.Value) ? bound : open;
+    }
+}

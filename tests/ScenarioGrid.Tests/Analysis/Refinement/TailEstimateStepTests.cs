@@ -1,0 +1,90 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Analysis.Refinement;
+
+/// <summary>Tests on a lognormal price with a mean of 1,000 USD and a log standard deviation of 0.5.</summary>
+public sealed class TailEstimateStepTests
+{
+    private const string Shortfall = "objectives: {tail: minimise eth.price.es99}";
+
+    /// <summary>The exact ES 99, which is 1000 * Phi(0.5 - 2.326348) / 0.01.</summary>
+    private const double Exact = 3389.9;
+
+    [Fact]
+    public void Stratified_estimates_are_centred_have_a_fifth_of_the_variance_and_true_intervals()
+    {
+        var campaign = Create(Shortfall);
+        var rigs = Enumerable.Range(1, 200).Select(seed => new StepRig(campaign with { Seed = (ulong)seed })).ToList();
+
+        var plain = rigs.ConvertAll(rig => rig.Swept.Frontier.Cells[0].Objectives[0]);
+        var revised = rigs.ConvertAll(rig => rig.Apply(new TailEstimateStep()).Frontier.Cells[0].Objectives[0]);
+
+        static double GetSquaredError(List<Estimate> all) => all.Average(e => Math.Pow(e.Value - Exact, 2));
+        Assert.Equal(Exact, revised.Average(estimate => estimate.Value), tolerance: 0.01 * Exact);
+        Assert.InRange(GetSquaredError(revised) / GetSquaredError(plain), 0, 0.2);
+        Assert.InRange(revised.Count(estimate => estimate.HasInterval), 160, 200);
+        Assert.InRange(revised.Count(estimate => Exact < estimate.Low || Exact > estimate.High), 0, 20);
+    }
+
+    [Fact]
+    public void Selected_paths_have_the_values_of_the_same_paths_in_a_full_run()
+    {
+        var campaign = Create(Shortfall);
+        var price = campaign.IndexOfMeasure("eth.price");
+        int[] paths = [3, 900, 17, 64, 65, 511, 0, 1000];
+
+        var all = CaseSimulator.Run(campaign, new([], 1024) { ValuesFrom = 0 }).PathValues[price];
+        var selected = CaseSimulator.Run(campaign, new([], 8) { Block = new([price]) { PathNumbers = paths } });
+        var screened = CaseSimulator.Run(campaign, new([], 1001) { Block = new([]) { ScreensMarkets = true } });
+
+        Assert.Equal(paths.Select(path => all[path]), selected.PathValues[0]);
+        Assert.Equal(all[..1001], screened.PathValues[1]);
+    }
+
+    [Fact]
+    public void A_figure_with_a_limit_is_left_alone()
+    {
+        var rig = new StepRig(Create($"{Shortfall}\nlimits: [eth.price.es99 < 9000 USD]"));
+
+        Assert.Same(rig.Swept, rig.Apply(new TailEstimateStep()));
+        Assert.Empty(rig.Requests);
+    }
+
+    [Theory]
+    [InlineData(128, 1, true)]
+    [InlineData(8192, 0, false)]
+    public void An_objective_without_an_interval_does_not_choose(int paths, long chosen, bool isReported)
+    {
+        // The current configuration fails. The larger change has the lower tail.
+        var state = new StepRig(Create("""
+            sweep: {feed.deviation: [1 %, 2 %, 3 %]}
+            current: {feed.deviation: 3 %}
+            measures: {cost: 1 USD * feed.deviation, tail: eth.price + 30000 USD * feed.deviation}
+            objectives: {tail: minimise tail.es99}
+            limits: [cost.mean < 0.025 USD]
+            """, paths)).Swept;
+
+        var findings = new RefinementRule().Apply(new AssessmentContext(state));
+
+        Assert.Equal(chosen, state.Frontier.Recommendation!.Cell.Index);
+        Assert.Equal(isReported, findings.Any(finding => finding.Code == FindingCode.ObjectiveNotSupported));
+    }
+
+    private static Campaign Create(string rest, int paths = 384) => TestCampaigns.Parse($$"""
+        version: 1
+        campaign: tail
+        paths: {{paths}}
+        scenario:
+          horizon: 365d
+          tick: 365d
+          instances:
+            eth: {kind: gbm-market, spot: 1000 USD, volatility: 50 %/yr, drift: 0 /yr}
+            feed: {kind: push-feed, market: eth}
+        {{rest}}
+        """);
+}
