@@ -45,12 +45,14 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
         var best = candidates.MinBy(rule.Goal.GetCost)!;
         int[] orderedAxes = [.. Enumerable.Range(0, rule.Axes.Count).Where(axis => rule.Axes[axis].Unit is not null)];
         var equallyGood = candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell)).ToList();
-        return equallyGood
+        var leastDisruptive = equallyGood
             .OrderBy(GetChangeSize)
             .ThenByDescending(cell => Neighbourhood.CountPassingNeighbours(cell, orderedAxes))
-            .ThenBy(cell => cell.StressCases.Count(result => result.IsInconclusive))
+            .ThenBy(cell => cell.StressCases.Count(result => result.IsInconclusive));
+        return leastDisruptive
             .ThenBy(rule.Goal.GetSupportedCost(equallyGood))
             .ThenByDescending(cell => cell.Margin)
+            .ThenBy(rule.Goal.GetCost)
             .ThenBy(cell => cell.Index)
             .First();
     }

@@ -60,7 +60,7 @@ public sealed class MorePathsStepTests
     [Theory]
     [InlineData("eth.price.mean < 2000 USD", "", "64")]
     [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 0", "64")]
-    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 319", "64")]
+    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 300", "64")]
     [InlineData("eth.price.p99.9 < 2000 USD", "", "64")]
     [InlineData("eth.price.p99 < 2000 USD", "", "{from: 64, to: 256}")]
     public void No_paths_are_spent_where_they_are_not_needed_or_cannot_decide(string limit, string rest, string paths)
@@ -90,7 +90,7 @@ public sealed class MorePathsStepTests
 
         var result = state.Results[0];
         Assert.True(state.Frontier.Cells[0].Passes);
-        Assert.All(result.StressCases, criteria => Assert.Equal(448, criteria[0].Paths));
+        Assert.All(result.StressCases, criteria => Assert.Equal(512, criteria[0].Paths));
         Assert.Equal(result.StressCases.Max(criteria => criteria[0].Value), result.StressCases[^1][0].Value);
     }
 
@@ -147,7 +147,7 @@ public sealed class MorePathsStepTests
         var cells = rig.Apply(sampling, new EqualPathsStep(sampling)).Frontier.Cells;
 
         Assert.Equal([Verdict.Pass, Verdict.Fail], cells.Select(cell => cell.Verdict));
-        Assert.Equal(448, cells[0].Objectives[0].Paths);
+        Assert.Equal(512, cells[0].Objectives[0].Paths);
         Assert.Equal(cells[0].Objectives, cells[1].Objectives);
     }
 

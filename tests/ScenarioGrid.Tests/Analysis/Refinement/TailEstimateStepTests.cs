@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -60,15 +61,19 @@ public sealed class TailEstimateStepTests
     [InlineData(8192, 0, false)]
     public void An_objective_without_an_interval_does_not_choose(int paths, long chosen, bool isReported)
     {
-        // The current configuration fails. The larger change has the lower tail.
-        var state = new StepRig(Create("""
+        var campaign = Create("""
             sweep: {feed.deviation: [1 %, 2 %, 3 %]}
             current: {feed.deviation: 3 %}
-            measures: {cost: 1 USD * feed.deviation, tail: eth.price + 30000 USD * feed.deviation}
-            objectives: {tail: minimise tail.es99}
+            measures: {cost: 1 USD * feed.deviation}
+            objectives: {tail: minimise eth.price.es99}
             limits: [cost.mean < 0.025 USD]
-            """, paths)).Swept;
+            """, paths);
 
+        // The current configuration fails. The larger change, cell 0, has the lower tail on every path.
+        CellResult Simulate(int cell) => CaseSimulator.Run(
+            campaign, new([0.01 * (cell + 1)], paths) { Overrides = [new("eth", "spot", 1000 * (cell + 1))] });
+        CellResult[] results = [.. Enumerable.Range(0, 3).Select(cell => Simulate(cell) with { Cell = cell })];
+        var state = new DecisionState(campaign, results, DecisionEvidence.None);
         var findings = new RefinementRule().Apply(new AssessmentContext(state));
 
         Assert.Equal(chosen, state.Frontier.Recommendation!.Cell.Index);
@@ -80,10 +85,10 @@ public sealed class TailEstimateStepTests
         campaign: tail
         paths: {{paths}}
         scenario:
-          horizon: 365d
-          tick: 365d
+          horizon: 547.5h
+          tick: 547.5h
           instances:
-            eth: {kind: gbm-market, spot: 1000 USD, volatility: 50 %/yr, drift: 0 /yr}
+            eth: {kind: gbm-market, spot: 1000 USD, volatility: 200 %/yr, drift: 0 /yr}
             feed: {kind: push-feed, market: eth}
         {{rest}}
         """);

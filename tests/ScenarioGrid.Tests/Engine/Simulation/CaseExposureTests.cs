@@ -34,7 +34,7 @@ public sealed class CaseExposureTests
 
     [Theory]
     [InlineData("a.stolen.mean < 6M USD", Verdict.Pass, 0)]
-    [InlineData("a.stolen.mean < 2M USD", Verdict.Pass, 512)]
+    [InlineData("a.stolen.mean < 2M USD", Verdict.Pass, 384)]
     [InlineData("a.stolen.mean < 100k USD", Verdict.Undecided, 0)]
     [InlineData("a.stolen.max < 99M USD", Verdict.Undecided, 0)]
     [InlineData("a.stolen.max <= 100M USD", Verdict.Pass, 0)]

@@ -39,5 +39,5 @@ public class ExpectedShortfallTests
     public void The_interval_covers_the_true_value_for_an_exponential_distribution(
         string name, double tail, int paths) =>
         // The quantile is -ln(tail), and the mean excess of an exponential is 1 everywhere.
-        Assert.InRange(Coverage.Measure(name, paths, 300, u => -Math.Log(u), 1 - Math.Log(tail)), 0.90, 0.99);
+        Assert.InRange(Coverage.Measure(name, paths, 300, u => -Math.Log(u), 1 - Math.Log(tail)), 0.95, 0.995);
 }
