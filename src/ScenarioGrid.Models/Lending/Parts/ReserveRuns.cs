@@ -11,10 +11,21 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// pledged_a  = max(exitLoanShare * (Q_a + X_a) - X_a, 0), as far as other reserves can lend
 /// exit loan  = pledged_a * LTV_a at oracle prices, from the other material reserves in proportion to lendable
 /// </code>
+/// <para>
+/// Measuring spare collateral revalues every holder, so a slow run is collected per path. Borrowers ask for their share
+/// once it reaches 0.1 % in a tick of at least 6 minutes, or proportionally less in a shorter tick. They also ask while
+/// earlier requests wait, and in the last tick. No request is dropped, and the deferred share vanishes with the tick.
+/// </para>
 /// <para>Exit loans are never repaid voluntarily, and are liquidated like any other. Derived for this model.</para>
 /// </remarks>
 internal sealed class ReserveRuns : Part
 {
+    /// <summary>The largest share of the spare collateral whose withdrawal is deferred (assumed).</summary>
+    private const double MaxDeferredShare = 1e-3;
+
+    /// <summary>The tick in seconds below which the deferred share shrinks in proportion (assumed).</summary>
+    private const double FullDeferralTick = 360;
+
     private readonly MultiAssetLoans _loans;
     private readonly AssetReserves _reserves;
     private readonly SpareCollateral _spare;
@@ -45,6 +56,7 @@ internal sealed class ReserveRuns : Part
         Depositors = new Depositors(p);
         AssetQueue = Lane.State<Usd>(0, _openLosses.Length);
         CollateralQueue = Lane.State<Usd>(0, _openLosses.Length);
+        DeferredRun = Lane.State<Number>(0, _openLosses.Length);
         AssetOutflow = Lane.State<Usd>(0, _openLosses.Length);
         ExitCollateral = Lane.State<Usd>(0, _openLosses.Length);
     }
@@ -56,6 +68,9 @@ internal sealed class ReserveRuns : Part
 
     /// <summary>The part of each queue that still backs loans.</summary>
     public Lane<Usd> CollateralQueue { get; }
+
+    /// <summary>The run rate of each asset, integrated since borrowers last asked for spare collateral.</summary>
+    public Lane<Number> DeferredRun { get; }
 
     /// <summary>Cumulative withdrawals of each asset, less new deposits.</summary>
     public Lane<Usd> AssetOutflow { get; }
@@ -143,12 +158,16 @@ internal sealed class ReserveRuns : Part
         ofOthers = Grow(ofOthers, Vec.Max(unpledged, 0), Depositors.GetRequestedShare(tick, runRate));
 
         var spare = Vec.Zero;
-        if (((runRate > 0) | (ofBorrowers > 0)).Any)
+        var run = DeferredRun[asset, i] + runRate * tick.Years;
+        var maxDeferred = tick.IsLast ? 0 : MaxDeferredShare * Math.Min(tick.Seconds / FullDeferralTick, 1);
+        var isDue = (run > maxDeferred) | (ofBorrowers > 0);
+        DeferredRun[asset, i] = Vec.Where(!isDue, run);
+        if (isDue.Any)
         {
             // A stated cash can imply fewer deposits than the accounts pledge.
             spare = _spare.Measure(asset, i);
             var available = Vec.Clamp(spare + unpledged, 0, spare);
-            ofBorrowers = Grow(ofBorrowers, available, -LaneMath.Expm1(runRate * -tick.Years));
+            ofBorrowers = Grow(ofBorrowers, available, Vec.Where(isDue, -LaneMath.Expm1(-run)));
         }
 
         AssetQueue[asset, i] = ofOthers + ofBorrowers;

@@ -13,8 +13,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 internal sealed class SpareCollateral(MultiAssetLoans loans)
 {
     /// <summary>For each asset, the rows that pledge it, and its place among their assets.</summary>
-    private readonly (int Row, int Held)[][] _holders = Array.ConvertAll(
-        loans.AssetReserves.All, reserve => reserve.HoldsCollateral ? FindHolders(loans.Book, reserve.Asset) : []);
+    private readonly (int Row, int Held)[][] _holders = FindHolders(loans.Book, loans.AssetReserves.All);
 
     /// <summary>The spare share of each row, from the latest call of <see cref="Measure"/>.</summary>
     private readonly Vec[] _shares = new Vec[loans.Book.Rows.Length];
@@ -53,12 +52,21 @@ internal sealed class SpareCollateral(MultiAssetLoans loans)
         loans.PriceFactors.Pledge(loans.Book.GetFactor(asset), -total, i);
     }
 
-    private static (int Row, int Held)[] FindHolders(FactorBook book, int asset) =>
-    [
-        .. from row in book.Rows.Index()
-           where row.Item is { IsCreditLine: false, Total: { Debt: > 0, BorrowLimit: > 0 } }
-           from leg in row.Item.Assets.Index()
-           where leg.Item.Asset == asset && leg.Item.Supplied > 0
-           select (row.Index, leg.Index),
-    ];
+    private static (int Row, int Held)[][] FindHolders(FactorBook book, ReserveSetup[] reserves)
+    {
+        var holders = Array.ConvertAll(reserves, _ => new List<(int Row, int Held)>());
+        foreach (var (index, row) in book.Rows.Index())
+        {
+            var assets = row is { IsCreditLine: false, Total: { Debt: > 0, BorrowLimit: > 0 } } ? row.Assets : [];
+            for (var held = 0; held < assets.Length; held++)
+            {
+                if (assets[held].Supplied > 0 && reserves[assets[held].Asset].HoldsCollateral)
+                {
+                    holders[assets[held].Asset].Add((index, held));
+                }
+            }
+        }
+
+        return Array.ConvertAll(holders, rows => rows.ToArray());
+    }
 }

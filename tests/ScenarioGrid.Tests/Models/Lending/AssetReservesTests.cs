@@ -170,6 +170,34 @@ public class AssetReservesTests
         Assert.Equal(0, rig["cash"]);
     }
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(1000, 1)]
+    public void Borrowers_defer_only_a_negligible_run_and_complete_it_by_the_horizon(double speed, int ticksServed)
+    {
+        // The loss is 10 % of the deposits, and 400,000 USD of the collateral is spare.
+        const int Ticks = 24;
+        double GetExpected(int hours) => 400_000 * (1 - Math.Exp(-0.1 * speed * hours / 8760));
+        var rig = new MultiAssetRig(WithOnlyDepositor(debt: 7.2e6), Ticks, (RunSpeed, speed), ("lockInLoss", 0));
+
+        rig.SetPrice("RS", 0.8, oracleRatio: 1).Step();
+        Assert.Equal(GetExpected(ticksServed), 1e6 - rig["cash.WETH"], 1e-3);
+        rig.Step(Ticks - 1);
+        Assert.Equal(1, (1e6 - rig["cash.WETH"]) / GetExpected(Ticks), 0.01);
+    }
+
+    [Theory]
+    [InlineData(360, 1e-3)]
+    [InlineData(36, 1e-4)]
+    public void The_deferred_share_of_a_run_shrinks_with_the_tick(double seconds, double bound)
+    {
+        (string, double)[] settings = [(RunSpeed, 100), ("lockInLoss", 0.1), ("lockInUtilisation", 0)];
+        var rig = new RulesRig(LenderForm.SeveralAssets, Book, settings, seconds);
+        var deferred = Enumerable.Range(0, 40).Select(_ => rig.Step()["deferredRun"]).ToList();
+
+        Assert.InRange(deferred.Max(), bound / 2, bound);
+    }
+
     [Fact]
     public void Ordinary_turnover_leaves_collateral_alone()
     {
