@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Bench.Scaling;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -23,9 +22,7 @@ public sealed class TailSampling(Campaign campaign) : ICaseRunner, IPathValueCac
     /// <summary>Measures the first objective that is an expected shortfall, in the base case of one cell.</summary>
     public static int Run(string file, int cell, int seeds)
     {
-        var problems = new DiagnosticBag();
-        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
-            ?? throw new InvalidOperationException(problems.ToString());
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
         campaign = campaign with { StressCases = campaign.StressCases with { All = [] }, IsExhaustive = true };
         var objective = campaign.Objectives.ToList().FindIndex(o => o.Statistic is ['e', 's', ..]);
 

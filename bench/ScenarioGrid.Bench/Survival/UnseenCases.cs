@@ -28,7 +28,7 @@ internal static class UnseenCases
         var worst = new StressCase("all inputs stressed", [.. inputs.Select(input => input.StressedValue)]);
         var cases = new StressCaseSet(axes, [.. inputs.Select(input => input.BaseValue)], [worst]);
         var stressed = campaign with { StressCases = cases };
-        return GridScheduler.Reschedule(stressed) ?? stressed;
+        return GridScheduler.Reschedule(stressed, ownCase: null, out _) ?? stressed;
     }
 
     /// <summary>Draws stress cases. In each of them, at least one uncertainty is stressed.</summary>

@@ -99,7 +99,12 @@ internal sealed class JointDraws(VariedCase varied)
         _attempts, Math.Min(Math.Clamp(_results.Count, MinDraws, 2 * MinDraws), FullDraws - _results.Count));
 
     private CaseRequest CreateRequest(int number, double[] values) =>
-        varied.CreateRequest(varied.Set(values), PathsPerDraw) with { SeedOffset = FirstSeedOffset + (uint)number };
+        varied.CreateRequest(varied.Set(values), PathsPerDraw) with
+        {
+            SeedOffset = FirstSeedOffset + (uint)number,
+            HasOwnTimeGrid = true,
+            OmitsEstimates = true,
+        };
 
     private void Add(double[] values, CellResult result)
     {

@@ -26,7 +26,7 @@ internal sealed class CaseProbe
         var requests =
             from target in targets
             from tactic in GetTactics(target.Space, promising)
-            select new TrialRequest(target, tactic, SearchSize.MinPaths, TrialStage.Search);
+            select new TrialRequest(target, tactic, SearchSize.MinPaths, TrialStage.CaseComparison);
         _trials = runner.Run(requests).OfType<TacticTrial>()
             .Where(trial => trial is { HasError: false, IsAttempted: true })
             .ToLookup(trial => trial.Target.StressCase);

@@ -55,6 +55,7 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
         }
 
         // The profits of the attacks are needed even if the caller reads only the objectives and limits.
+        requests = [.. requests.Select(request => request with { OmitsEstimates = false })];
         var complete = requests.Select(request => RemoveFromTrial(request) with { MeasuresOnlyCriteria = false });
         CellResult[] results = [.. inner.Run([.. complete])];
         var repeats = requests.Index()

@@ -20,6 +20,9 @@ internal enum TrialStage
     /// <summary>The comparison of tactics on a few common paths, without importance splitting.</summary>
     Search,
 
+    /// <summary>The comparison of stress cases on the same few paths. They need a common time grid.</summary>
+    CaseComparison,
+
     /// <summary>A first estimate on fresh paths, without importance splitting.</summary>
     Screening,
 
@@ -55,7 +58,13 @@ internal sealed class TrialRunner(ICaseRunner runner)
 
     /// <summary>Returns the outcome on the paths of the search if the attack does not take place.</summary>
     public TacticTrial RunWithoutAttack(AttackTarget target, int paths) => RunWithoutAttack(
-        target, new CaseRequest(target.Settings, paths) { SeedOffset = target.SeedOffset, SkipsSplitting = true });
+        target,
+        new CaseRequest(target.Settings, paths)
+        {
+            SeedOffset = target.SeedOffset,
+            SkipsSplitting = true,
+            HasOwnTimeGrid = true,
+        });
 
     /// <summary>Returns the outcome on the paths of the sweep if the attack does not take place.</summary>
     public TacticTrial RepeatSweepWithoutAttack(AttackTarget target) =>
@@ -78,10 +87,14 @@ internal sealed class TrialRunner(ICaseRunner runner)
 
         var splits = request.Stage == TrialStage.Confirmation && target.Campaign.RareEvent is not null;
         var paths = splits ? CaseSimulator.RoundPaths(target.Campaign, request.Paths) : request.Paths;
-        var seedOffset = request.Stage == TrialStage.Search ? target.SeedOffset : unchecked(target.SeedOffset + 1);
+        var hasFreshPaths = request.Stage is TrialStage.Screening or TrialStage.Confirmation;
+        var seedOffset = hasFreshPaths ? unchecked(target.SeedOffset + 1) : target.SeedOffset;
+
+        // A reported trial keeps the grid of the whole sweep, so that a command line can replay it.
+        var hasOwnGrid = request.Stage == TrialStage.Search;
         var values = string.Join(' ', overrides.Select(input => BitConverter.DoubleToInt64Bits(input.Value)));
         var key = string.Join(
-            '|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, values);
+            '|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, hasOwnGrid, values);
         key += request.Retest is { } retest ? $"|{string.Join(' ', retest.Limits)}" : "";
         return new PreparedTrial(request, key, new CaseRequest(target.Settings, paths)
         {
@@ -89,6 +102,7 @@ internal sealed class TrialRunner(ICaseRunner runner)
             Overrides = overrides,
             SeedOffset = seedOffset,
             SkipsSplitting = !splits,
+            HasOwnTimeGrid = hasOwnGrid,
         });
     }
 

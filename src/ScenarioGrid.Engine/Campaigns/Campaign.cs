@@ -81,6 +81,9 @@ public sealed record Campaign
     /// <summary>The uniform grid from which <see cref="Grid"/> was scheduled, or null if it was given.</summary>
     internal TimeGrid? ProvisionalGrid { get; init; }
 
+    /// <summary>The wiring of the instances as they were loaded, or null. Plans reuse it while it applies.</summary>
+    internal Wiring? LoadedWiring { get; init; }
+
     /// <summary>
     /// The time in seconds from which prices hardly move at random, or null. It is the original horizon of a case that
     /// is continued beyond it.

@@ -39,6 +39,7 @@ public sealed class Wiring
     private const double CutShare = 1e-3;
 
     private readonly IReadOnlyList<InstanceSpec> _instances;
+    private readonly bool _isCut;
     private readonly Dictionary<string, int> _index = new(StringComparer.Ordinal);
     private readonly List<Wire> _inputs = [];
     private readonly List<Wire> _pushes = [];
@@ -48,6 +49,7 @@ public sealed class Wiring
     public Wiring(IReadOnlyList<InstanceSpec> instances, bool isCut = false)
     {
         _instances = instances;
+        _isCut = isCut;
         for (var i = 0; i < instances.Count; i++)
         {
             _index[instances[i].Name] = i;
@@ -103,6 +105,16 @@ public sealed class Wiring
     public int InitialisationPasses { get; }
 
     public IReadOnlyList<WiringError> Errors => _errors;
+
+    /// <summary>Returns true if wiring some instances would give these connections. Parameters do not matter.</summary>
+    internal bool AppliesTo(IReadOnlyList<InstanceSpec> instances, bool isCut)
+    {
+        static bool IsWiredAlike(InstanceSpec first, InstanceSpec second) =>
+            first.Name == second.Name && first.Kind == second.Kind && ReferenceEquals(first.Slots, second.Slots);
+
+        return isCut == _isCut && instances.Count == _instances.Count
+            && instances.Zip(_instances, IsWiredAlike).All(isAlike => isAlike);
+    }
 
     /// <summary>Returns the kind of an instance.</summary>
     public ComponentKind GetKind(string instance) => _instances[_index[instance]].Kind;

@@ -54,6 +54,12 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// </summary>
     public bool KeepsTimeGrid { get; init; }
 
+    /// <summary>
+    /// True if overrides give the case the ticks that its own components need, rather than those that every
+    /// configuration needs. It is then built only once, but is not comparable path by path with other settings.
+    /// </summary>
+    public bool HasOwnTimeGrid { get; init; }
+
     /// <summary>The continuation of the paths beyond the campaign's horizon, or null.</summary>
     public Continuation? Continuation { get; init; }
 
@@ -77,6 +83,12 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// Importance splitting then needs only one group of paths.
     /// </summary>
     public bool KeepsPathValues { get; init; }
+
+    /// <summary>
+    /// True to return only <see cref="CellResult.PathValues"/>, for one of many small cases with distinct seeds. Such a
+    /// case neither records nor replays instances.
+    /// </summary>
+    public bool OmitsEstimates { get; init; }
 
     /// <summary>The values to return from one block of <see cref="Paths"/> paths, or null for statistics.</summary>
     public BlockRequest? Block { get; init; }

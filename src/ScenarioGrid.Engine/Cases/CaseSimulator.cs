@@ -19,25 +19,38 @@ public static class CaseSimulator
         => CellRunner.Run(CreatePlan(campaign, request), cancellationToken: cancellationToken)[0];
 
     /// <summary>Creates the plan whose cell 0 has the result of <see cref="Run"/>.</summary>
-    public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request) => request.Block is { } block
-        ? CreateBlockPlan(CreateCampaign(campaign, request with { SkipsSplitting = true }), block)
-        : new(CreateCampaign(campaign, request))
+    public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request)
+    {
+        if (request.Block is { } block)
+        {
+            return CreateBlockPlan(CreateCampaign(campaign, request with { SkipsSplitting = true }), block);
+        }
+
+        var single = CreateCampaign(campaign, request, out var probed);
+        return new(request.OmitsEstimates ? StoredMeasures.SelectLimited(single) : single)
         {
             Retest = request.Retest,
             ValuesFrom = request.ValuesFrom,
-            ValueColumns = request.GetValueColumns(campaign),
+            ValueColumns = request.ValuesFrom is null ? [] : request.GetValueColumns(campaign),
             MeasuresOnlyCriteria = request.MeasuresOnlyCriteria,
-            KeepsPathValues = request.KeepsPathValues,
+            KeepsPathValues = request.KeepsPathValues || request.OmitsEstimates,
+            OmitsEstimates = request.OmitsEstimates,
+            Probed = probed,
         };
+    }
 
     /// <summary>Returns the campaign whose only cell is the requested case.</summary>
     /// <remarks>
     /// The time grid is that of the whole sweep with the overrides applied. It therefore differs from the sweep's grid
     /// only if an override changes something that the grid depends on, such as an onset or a duration. The sweep's grid
-    /// is also kept if the new one would exceed the largest number of ticks.
+    /// is also kept if the new one would exceed the largest number of ticks. See also
+    /// <see cref="CaseRequest.HasOwnTimeGrid"/>.
     /// </remarks>
     /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
-    public static Campaign CreateCampaign(Campaign campaign, CaseRequest request)
+    public static Campaign CreateCampaign(Campaign campaign, CaseRequest request) =>
+        CreateCampaign(campaign, request, out _);
+
+    private static Campaign CreateCampaign(Campaign campaign, CaseRequest request, out ProbedInstances? probed)
     {
         campaign = DetachOverridden(request.IncludesUnstoredMeasures ? campaign.WithAllMeasures() : campaign, request);
         Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
@@ -57,7 +70,16 @@ public static class CaseSimulator
         var minGroups = request.KeepsPathValues ? 1 : RareEventSpec.MinGroups;
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths, minGroups);
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
-        var changed = WorstValues.Apply(ApplyOverrides(campaign, request), request);
+        var changed = ApplyOverrides(campaign, request);
+        probed = null;
+        if (request is { Overrides.Count: > 0, KeepsTimeGrid: false })
+        {
+            // An isolated member has an axis that the sweep lacks.
+            var ownCase = request is { HasOwnTimeGrid: true, Isolated: null } ? new ProbedCase(settings, paths) : null;
+            changed = GridScheduler.Reschedule(changed, ownCase, out probed) ?? changed;
+        }
+
+        changed = WorstValues.Apply(changed, request);
         return (request.Continuation?.ApplyTo(changed) ?? changed) with
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },
@@ -101,12 +123,11 @@ public static class CaseSimulator
         var stressCases = campaign.StressCases;
         double[] cell = [.. sweep.Axes.Zip(request.Settings, Override)];
         var isSameCell = cell.SequenceEqual(request.Settings.Take(cell.Length));
-        var changed = request.Overrides.Aggregate(campaign, Apply) with
+        return request.Overrides.Aggregate(campaign, Apply) with
         {
             Sweep = isSameCell ? sweep : sweep with { ExtraCells = [.. sweep.ExtraCells, cell] },
             StressCases = stressCases with { BaseValues = [.. stressCases.Axes.Zip(stressCases.BaseValues, Override)] },
         };
-        return request.KeepsTimeGrid ? changed : GridScheduler.Reschedule(changed) ?? changed;
     }
 
     private static Campaign Apply(Campaign campaign, InputOverride input)

@@ -88,6 +88,7 @@ internal sealed class GridBinder
             StressTick = _stressTick,
             DeclaredTick = Tick,
             ProvisionalGrid = ProvisionalGrid,
+            LoadedWiring = scheduler.Wiring,
         };
     }
 

@@ -64,9 +64,26 @@ internal static class StoredMeasures
         }
 
         HashSet<int> used = [.. listed, .. campaign.CriterionStatistics().Select(criterion => criterion.Measure)];
-        used.UnionWith(campaign.Measures.SelectMany(measure => measure.Terms));
-        var byIsStored = campaign.Measures.Index().ToLookup(
-            m => used.Contains(m.Index) || m.Index == campaign.RareEvent?.Measure || IsNeeded(campaign, m.Item));
+        var needed = campaign.Measures.Index().Where(measure => IsNeeded(campaign, measure.Item));
+        used.UnionWith(needed.Select(measure => measure.Index));
+        return Keep(campaign, used);
+    }
+
+    /// <summary>Returns the campaign without objectives, and with only the measures that its limits need.</summary>
+    public static Campaign SelectLimited(Campaign campaign) =>
+        Keep(campaign with { Objectives = [], Costs = [] }, campaign.Limits.Select(limit => limit.Measure));
+
+    /// <summary>Keeps some measures, the score of importance splitting, and the terms of the sums among them.</summary>
+    private static Campaign Keep(Campaign campaign, IEnumerable<int> kept)
+    {
+        HashSet<int> used = [.. kept];
+        if (campaign.RareEvent is not null)
+        {
+            used.Add(campaign.RareEvent.Measure);
+        }
+
+        used.UnionWith([.. used.SelectMany(measure => campaign.Measures[measure].Terms)]);
+        var byIsStored = campaign.Measures.Index().ToLookup(measure => used.Contains(measure.Index));
         var positions = byIsStored[true].Index().ToDictionary(m => m.Item.Index, m => m.Index);
         int[] Renumber(IEnumerable<int> measures) => [.. measures.Select(measure => positions[measure])];
 

@@ -164,6 +164,17 @@ public sealed class RecordingStore(long capacity)
         }
     }
 
+    /// <summary>
+    /// Counts a block that is known not to repeat any other. Recording then resumes only when repetitions do.
+    /// </summary>
+    internal void CountUnrepeated(string campaign, IEnumerable<string> instances)
+    {
+        foreach (var instance in instances)
+        {
+            History.GetRate(campaign, instance).Add(isRepetition: false);
+        }
+    }
+
     private Entry? Find(BlockRecordings block) =>
         _entries.TryGetValue(block.Key, out var node) && node.Value.Block == block ? node.Value : null;
 

@@ -30,7 +30,16 @@ public sealed record BlockRange(double[] Settings, int CasePaths, int First, int
         var block = ScenarioFactory.StartBlock(plan, Settings, instances, First, last, CasePaths);
         var isStressCase = Settings.Length > plan.Cells.Axes.Count;
         block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
-        block.Share(recordings);
+        block.MarkReadOutputs();
+        if (plan.OmitsEstimates)
+        {
+            recordings?.CountUnrepeated(plan.Campaign.Name, instances.Select(instance => instance.Name));
+        }
+        else
+        {
+            block.Share(recordings);
+        }
+
         return block;
     }
 

@@ -49,12 +49,11 @@ public sealed class ConservationCheck
     /// </summary>
     public static IEnumerable<ConservationCheck> CreateAll(Instance instance)
     {
-        var ports = instance.Kind.Ports;
-        var assets = ports.SelectMany(p => new[] { p.BalanceAsset, p.InflowAsset, p.OutflowAsset })
+        var ports = instance.Kind.Ports.Index().Where(port => port.Item.IsConserved).ToArray();
+        var assets = ports.SelectMany(p => new[] { p.Item.BalanceAsset, p.Item.InflowAsset, p.Item.OutflowAsset })
             .OfType<string>().Distinct().Order(StringComparer.Ordinal);
         Lane[] Lanes(Func<PortInfo, string?> role, string asset) =>
-            Enumerable.Range(0, ports.Count).Where(i => role(ports[i]) == asset)
-                .SelectMany(i => instance.Lanes[i]).ToArray();
+            [.. ports.Where(port => role(port.Item) == asset).SelectMany(port => instance.Lanes[port.Index])];
         return assets.Select(a => new ConservationCheck(
             instance.Name, a, instance.Paths, Lanes(p => p.BalanceAsset, a), Lanes(p => p.InflowAsset, a),
             Lanes(p => p.OutflowAsset, a)));

@@ -86,6 +86,20 @@ public sealed class Instance
         _allLanes = Lanes.SelectMany(l => l).ToArray();
     }
 
+    /// <summary>Returns true if the component has these parameter values and onset, and this size of block.</summary>
+    internal bool IsBoundTo(double[] values, double onset, int paths) => Paths == paths
+        && ParameterValues.AsSpan().SequenceEqual(values) && (Component is not Attack attack || attack.Onset == onset);
+
+    /// <summary>Takes over the component and the memory of an instance that is no longer used.</summary>
+    internal void TakeComponentOf(Instance other)
+    {
+        Component = other.Component;
+        ParameterValues = other.ParameterValues;
+        Lanes = other.Lanes;
+        _allLanes = other._allLanes;
+        _memory = other._memory;
+    }
+
     /// <summary>Allocates lane memory for a block with the given number of paths.</summary>
     public void Attach(int paths)
     {

@@ -12,6 +12,7 @@ internal sealed class InstanceStepper
     private readonly PhaseAction[] _actions;
     private readonly ShockSchedule _shocks;
     private readonly bool _hasFactors;
+    private bool _measuresAll;
 
     /// <param name="block">The block that contains the instance.</param>
     /// <param name="index">The position of the instance.</param>
@@ -40,8 +41,16 @@ internal sealed class InstanceStepper
     /// <summary>True if a measure depends on a lane of another instance at the end of the tick.</summary>
     public bool MeasuresReadOthers { get; }
 
-    /// <summary>True to accumulate all measures, even those that the case does not need.</summary>
-    public bool MeasuresAll { get; set; }
+    /// <summary>Accumulates only the measures that the case needs, from the start of a block.</summary>
+    public void MeasureNeeded() => _measuresAll = false;
+
+    /// <summary>Accumulates all measures, even those that the case does not need. Call it before the first step.
+    /// </summary>
+    public void MeasureAll()
+    {
+        _measuresAll = true;
+        Array.ForEach(Measures, measure => _block.GetAccumulator(measure).MarkLanesAsRead());
+    }
 
     /// <summary>Sets the instance's stress inputs for a tick.</summary>
     public void ApplyShocks(int tick) => _shocks.Apply(_block.CreateTick(_index, tick));
@@ -65,7 +74,7 @@ internal sealed class InstanceStepper
 
         foreach (var measure in Measures)
         {
-            if (MeasuresAll || _block.IsNeeded(measure))
+            if (_measuresAll || _block.IsNeeded(measure))
             {
                 _block.Measure(measure);
             }

@@ -52,6 +52,17 @@ internal sealed class MeasureAccumulator
     /// <summary>True if a weight, event or episode is a lane that shares the memory of another instance.</summary>
     public bool ReadsOtherInstances => _ongoing?.IsBorrowed == true || _events.Any(e => e.Lane.IsBorrowed);
 
+    /// <summary>Sets <see cref="Lane.IsRead"/> on the lanes that the measure depends on.</summary>
+    public void MarkLanesAsRead()
+    {
+        _port.IsRead = true;
+        _ongoing?.IsRead = true;
+        foreach (var (lane, _) in _events)
+        {
+            lane.IsRead = true;
+        }
+    }
+
     /// <summary>Resets the accumulator.</summary>
     public void Clear()
     {

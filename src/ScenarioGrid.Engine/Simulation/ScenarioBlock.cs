@@ -178,6 +178,32 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>
+    /// Sets <see cref="Lane.IsRead"/> for the current block of paths, before its first tick. Only the needed measures
+    /// may then be read.
+    /// </summary>
+    internal void MarkReadOutputs()
+    {
+        foreach (var instance in _instances)
+        {
+            foreach (var (port, lanes) in instance.Kind.Ports.Zip(instance.Lanes))
+            {
+                var isRead = port.Kind != LaneKind.Output || port.IsConserved;
+                Array.ForEach(lanes, lane => lane.IsRead = isRead);
+            }
+        }
+
+        foreach (var wire in _plan.WiringVariants.GetWiring(_settings).Inputs)
+        {
+            LaneAt(wire.From).IsRead = true;
+        }
+
+        foreach (var measure in Enumerable.Range(0, _measures.Length).Where(IsNeeded))
+        {
+            _measures[measure]?.MarkLanesAsRead();
+        }
+    }
+
+    /// <summary>
     /// Lets the current block of paths replay instances from earlier cases and record them for later ones. Call this
     /// after <see cref="Start"/>, once all properties are set. Only the measures may then be read, after the last tick.
     /// </summary>

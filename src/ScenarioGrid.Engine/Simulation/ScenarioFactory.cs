@@ -58,13 +58,21 @@ public static class ScenarioFactory
     public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int paddedPaths)
     {
         var times = plan.GetSchedule(settings);
+        var probed = plan.Probed?.Take();
         for (var i = 0; i < instances.Length; i++)
         {
             var spec = plan.Campaign.Instances[i];
             var (values, onset) = spec.Kind.IsAttack
                 ? plan.GetAttackParameters(i, settings, times)
                 : (plan.GetParameterValues(i, settings), 0);
-            instances[i].Create(values, onset, spec.Series, plan.WiringVariants.Declared.ListCounts[i]);
+            if (probed?[i].IsBoundTo(values, onset, paddedPaths) == true)
+            {
+                instances[i].TakeComponentOf(probed[i]);
+            }
+            else
+            {
+                instances[i].Create(values, onset, spec.Series, plan.WiringVariants.Declared.ListCounts[i]);
+            }
         }
 
         foreach (var observer in instances.Select(instance => instance.Component).OfType<IMarketObserver>())

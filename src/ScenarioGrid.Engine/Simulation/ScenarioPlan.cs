@@ -51,7 +51,7 @@ public sealed class ScenarioPlan
         Axes = [.. Cells.Axes, .. campaign.StressCases.Axes];
         _members = [.. Axes.Index().SelectMany(a => a.Item.Group ?? [a.Item], (a, member) => (a.Index, member))];
         _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Schedule);
-        WiringVariants = new WiringVariants(campaign.Instances, Axes, withoutFeedback);
+        WiringVariants = new WiringVariants(campaign, Axes, withoutFeedback);
         _cholesky = ComputeCholeskyFactor(campaign.Correlations, []);
         IsUsedByCriteria = FindMeasuresOfCriteria(campaign);
     }
@@ -101,6 +101,12 @@ public sealed class ScenarioPlan
 
     /// <summary>True if results include <see cref="CellResult.PathValues"/>.</summary>
     public bool KeepsPathValues { get; init; }
+
+    /// <summary>True if results consist of <see cref="CellResult.PathValues"/>, without any estimates.</summary>
+    internal bool OmitsEstimates { get; init; }
+
+    /// <summary>The instances that were built to choose the grid of the only case, or null.</summary>
+    internal ProbedInstances? Probed { get; init; }
 
     /// <summary>The stress case in which <see cref="PathTrace"/> replays paths, or null for the base case.</summary>
     public StressCase? TracedCase { get; init; }

@@ -54,7 +54,7 @@ internal sealed class SharedInstance(InstanceStepper stepper, RecordingStore sto
         _replayed = null;
         _recording = null;
         _forkTick = -1;
-        stepper.MeasuresAll = false;
+        stepper.MeasureNeeded();
         if (recorder is null || Key is not { } key || !(rate.IsWorthReplaying || store.RecordsEverything))
         {
             return;
@@ -256,7 +256,7 @@ internal sealed class SharedInstance(InstanceStepper stepper, RecordingStore sto
             _recording = new Recording(parent, firstFrame, frameCount, frameLength);
 
             // The case that replays the recording may need any of the measures.
-            stepper.MeasuresAll = true;
+            stepper.MeasureAll();
         }
     }
 

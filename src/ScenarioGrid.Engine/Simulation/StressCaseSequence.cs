@@ -96,9 +96,9 @@ public sealed class StressCaseSequence
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
     public bool Advance()
     {
-        if (_plan.ValuesFrom is { } first)
+        if (_plan.OmitsEstimates || _plan.ValuesFrom is not null)
         {
-            var columns = _plan.ValueColumns.Select(measure => _values[measure][first..Paths]);
+            var columns = _plan.ValueColumns.Select(measure => _values[measure][_plan.ValuesFrom!.Value..Paths]);
             _baseResult = new CellResult(_cell, [], Error: null) { PathValues = [.. columns] };
             return false;
         }

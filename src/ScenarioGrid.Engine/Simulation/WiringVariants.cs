@@ -17,16 +17,18 @@ public sealed class WiringVariants
     private readonly IReadOnlyList<InstanceSpec> _instances;
 
     /// <summary>Creates the wiring variants of a campaign.</summary>
-    /// <param name="instances">The instances, in tick order.</param>
+    /// <param name="campaign">The campaign.</param>
     /// <param name="axes">The axes, in the order of the values in a settings array.</param>
     /// <param name="withoutFeedback">
     /// True to disable liquidation feedback loops by removing the price impact of forced sales.
     /// </param>
-    public WiringVariants(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Axis> axes, bool withoutFeedback)
+    public WiringVariants(Campaign campaign, IReadOnlyList<Axis> axes, bool withoutFeedback)
     {
-        _instances = instances;
+        _instances = campaign.Instances;
         _withoutFeedback = withoutFeedback;
-        Declared = new Wiring(instances, withoutFeedback);
+        Declared = campaign.LoadedWiring is { } loaded && loaded.AppliesTo(_instances, withoutFeedback)
+            ? loaded
+            : new Wiring(_instances, withoutFeedback);
         _substitutionAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute)];
         _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)
             .SelectMany(a => a.Item.Members, (a, member) => (a.Index, member))];

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Engine.TimeSteps;
 /// <remarks>
 /// One vector of paths is initialised for the first configuration, for all settings at their lowest and at their
 /// highest, and for the extremes of each duration, choice and parameter of an attack. Each instance keeps its shortest
-/// limits and its longest response time.
+/// limits and its longest response time. A case with its own grid initialises only its own settings.
 /// </remarks>
 internal sealed class ComponentNeeds
 {
@@ -22,24 +22,27 @@ internal sealed class ComponentNeeds
     private double? _blockSeconds;
     private double? _slowestBlockSeconds;
 
-    public ComponentNeeds(ScenarioPlan plan, SettingValues values)
+    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="values">The values that its axes take.</param>
+    /// <param name="ownSettings">The settings of the only case that counts, or null if all settings do.</param>
+    public ComponentNeeds(ScenarioPlan plan, SettingValues values, double[]? ownSettings)
     {
         _instances = [.. plan.Campaign.Instances.Select(instance => new InstanceNeeds(instance))];
         var instances = ScenarioFactory.CreateInstances(plan);
+        if (ownSettings is not null && TryInclude(plan, ownSettings, instances))
+        {
+            Probed = new ProbedInstances(instances);
+            return;
+        }
+
         foreach (var settings in GetProbes(plan, values).DistinctBy(probe => string.Join(' ', probe)).Take(MaxProbes))
         {
-            try
-            {
-                ScenarioFactory.CheckRules(plan, settings);
-                ScenarioFactory.StartBlock(plan, settings, instances, 0, null);
-                Read(instances, plan.WiringVariants.ResolveSlots(settings));
-            }
-            catch (Exception exception) when (exception is not OutOfMemoryException)
-            {
-                // Such settings cannot be simulated. If a cell has them, the run reports the error for that cell.
-            }
+            TryInclude(plan, settings, instances);
         }
     }
+
+    /// <summary>The instances that were built for the only case that counts, or null.</summary>
+    public ProbedInstances? Probed { get; }
 
     /// <summary>The shortest time between the blocks of any chain, in seconds.</summary>
     public double BlockSeconds => _blockSeconds ?? DefaultBlockSeconds;
@@ -90,6 +93,22 @@ internal sealed class ComponentNeeds
     private static bool CanChangeTiming(Axis axis, Campaign campaign) =>
         axis.Unit is null || axis.Unit == Second.Info || axis.Unit == Block.Info
         || campaign.Instances.Any(instance => instance.Kind.IsAttack && axis.HasOwner(instance.Name));
+
+    private bool TryInclude(ScenarioPlan plan, double[] settings, Instance[] instances)
+    {
+        try
+        {
+            ScenarioFactory.CheckRules(plan, settings);
+            ScenarioFactory.StartBlock(plan, settings, instances, 0, null, casePaths: plan.BlockPaths);
+            Read(instances, plan.WiringVariants.ResolveSlots(settings));
+            return true;
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // Such settings cannot be simulated. If a cell has them, the run reports the error for that cell.
+            return false;
+        }
+    }
 
     private void Read(Instance[] instances, IReadOnlyList<InstanceSpec> specs)
     {

@@ -27,17 +27,20 @@ internal sealed class GridScheduler
     private readonly List<(InstanceNeeds Attack, OnsetRange Onsets)> _attacks;
 
     /// <param name="campaign">The campaign, with a provisional grid that has the right horizon.</param>
-    public GridScheduler(Campaign campaign)
+    /// <param name="ownCase">The only case whose components count, or null if those of all settings do.</param>
+    public GridScheduler(Campaign campaign, ProbedCase? ownCase = null)
     {
         _campaign = campaign;
         _horizon = campaign.Grid.Horizon;
-        var plan = new ScenarioPlan(campaign with { RareEvent = null, Measures = [] }, Vec.MaxWidth)
+        var blockPaths = ownCase?.BlockPaths ?? Vec.MaxWidth;
+        var plan = new ScenarioPlan(campaign with { RareEvent = null, Measures = [] }, blockPaths)
         {
             HasProvisionalGrid = true,
         };
         var values = new SettingValues(plan);
         var variants = new StressVariants(plan, values);
-        Needs = new ComponentNeeds(plan, values);
+        Wiring = plan.WiringVariants.Declared;
+        Needs = new ComponentNeeds(plan, values, ownCase?.Settings);
         Shocks = [.. campaign.Shocks.SelectMany(variants.GetVariants)];
         ScannedShocks = variants.ScannedShocks;
         _attacks = [.. Needs.Instances.Where(needs => needs.Instance.Kind.IsAttack)
@@ -45,6 +48,9 @@ internal sealed class GridScheduler
     }
 
     public ComponentNeeds Needs { get; }
+
+    /// <summary>The wiring as declared in the campaign file.</summary>
+    public Wiring Wiring { get; }
 
     /// <summary>The variants of all shocks.</summary>
     public IReadOnlyList<ShockVariant> Shocks { get; }
@@ -59,15 +65,20 @@ internal sealed class GridScheduler
     public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Replay is not null);
 
     /// <summary>Returns a changed campaign with the grid that loading it from a file would give.</summary>
+    /// <param name="campaign">The changed campaign.</param>
+    /// <param name="ownCase">The only case whose components count, or null if those of all settings do.</param>
+    /// <param name="probed">The instances that were built for that case, or null.</param>
     /// <returns>Null if that grid would have more than <see cref="MaxTicks"/> ticks.</returns>
-    public static Campaign? Reschedule(Campaign campaign)
+    public static Campaign? Reschedule(Campaign campaign, ProbedCase? ownCase, out ProbedInstances? probed)
     {
+        probed = null;
         if (campaign.ProvisionalGrid is not { } provisional)
         {
             return campaign;
         }
 
-        var scheduler = new GridScheduler(campaign with { Grid = provisional });
+        var scheduler = new GridScheduler(campaign with { Grid = provisional }, ownCase);
+        probed = scheduler.Needs.Probed;
         var tick = campaign.DeclaredTick ?? scheduler.ChooseTick(campaign.StressTick);
         return scheduler.Schedule(tick, campaign.StressTick) is { } scheduled
             ? campaign with { Grid = scheduled.Grid, BlockSeconds = scheduler.Needs.BlockSeconds }

@@ -77,6 +77,12 @@ public abstract class Lane
     /// <summary>True if this lane is a read-only view of another lane's memory.</summary>
     public bool IsBorrowed { get; private set; }
 
+    /// <summary>
+    /// False for an output that no measure, check or other instance reads in this block. Its component may then skip
+    /// work that serves only this lane. The values of all other lanes must stay exactly the same.
+    /// </summary>
+    public bool IsRead { get; set; } = true;
+
     /// <summary>Values of the first row, one per path.</summary>
     public unsafe Span<double> Span => new(_first, Paths);
 

@@ -46,6 +46,9 @@ public sealed record PortInfo(
     /// <summary>True if the port is a <see cref="FlagLane"/> or a list of them, and so holds only 0 or 1.</summary>
     public bool IsFlag { get; init; }
 
+    /// <summary>True if the port is a balance, an inflow or an outflow of an asset.</summary>
+    public bool IsConserved => (BalanceAsset ?? InflowAsset ?? OutflowAsset) is not null;
+
     /// <summary>Property that declares the lane.</summary>
     public PropertyInfo Property => PropertyChain[^1];
 

@@ -565,7 +565,10 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         }
 
         Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
-        ComputeMarketMaintenance(i, marketMaintenance);
+        if (ForcedClosures.FalseLiquidations.IsRead)
+        {
+            ComputeMarketMaintenance(i, marketMaintenance);
+        }
 
         // Accounts that are written off in the last tick are hedged at once.
         var blocks = Vec.Select(isWritingOff, 1, CountBlocks(i, _auctionSeconds));
