@@ -7,7 +7,7 @@ return args switch
         InstanceCosts.Run(file, ReferenceRun.GetIntOption(rest, "--block", ScenarioPlan.DefaultBlockPaths)),
     ["first", var file, .. var rest] =>
         FirstCells.Run(file, ReferenceRun.GetIntOption(rest, "--cells", 10), rest.Contains("--warm")),
-    ["tail", var file, .. var rest] => TailSampling.Run(
+    ["tail", var file, .. var rest] => TailGain.Run(
         file, ReferenceRun.GetIntOption(rest, "--cell", 0), ReferenceRun.GetIntOption(rest, "--seeds", 200)),
     ["reference", .. var rest] => ReferenceRun.Run(rest),
     ["cells", .. var rest] => EmptyCells.Run(rest),

@@ -34,6 +34,9 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>The paths spent on undecided results, or null if no result needed any.</summary>
     public ExtraPathUse? ExtraPaths { get; init; }
 
+    /// <summary>The stratified sampling of objectives, or null if there was none.</summary>
+    public TailSampling? TailSampling { get; init; }
+
     /// <summary>The results of the tactics that searches found, in every cell in which they were evaluated.</summary>
     public IReadOnlyList<AttackCaseResult> AttackCases { get; init; } = [];
 

@@ -20,7 +20,7 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// </remarks>
 internal sealed class MorePathsStep : IDecisionStep
 {
-    /// <summary>The number of paths of a case that no stage can decide. It exceeds every budget.</summary>
+    /// <summary>The number of paths of a case that no stage can decide.</summary>
     private const int Hopeless = int.MaxValue;
 
     private readonly OrderedDictionary<CaseAddress, Retest> _retests = [];
@@ -170,7 +170,7 @@ internal sealed class MorePathsStep : IDecisionStep
         {
             // A cell passes only if all of its required cases do, so it is useless to decide only some of them.
             var cost = group.Sum(test => (long)test.Cost);
-            if (cost <= remaining)
+            if (cost <= remaining && group.All(test => test.Paths != Hopeless))
             {
                 batch.AddRange(group);
                 remaining -= cost;

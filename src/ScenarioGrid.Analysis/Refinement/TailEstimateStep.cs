@@ -74,7 +74,8 @@ internal sealed class TailEstimateStep : IDecisionStep
         }
 
         SimulateStratum(state, [.. ordinary.Select(paths => paths.Result.Cell).Except(_selected.Keys)], runner);
-        return state.Evidence.WithResults([.. ordinary.Select(paths => Revise(campaign, paths))]);
+        var evidence = state.Evidence.WithResults([.. ordinary.Select(paths => Revise(campaign, paths))]);
+        return evidence with { TailSampling = new(screenedPaths, _stratum.Paths.Length, [.. _selected.Keys.Order()]) };
     }
 
     /// <summary>Returns the indices of the objectives that need the method, if it applies.</summary>

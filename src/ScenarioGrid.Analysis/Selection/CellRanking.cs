@@ -42,7 +42,8 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
     /// <summary>Chooses the least disruptive of the candidates that are as good as the best one within noise.</summary>
     public EvaluatedCell ChooseByGoal(IReadOnlyList<EvaluatedCell> candidates)
     {
-        var best = candidates.MinBy(rule.Goal.GetCost)!;
+        var getCost = rule.Goal.GetSupportedCost(candidates);
+        var best = candidates.OrderBy(getCost).ThenBy(rule.Goal.GetCost).First();
         int[] orderedAxes = [.. Enumerable.Range(0, rule.Axes.Count).Where(axis => rule.Axes[axis].Unit is not null)];
         var equallyGood = candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell)).ToList();
         var leastDisruptive = equallyGood

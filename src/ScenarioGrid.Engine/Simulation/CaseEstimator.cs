@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -80,7 +81,11 @@ internal sealed class CaseEstimator
             return estimate;
         }
 
-        return Statistics[statistic] is TailMean tailMean && sample is { IsFinite: true, Weighted: null }
+        // The bound on an attacker's profit decides whether a tactic counts, as that of a limit decides its verdict.
+        var spec = _campaign.Measures[measure];
+        var isProfit = spec is { IsSum: false, Port.Name: WellKnownNames.Ports.Profit }
+            && _campaign.Instances[spec.Instance].Kind.IsAttack;
+        return Statistics[statistic] is TailMean tailMean && sample is { IsFinite: true, Weighted: null } && !isProfit
             ? KeepSupportedBounds(measure, tailMean, sample, estimate)
             : estimate;
     }
@@ -106,6 +111,12 @@ internal sealed class CaseEstimator
         var spec = _campaign.Measures[measure];
         if (!spec.IsSum && CaseExposure.IsShare(spec.Port) && double.IsFinite(sample.LowerBound))
         {
+            // A share that stays at a value inside its range follows from the settings, such as a maximum LTV.
+            if (sample.Min == sample.Max && sample.Min is > 0 and < 1 && !spec.Port.IsLoss)
+            {
+                return estimate;
+            }
+
             // The range of a share bounds what any unobserved path can add, so every sample supports an interval.
             var range = sample.WithWorstPaths(new WorstPath(sample.UpperBound), new WorstPath(sample.LowerBound));
             return statistic.Evaluate(range);

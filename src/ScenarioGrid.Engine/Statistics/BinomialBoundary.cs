@@ -21,11 +21,11 @@ internal static class BinomialBoundary
     private const double Negligible = 1e-20;
 
     /// <summary>Returns the boundary of each stage. It is -1 where even a count of 0 is not significant.</summary>
+    /// <remarks>A stage is computed only when it is enumerated, because late stages are expensive.</remarks>
     /// <param name="stages">The stages in order.</param>
     /// <param name="probability">The probability of the event, above 0 and below 1.</param>
-    public static int[] Compute(IReadOnlyList<TestStage> stages, double probability)
+    public static IEnumerable<int> Compute(IEnumerable<TestStage> stages, double probability)
     {
-        var boundary = new int[stages.Count];
         var open = new Counts(First: 0, [1]);
         var spent = 0.0;
         var spentByFirst = 0.0;
@@ -44,10 +44,8 @@ internal static class BinomialBoundary
 
             spentByFirst = index == 0 ? spent : spentByFirst;
             open = new Counts(open.First + crossed, open.Probabilities[crossed..]);
-            boundary[index] = open.First - 1;
+            yield return open.First - 1;
         }
-
-        return boundary;
     }
 
     /// <summary>Computes the binomial distribution outwards from its mode, by the ratios of adjacent terms.</summary>

@@ -69,7 +69,7 @@ internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
     /// <summary>Returns a level at which a single test accepts the boundary count, but not one more.</summary>
     private static double GetNominalLevel(TestStage[] stages, double probability)
     {
-        var boundary = BinomialBoundary.Compute(stages, probability)[^1];
+        var boundary = BinomialBoundary.Compute(stages, probability).Last();
         var accepted = BinomialTail.AtMost(stages[^1].Trials, boundary, probability);
         var rejected = BinomialTail.AtMost(stages[^1].Trials, boundary + 1, probability);
         return Math.Clamp(1 - (accepted + rejected) / 2, Estimate.OneSidedLevel, Math.BitDecrement(1.0));

@@ -74,8 +74,8 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
             return WidenForInterimTest(estimate, sample);
         }
 
-        var pathsBelow = BinomialBoundary.Compute(stages, _share)[^1];
-        var pathsAbove = BinomialBoundary.Compute(stages, 1 - _share)[^1];
+        var pathsBelow = BinomialBoundary.Compute(stages, _share).Last();
+        var pathsAbove = BinomialBoundary.Compute(stages, 1 - _share).Last();
         var bounded = SelectRanks(sample, pathsBelow + 1, sample.Paths - pathsAbove);
         return bounded with { StandardError = estimate.StandardError };
     }

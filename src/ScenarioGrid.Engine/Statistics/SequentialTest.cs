@@ -45,14 +45,21 @@ public sealed record SequentialTest(int[] Stages, int[] Limits)
     /// <returns>The number of paths, or null if even the last stage allows fewer breaches.</returns>
     public int? FindPassingStage(double toleratedShare, int paths, int breaches, double definedShare = 1)
     {
-        TestStage[] stages = [.. Stages.Select(stage => CreateStage(stage, (int)(stage * definedShare)))];
-        var allowed = BinomialBoundary.Compute(stages, toleratedShare);
+        var stages = Stages.Select(stage => CreateStage(stage, (int)(stage * definedShare)));
+        foreach (var (stage, allowed) in Stages.Zip(BinomialBoundary.Compute(stages, toleratedShare)))
+        {
+            if (stage <= paths)
+            {
+                // The limit is undecided, so it has more breaches than the stages so far allow.
+                breaches = Math.Max(breaches, allowed + 1);
+            }
+            else if (allowed >= breaches)
+            {
+                return stage;
+            }
+        }
 
-        // The limit is undecided, so it has more breaches than the present stage allows.
-        var present = Math.Max(0, Array.FindLastIndex(Stages, stage => stage <= paths));
-        var fewestBreaches = Math.Max(breaches, allowed[present] + 1);
-        var passing = Array.FindIndex(allowed, present + 1, count => count >= fewestBreaches);
-        return passing < 0 ? null : Stages[passing];
+        return null;
     }
 
     /// <summary>Returns the stages that a measure has passed through. The last one has all its values.</summary>

@@ -71,9 +71,13 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
         WidenForRepeatedTest(estimate).ClampTo(sample);
 
     /// <summary>Returns false if so few paths determine an estimate that they cannot support an interval.</summary>
-    internal bool HasEnoughPaths(Sample sample, Estimate estimate) =>
-        MeasureTail(sample, sign: 1).Supports(estimate.Value)
-        && (TailShare < 1 || MeasureTail(sample, sign: -1).Supports(estimate.Value));
+    internal bool HasEnoughPaths(Sample sample, Estimate estimate)
+    {
+        var hasUpperTail = MeasureTail(sample, sign: 1).Supports(estimate.Value);
+        return TailShare < 1
+            ? hasUpperTail && double.IsFinite(estimate.StandardError)
+            : hasUpperTail && MeasureTail(sample, sign: -1).Supports(estimate.Value);
+    }
 
     private protected override Estimate AllowForUnobservedPaths(Estimate estimate, Sample sample)
     {

@@ -5,6 +5,9 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>A scatter chart of the cells over two objectives, which highlights the Pareto frontier.</summary>
 internal static class ParetoChart
 {
+    private const string Crosses =
+        " Crosses are 95 % confidence intervals. A dashed arm means that the paths give no bound on that side.";
+
     /// <summary>Maximum number of frontier cells for which confidence intervals are drawn, as crosses.</summary>
     private const int MaxCrosses = 60;
 
@@ -39,7 +42,7 @@ internal static class ParetoChart
             About = "Each point is a cell, plotted by its base-case estimates of two objectives. Frontier cells are"
                 + " highlighted, dominated cells are faint and the chosen cell is a diamond."
                 + (data.NamedCells.Count > 0 ? $" Rings mark {data.NamedCellsPhrase}." : "")
-                + (withCrosses ? " Crosses are 95 % confidence intervals." : ""),
+                + (withCrosses ? Crosses : ""),
             Option = CreateOption(data, withCrosses),
             Pickers = [new Picker("X axis", names), new Picker("Y axis", names, Picked: 1)],
             Patches = patches,

@@ -42,7 +42,8 @@ internal static class ResponseChart
         {
             Id = "response",
             Title = "Response to the parameter",
-            About = "One statistic at each level of the parameter, with its 95 % confidence interval as a band.",
+            About = "One statistic at each level of the parameter, with its 95 % confidence interval as a band. "
+                + "There is no band where the paths leave the interval open.",
             Option = new
             {
                 animation = false,

@@ -62,6 +62,7 @@ internal sealed class JsonReport : ReportFormat
         ["description"] = data.Campaign.Description,
         ["seed"] = data.Campaign.Seed,
         ["paths"] = data.Campaign.Paths,
+        ["tailSampling"] = JsonSerializer.SerializeToNode(data.Outcome.Evidence.TailSampling, ChartJson.Options),
         ["horizonSeconds"] = data.Campaign.Grid.Horizon,
         ["tickSeconds"] = data.Campaign.Grid.BaseTick,
         ["ticks"] = data.Campaign.Ticks,

@@ -108,12 +108,17 @@ internal sealed class Criterion
         + (_isApproximate && estimate.StandardError > 0 && double.IsFinite(estimate.High) ? " (approx.)" : "");
 
     /// <summary>Formats an estimate, and marks an objective that rests on too few paths for an interval.</summary>
-    public string FormatEstimate(Estimate estimate)
-    {
-        var hasError = estimate.StandardError is > 0 and < double.PositiveInfinity;
-        var isRough = _isTailMean && hasError && !estimate.HasInterval;
-        return Format(estimate.Value) + (isRough ? " (rough)" : "");
-    }
+    public string FormatEstimate(Estimate estimate) => Format(estimate.Value) + (IsRough(estimate) ? " (rough)" : "");
+
+    /// <summary>Returns true for a mean or an expected shortfall that a few paths determine.</summary>
+    public bool IsRough(Estimate estimate) =>
+        _isTailMean && estimate is { HasData: true, HasInterval: false, StandardError: > 0, Value: not 0 }
+        && double.IsFinite(estimate.Value);
+
+    /// <summary>Returns true if the paths bound a mean or an expected shortfall only from below.</summary>
+    public bool IsOpenAbove(Estimate estimate) =>
+        _isTailMean && Limit is null && estimate is { HasInterval: true, High: double.PositiveInfinity }
+        && double.IsFinite(estimate.StandardError);
 
     /// <summary>Returns the estimate in a stress case, or NaN if there is no data.</summary>
     public double GetValue(StressCaseResult result) =>

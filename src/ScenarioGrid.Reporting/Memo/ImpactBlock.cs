@@ -174,6 +174,16 @@ internal sealed class ImpactBlock(MemoContext context)
         foreach (var criterion in ShownLimits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label))
         {
             var estimate = context.GetEstimate(cell, criterion);
+            if (criterion.IsRough(estimate) || criterion.IsOpenAbove(estimate))
+            {
+                var bounds = criterion.IsRough(estimate)
+                    ? "too few paths determine it for an interval, so it is rough"
+                    : $"{criterion.FormatInterval(estimate)}. The paths give no upper bound, because they may have "
+                        + "missed a rarer, larger loss";
+                yield return new MemoNote("Precision", $"{criterion.Label}: {bounds}.")
+                { Rank = CaveatRank.Background };
+            }
+
             var basis = ReportData.DescribePathCount(estimate, context.Data.Results[cell.Index])
                 + context.Data.DescribeEffectiveSampleSize(criterion.Statistic, estimate);
             if (basis.Length > 0)
@@ -266,6 +276,15 @@ internal sealed class ImpactBlock(MemoContext context)
         if (!cells.Exists(IsStressed))
         {
             return new MemoValue("");
+        }
+
+        // Beside a better estimate of the base case, a rough one could suggest that stress lowers the loss.
+        bool IsRougher(EvaluatedCell cell, StressCaseResult? worst) => criterion.Limit is null && worst is not null
+            && criterion.IsRough(worst.Objectives[criterion.Position])
+            && context.GetEstimate(cell, criterion).HasInterval;
+        if (cells.Zip(cases, IsRougher).Any(isRougher => isRougher))
+        {
+            return new MemoValue("too few paths");
         }
 
         var isReplaced = StressCase.ToMedian(criterion.Statistic) != criterion.Statistic;

@@ -64,7 +64,7 @@ public static class MemoAppendix
                 $"{cell.Index}",
                 string.Join(", ", names.OfType<string>()),
                 .. cell.Settings.Select((value, axis) => context.FormatSetting(axis, value)),
-                .. context.Objectives.Select(objective => objective.Format(cell.Objectives[objective.Position].Value)),
+                .. context.Objectives.Select(goal => goal.FormatEstimate(cell.Objectives[goal.Position])),
                 context.FormatQualifiedVerdict(cell).Text,
             ];
         }

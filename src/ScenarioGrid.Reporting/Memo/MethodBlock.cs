@@ -47,14 +47,20 @@ internal static class MethodBlock
     {
         var campaign = context.Campaign;
         var method = campaign.RareEvent is null ? "Monte Carlo" : "Monte Carlo with importance splitting";
-        var results = ProposalSummary.AppendToCells(context).Select(cell => context.Data.Results[cell.Index]);
+        var results = context.Data.Outcome.Evidence.Results
+            .Concat(ProposalSummary.AppendToCells(context).Select(cell => context.Data.Results[cell.Index]));
         var cases = results.SelectMany(result => result.StressCases.Prepend(result.Estimates));
         var mostPaths = cases.Select(Estimate.CountPaths).DefaultIfEmpty().Max();
         var refinement = mostPaths > campaign.Paths ? $" Close results received up to {mostPaths} paths." : "";
         var racing = context.Data.StoppedCount is > 0 and var stopped
             ? $" {Prose.Count(stopped, "configuration")} clearly failed and stopped early, which --exhaustive prevents."
             : "";
-        return $"{method}, {campaign.PathsText} paths per configuration, seed {campaign.Seed}.{racing}{refinement}";
+        var stratified = context.Data.Outcome.Evidence.TailSampling is { } tail
+            ? $" The base case ES of {Prose.Count(tail.Cells.Count, "configuration")} also uses the "
+                + $"{tail.SelectedPaths} most severe of {tail.ScreenedPaths} price paths (stratified sampling)."
+            : "";
+        return $"{method}, {campaign.PathsText} paths per configuration, seed {campaign.Seed}."
+            + racing + refinement + stratified;
     }
 
     private static string DescribeRule(MemoContext context)

@@ -24,7 +24,7 @@ internal static class OptionsBlock
         foreach (var objective in context.Objectives.Take(MaxObjectives))
         {
             table.AddFigures(
-                objective.Label, option => objective.Format(option.Cell.Objectives[objective.Position].Value),
+                objective.Label, option => objective.FormatEstimate(option.Cell.Objectives[objective.Position]),
                 isOptional: objective.Position > 0);
         }
 

@@ -37,7 +37,7 @@ internal static class FindingText
         {
             FindingCode.ExtraPathsInsufficient => FormattableString.Invariant(
                 $"The budget of {finding.Figures["budget"]:N0} extra paths cannot decide every result. ")
-                + "Set a larger extraPaths.",
+                + "A larger extraPaths helps, unless an estimate lies almost on its limit.",
             FindingCode.ObjectiveNotSupported => $"The choice does not rest on the {finding.Subject}, because too few "
                 + "paths determine it. Raise paths to compare the passing configurations by it.",
             FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "

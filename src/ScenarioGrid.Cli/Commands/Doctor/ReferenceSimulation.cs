@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "7e805def2a7f232e3980b7fd3e5f8b8315e4ac2e2ce39bb1c6266c76e33658c6";
+    public const string Hash = "77408d55ef4093e0f45a32f5b75645f5dd3463c995ca096babd5f844aa821062";
 
     private const string Text = """
         version: 1

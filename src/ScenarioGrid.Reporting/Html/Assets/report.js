@@ -107,6 +107,7 @@
       };
     },
     whisker: () => (params, api) => {
+      if (!Number.isFinite(api.value(1)) || !Number.isFinite(api.value(2))) return null;
       const [low, high] = [api.coord([api.value(0), api.value(1)]), api.coord([api.value(0), api.value(2)])];
       return {
         type: 'line',
@@ -135,9 +136,17 @@
         const [a, b] = [inside(api.coord(from)), inside(api.coord(to))];
         return { type: 'line', shape: { x1: a[0], y1: a[1], x2: b[0], y2: b[1] }, style };
       };
-      const children = [];
-      if (Number.isFinite(xLow) && Number.isFinite(xHigh)) children.push(line([xLow, y], [xHigh, y]));
-      if (Number.isFinite(yLow) && Number.isFinite(yHigh)) children.push(line([x, yLow], [x, yHigh]));
+      // An arm without a bound is a short dashed line in its direction.
+      const [left, top] = inside(api.coord([x, y]));
+      const arm = (bound, end, dx, dy) => Number.isFinite(bound) ? line([x, y], end) : {
+        type: 'line',
+        shape: { x1: left, y1: top, x2: left + 28 * dx, y2: top + 28 * dy },
+        style: { ...style, lineDash: [3, 3] },
+      };
+      const children = [
+        arm(xLow, [xLow, y], -1, 0), arm(xHigh, [xHigh, y], 1, 0),
+        arm(yLow, [x, yLow], 0, 1), arm(yHigh, [x, yHigh], 0, -1),
+      ];
       return { type: 'group', children };
     },
   };

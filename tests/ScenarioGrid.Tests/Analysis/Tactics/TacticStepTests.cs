@@ -352,6 +352,8 @@ public sealed class TacticStepTests
         private CellResult Create(CaseRequest request)
         {
             var estimate = new Estimate(80e3, 70e3, request.Paths > 8 ? upperBound : 120e3, 5e3, request.Paths);
+            var isRetest = request.Retest is { Stages: [8, 32], Limits: [_, ..] };
+            estimate = isRetest ? estimate.WidenForRepeatedTest() : estimate;
             var count = campaign.Measures.Count * campaign.Statistics.Count;
             return new CellResult(0, [.. Enumerable.Repeat(estimate, count)], Error: null);
         }

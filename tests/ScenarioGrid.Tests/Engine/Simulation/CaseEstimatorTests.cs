@@ -65,6 +65,20 @@ public sealed class CaseEstimatorTests
     }
 
     [Fact]
+    public void An_attackers_profit_keeps_its_bound_however_few_paths_differ()
+    {
+        var population = Array.ConvertAll(CreatePopulation(lossShare: 0.02, sigma: 0), gain => gain - 4e6);
+
+        Assert.All(Draw(population, "pump.profit", "mean", paths: 64), profit => Assert.True(profit.High < 0));
+    }
+
+    [Fact]
+    public void A_tail_of_less_than_one_path_has_no_interval()
+    {
+        Assert.All(Draw(CreatePopulation(1, 0.3), "a.stolen", "es99", paths: 64), e => Assert.False(e.HasInterval));
+    }
+
+    [Fact]
     public void A_flag_that_was_never_set_has_the_bound_of_a_probability()
     {
         var estimate = Draw(new double[PopulationSize], "a.isExploited", "mean", paths: 384)[0];
@@ -116,10 +130,16 @@ public sealed class CaseEstimatorTests
         paths: 384
         scenario:
           horizon: 2h
-          tick: 1h
+          tick: 1m
           instances:
             a: {kind: multisig-bridge, tvl: 100M USD}
             b: {kind: multisig-bridge, tvl: 100M USD}
+            token: {kind: gbm-market, spot: 1 USD}
+            pool: {kind: constant-product-venue, market: token, liquidity: 2M USD}
+            twap: {kind: twap-oracle, venue: pool, window: 2m}
+            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, cohorts: 4}
+          stress:
+            - {name: pump, at: 2m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD}
         objectives: {loss: minimise a.stolen.es99, near: {report: a.stolen.es95}}
         limits: [a.stolen.es90 < 50M USD]
         """);

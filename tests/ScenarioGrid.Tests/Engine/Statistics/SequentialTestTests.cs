@@ -51,6 +51,14 @@ public sealed class SequentialTestTests
     }
 
     [Fact]
+    public void The_next_stage_is_found_without_computing_those_of_a_large_budget()
+    {
+        var test = new SequentialTest(SequentialTest.CreateStages(512, 100_000_000), Limits: []);
+
+        Assert.InRange(test.FindPassingStage(0.5, paths: 512, breaches: 250)!.Value, 576, 704);
+    }
+
+    [Fact]
     public void Paths_without_a_value_are_no_trials()
     {
         double[] values = [.. Enumerable.Range(0, 256).Select(path => path % 4 == 0 ? 0 : double.NaN)];
@@ -63,7 +71,7 @@ public sealed class SequentialTestTests
     {
         var test = new SequentialTest(SequentialTest.CreateStages(4096, 400_000), Limits: []);
 
-        var boundary = BinomialBoundary.Compute(test.GetCompletedStages(new double[400_000]), 0.5)[^1];
+        var boundary = BinomialBoundary.Compute(test.GetCompletedStages(new double[400_000]), 0.5).Last();
 
         Assert.InRange((200_000 - boundary) / Math.Sqrt(100_000), 1.96, 5);
     }

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Bench.Commands;
 /// <summary>
 /// The <c>tail</c> command, which compares stratified and ordinary estimates of an expected shortfall over many seeds.
 /// </summary>
-public sealed class TailSampling(Campaign campaign) : ICaseRunner, IPathValueCache
+public sealed class TailGain(Campaign campaign) : ICaseRunner, IPathValueCache
 {
     private IReadOnlyList<StressCasePaths> _swept = [];
 
@@ -28,7 +28,7 @@ public sealed class TailSampling(Campaign campaign) : ICaseRunner, IPathValueCac
 
         // Seed 0 only warms up the process.
         var trials = Enumerable.Range(0, seeds + 1)
-            .Select(seed => new TailSampling(campaign with { Seed = (ulong)seed }).Measure(cell, objective))
+            .Select(seed => new TailGain(campaign with { Seed = (ulong)seed }).Measure(cell, objective))
             .ToList()[1..];
         var plain = new Sample([.. trials.Select(trial => trial.Plain.Value)]);
         var stratified = new Sample([.. trials.Select(trial => trial.Stratified.Value)]);
