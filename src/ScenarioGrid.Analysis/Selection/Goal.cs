@@ -38,18 +38,12 @@ public sealed class Goal
     /// <summary>Returns the cost of a cell without the terms that none of some rivals has an interval for.</summary>
     public Func<EvaluatedCell, double> GetSupportedCost(IReadOnlyList<EvaluatedCell> rivals)
     {
-        bool IsSupported(int term) => rivals.Any(cell => cell.Objectives[term].HasInterval);
-        double[] weights = [.. Weights.Select((weight, term) => IsSupported(term) ? weight : 0)];
+        var weights = GetSupportedWeights(rivals);
         return cell => GetCost(cell, weights);
     }
 
     /// <summary>Estimates the improvement from a reference cell to another cell, paired by path.</summary>
-    public Estimate GetGain(EvaluatedCell cell, EvaluatedCell reference)
-    {
-        var (before, residualsBefore) = EstimateCost(reference);
-        var (after, residualsAfter) = EstimateCost(cell);
-        return BatchResiduals.Difference(before, residualsBefore, after, residualsAfter);
-    }
+    public Estimate GetGain(EvaluatedCell cell, EvaluatedCell reference) => GetGain(cell, reference, Weights);
 
     /// <summary>Returns true if a cell is better than a reference by more than noise and indifference.</summary>
     public bool IsClearlyBetter(EvaluatedCell cell, EvaluatedCell reference)
@@ -60,18 +54,18 @@ public sealed class Goal
         }
 
         // A cell without data has an unbounded error, but must not count as equal to one that has data.
-        var gain = GetGain(cell, reference);
-        if (double.IsInfinity(gain.Value))
+        if (GetGain(cell, reference).Value is var whole && double.IsInfinity(whole))
         {
-            return gain.Value > 0;
+            return whole > 0;
         }
 
         // A figure that neither cell's paths support can count against a change, but never for it.
-        foreach (var (j, weight) in Weights.Index().Where(term => term.Item != 0))
+        var supported = GetSupportedWeights([cell, reference]);
+        var gain = GetGain(cell, reference, supported);
+        foreach (var (j, weight) in Weights.Index().Where(term => term.Item != supported[term.Index]))
         {
             var term = weight * (reference.Objectives[j].Value - cell.Objectives[j].Value);
-            var isIgnored = term > 0 && !Difference.IsSupported(reference.Objectives[j], cell.Objectives[j]);
-            gain = gain with { Value = isIgnored ? gain.Value - term : gain.Value };
+            gain = gain with { Value = gain.Value + Math.Min(term, 0) };
         }
 
         var difference = new Difference(
@@ -90,13 +84,23 @@ public sealed class Goal
         return double.IsNaN(cost) ? double.PositiveInfinity : cost;
     }
 
+    private static Estimate GetGain(EvaluatedCell cell, EvaluatedCell reference, IReadOnlyList<double> weights)
+    {
+        var (before, residualsBefore) = EstimateCost(reference, weights);
+        var (after, residualsAfter) = EstimateCost(cell, weights);
+        return BatchResiduals.Difference(before, residualsBefore, after, residualsAfter);
+    }
+
+    private double[] GetSupportedWeights(IReadOnlyList<EvaluatedCell> cells) =>
+        [.. Weights.Select((weight, term) => cells.Any(cell => cell.Objectives[term].HasInterval) ? weight : 0)];
+
     /// <summary>Estimates the cost and its batch residuals, which are weighted sums over its terms.</summary>
-    private (Estimate Cost, float[] Residuals) EstimateCost(EvaluatedCell cell)
+    private static (Estimate Cost, float[] Residuals) EstimateCost(EvaluatedCell cell, IReadOnlyList<double> weights)
     {
         var residuals = new double[BatchResiduals.BatchCount];
         var unpairedError = 0.0;
         var paths = int.MaxValue;
-        foreach (var (j, weight) in Weights.Index().Where(term => term.Item != 0))
+        foreach (var (j, weight) in weights.Index().Where(term => term.Item != 0))
         {
             paths = Math.Min(paths, cell.Objectives[j].Paths);
             if (cell.Residuals.ElementAtOrDefault(j) is { } ofTerm && Array.Exists(ofTerm, residual => residual != 0))
@@ -114,7 +118,7 @@ public sealed class Goal
         }
 
         var error = unpairedError + Math.Sqrt(residuals.Aggregate(0.0, (sum, residual) => sum + residual * residual));
-        var cost = Estimate.Exact(GetCost(cell), paths) with { StandardError = error };
+        var cost = Estimate.Exact(GetCost(cell, weights), paths) with { StandardError = error };
         return (cost, Array.ConvertAll(residuals, residual => unpairedError > 0 ? 0 : (float)residual));
     }
 }

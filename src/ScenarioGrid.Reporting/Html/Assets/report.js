@@ -140,7 +140,7 @@
       const [left, top] = inside(api.coord([x, y]));
       const arm = (bound, end, dx, dy) => Number.isFinite(bound) ? line([x, y], end) : {
         type: 'line',
-        shape: { x1: left, y1: top, x2: left + 28 * dx, y2: top + 28 * dy },
+        shape: { x1: left, y1: top, x2: Math.max(left + 28 * dx, box.x), y2: Math.min(top + 28 * dy, box.y + box.height) },
         style: { ...style, lineDash: [3, 3] },
       };
       const children = [

@@ -80,6 +80,20 @@ public sealed class TailEstimateStepTests
         Assert.Equal(isReported, findings.Any(finding => finding.Code == FindingCode.ObjectiveNotSupported));
     }
 
+    [Fact]
+    public void A_priced_objective_decides_beside_a_primary_one_without_an_interval()
+    {
+        var rig = new StepRig(Create("""
+            sweep: {feed.deviation: [1 %, 2 %, 3 %]}
+            current: {feed.deviation: 3 %}
+            measures: {fee: 100k USD * feed.deviation}
+            objectives: {tail: minimise eth.price.es99, fee: {minimise: fee.mean, worth: 1 USD per USD}}
+            limits: [fee.mean < 2500 USD]
+            """, paths: 64));
+
+        Assert.Equal(0, rig.Swept.Frontier.Recommendation!.Cell.Index);
+    }
+
     private static Campaign Create(string rest, int paths = 384) => TestCampaigns.Parse($$"""
         version: 1
         campaign: tail
