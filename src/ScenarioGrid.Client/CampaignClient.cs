@@ -1,5 +1,9 @@
+using System.Security.Cryptography;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Client;
@@ -16,6 +20,7 @@ namespace ScenarioGrid.Client;
 public sealed class CampaignClient(ICampaignService service, Caller caller, string? address = null)
 {
     private const int ShownHashLength = 16;
+    private const int TransientIdLength = 16;
 
     /// <summary>The longest pause between two polls. The default is one second.</summary>
     public TimeSpan MaxPollInterval { get; init; } = TimeSpan.FromSeconds(1);
@@ -155,6 +160,36 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
             progress(status);
             await backoff.WaitAsync(status.Distinct > statesBefore, stop);
             statesBefore = status.Distinct;
+        }
+    }
+
+    /// <summary>Simulates the cells of a campaign without its decision, and leaves nothing on the cluster.</summary>
+    /// <remarks>While it runs, it counts towards the owner's quota as any campaign does.</remarks>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="report">Receives the result of each cell once.</param>
+    /// <param name="stop">Cancels the simulation.</param>
+    /// <exception cref="GridException">INVALID, BUSY, FORBIDDEN. CANCELLED: an operator has stopped it.</exception>
+    public async Task SimulateAsync(Campaign campaign, Action<IReadOnlyList<CellResult>> report, CancellationToken stop)
+    {
+        // Equal questions from two pages must not share a campaign, because each removes its own.
+        var id = $"what-if-{RandomNumberGenerator.GetHexString(TransientIdLength, lowercase: true)}";
+        var submission = new CampaignSubmission(campaign.Text, ScenarioPlan.DefaultBlockPaths, Id: id)
+        {
+            FollowUp = FollowUp.None,
+        };
+        await SubmitAsync(submission, campaign.Tables);
+        try
+        {
+            using var sink = new StreamingSink([], report);
+            var status = await FollowAsync(id, sink, progress: null, stop);
+            if (status.State != CampaignState.Completed)
+            {
+                throw new GridException(GridErrorCode.Cancelled, $"{id} did not complete: {status.Reason}");
+            }
+        }
+        finally
+        {
+            await DiscardAsync(id, "its results are no longer needed");
         }
     }
 

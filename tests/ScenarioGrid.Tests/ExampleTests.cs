@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
@@ -39,6 +40,23 @@ public class ExampleTests
         Assert.All(results, r => Assert.Null(r.Error));
         MemoLimits.AssertMet(CreateOutcome(campaign, read.StressCases, results));
         return Verifier.Verify(Describe(campaign, results)).UseDirectory("Snapshots/Examples").UseFileName(example);
+    }
+
+    [Theory]
+    [Trait("Length", "Long")]
+    [MemberData(nameof(Examples))]
+    public void A_what_if_of_an_example_has_one_cell_and_fills_the_same_caps(string example)
+    {
+        var campaign = Read(example);
+        var question = new WhatIfQuestion([new Dictionary<string, string>()])
+        {
+            Measures = campaign.CriterionStatistics().Count == 0 ? [$"{campaign.Measures[0].Name}.mean"] : null,
+        };
+
+        var asked = WhatIf.Create(campaign, question).Campaign;
+
+        Assert.Equal(1, new CellGrid(asked.Sweep, asked.Seed).Count);
+        Assert.Equal(campaign.Instances.SelectMany(i => i.FilledCaps), asked.Instances.SelectMany(i => i.FilledCaps));
     }
 
     [Fact]

@@ -130,6 +130,27 @@ public static class CampaignEdits
             $"presets={{{string.Join(", ", presets)}}}");
     }
 
+    /// <summary>Returns the settings of each preset as written, and those of "current" under an empty name.</summary>
+    internal static OrderedDictionary<string, Dictionary<string, string>> ListNamedSettings(this Campaign campaign)
+    {
+        static Dictionary<string, string> Format(IEnumerable<SpecEntry> entries) =>
+            entries.ToDictionary(entry => entry.Key, entry => CampaignOverrides.FormatValue(entry.Value));
+
+        var root = ReadRoot(campaign);
+        var named = new OrderedDictionary<string, Dictionary<string, string>>();
+        foreach (var preset in root.TryGet("presets", out var section) && section is SpecMap map ? map.Entries : [])
+        {
+            named.Add(preset.Key, Format(((SpecMap)preset.Value).Entries));
+        }
+
+        named.Add("", Format(CampaignFile.ListCurrent(root)));
+        return named;
+    }
+
+    /// <summary>Returns the campaign with overrides in the syntax of <c>--set</c>.</summary>
+    internal static Campaign WithOverrides(this Campaign campaign, IEnumerable<string> overrides) =>
+        Apply(campaign, [.. overrides]);
+
     private static SpecMap ReadRoot(Campaign campaign)
     {
         var errors = new DiagnosticBag();

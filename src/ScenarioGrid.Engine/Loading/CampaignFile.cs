@@ -193,7 +193,11 @@ public static class CampaignFile
     private static (Sweep Sweep, long? Current) ReadSweep(
         SpecMap map, BoundScenario system, KeyReader keys, ValueReader values)
     {
-        var hasObjectives = map.TryGet("objectives", out var goals) && goals is not SpecMap { Entries.Count: 0 };
+        // A proposal is judged even if no objective ranks it, so it must not choose its own circumstances either.
+        var hasProposal = map.TryGet("presets", out var presets) && presets is SpecMap named
+            && named.Entries.Any(preset => Preset.IsProposalName(preset.Key));
+        var hasObjectives = map.TryGet("objectives", out var goals) && goals is not SpecMap { Entries.Count: 0 }
+            && (hasProposal || ObjectiveBinder.CanRank(goals));
         var sweeps = new SweepBinder(system, keys, values);
         var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
@@ -220,7 +224,12 @@ public static class CampaignFile
         ParameterWarnings.Warn(system, sweep, stressCases, problems);
         WarnAboutIneffectiveScaling(system, axes, problems);
         WarnAboutLongWindows(system, sweep, clock.ProvisionalGrid.Horizon, problems);
-        new OnsetChecks(system, stressCases, problems).Check(clock.LatestOnset, clock.ProvisionalGrid.Horizon);
+        var onsets = new OnsetChecks(system, stressCases, problems);
+        onsets.Check(clock.LatestOnset, clock.ProvisionalGrid.Horizon);
+        if (!problems.HasErrors)
+        {
+            onsets.WarnAboutConfigurations(sweep, clock.LatestOnset);
+        }
     }
 
     /// <summary>Reads the initial and maximum number of paths, given as one number or as {from, to}.</summary>

@@ -7,10 +7,17 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The binder of objectives and of their prices in terms of the primary objective.</summary>
 internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, ValueReader values)
 {
-    private const int MaxObjectives = 6;
+    /// <summary>The largest number of objectives.</summary>
+    public const int MaxObjectives = 6;
+
     private const string WorthKey = "worth";
 
     private static readonly string[] Verbs = ["minimise", "maximise", "report", "minimize", "maximize"];
+
+    /// <summary>Returns false if the section only reports figures, so that no circumstance can be ranked.</summary>
+    public static bool CanRank(SpecNode section) => section is not SpecMap map || !map.Entries.All(
+        entry => entry.Value is SpecMap { Entries: [{ Key: "report" }] }
+            || (entry.Value is SpecScalar scalar && scalar.Text.StartsWith("report ", StringComparison.Ordinal)));
 
     /// <summary>Reads the objectives, and moves the primary one to the front.</summary>
     /// <param name="map">The <c>objectives</c> section, or null.</param>

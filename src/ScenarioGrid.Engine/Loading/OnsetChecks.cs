@@ -13,6 +13,9 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="problems">The collector of errors and warnings.</param>
 internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCases, DiagnosticBag problems)
 {
+    /// <summary>The code of the warning of <see cref="WarnAboutConfigurations"/>.</summary>
+    public const string LateStress = "LATE_STRESS";
+
     /// <summary>The schedule with every onset at its latest and every jitter at its longest.</summary>
     private readonly StressTimes _latest = StressTimes.Of(system.Shocks, system.Crises, system.Instances).With(
         stressCases.Axes.Index()
@@ -50,6 +53,22 @@ internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCase
                     $"the attack {attack.Name} follows {predecessor}, whose onset is random, but an attack must "
                     + "start at the same time on all paths; remove the jitter or wait, or give the attack its own "
                     + "onset");
+            }
+        }
+    }
+
+    /// <summary>Warns about each stress that some configuration starts too late for it to take effect.</summary>
+    /// <remarks>It is no error, because a reverse stress test moves an onset as far as it can.</remarks>
+    public void WarnAboutConfigurations(Sweep sweep, double latestOnset)
+    {
+        var axes = sweep.Axes.Where(axis => axis.Target == AxisTarget.Schedule).SelectMany(axis => axis.Members);
+        var latest = _latest.With(axes.Select(a => new ScheduleChange(a.Owner, a.Parameter, a.Bounds.High)));
+        foreach (var entry in system.StressLocations.GroupBy(e => e.Value, e => latest.Of(e.Key).Onset))
+        {
+            if (entry.Min() > latestOnset)
+            {
+                problems.Warn(entry.Key, LateStress, $"this stress would start after {FormatDuration(entry.Min())}, "
+                    + "too late for the horizon; start it earlier or set a longer horizon");
             }
         }
     }

@@ -3,6 +3,7 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
@@ -91,6 +92,8 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
             return TableSet.Empty;
         }
     }
+
+    public CellSimulator CreateSimulator(Caller caller) => new CampaignClient(service, caller, address).SimulateAsync;
 
     public Task CancelAsync(string id, Caller caller) => service.CancelAsync(id, "cancelled on the web page", caller);
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
@@ -41,6 +42,9 @@ public interface IRunSource
     /// <param name="caller">The authenticated user.</param>
     /// <param name="tables">The tables that the text refers to, or null if they are already stored.</param>
     Task<SubmitResponse> StartAsync(string text, Caller caller, TableSet? tables = null);
+
+    /// <summary>Returns the executor of a caller's what-ifs. It writes no run.</summary>
+    CellSimulator CreateSimulator(Caller caller);
 
     /// <summary>Cancels a running campaign and keeps its results.</summary>
     Task CancelAsync(string id, Caller caller);

@@ -2,10 +2,12 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
@@ -68,17 +70,18 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         var bytes = Encoding.UTF8.GetBytes(text);
         var campaign = CampaignFile.Read("campaign", bytes, catalog, problems, tables)
             ?? throw new GridException(GridErrorCode.Invalid, problems.Sorted()[0].ToString());
-        var memory = WorkerMemory.GetBudget(Environment.ProcessorCount);
-        if (WorkerMemory.CheckBudget(new ScenarioPlan(campaign), memory) is { } problem)
-        {
-            throw new GridException(GridErrorCode.Invalid, problem);
-        }
-
+        CheckMemory(campaign);
         var folder = RunFolder.Create(root, null, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
         var stop = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
         _started[folder.Id] = (stop, Task.Run(() => ComputeAsync(folder, stop.Token)));
         return new SubmitResponse(folder.Id, true, folder.Grid.Count);
     }
+
+    public CellSimulator CreateSimulator(Caller caller) => (campaign, report, stop) =>
+    {
+        CheckMemory(campaign);
+        return WhatIf.CreateLocalSimulator(Environment.ProcessorCount)(campaign, report, stop);
+    };
 
     public async Task CancelAsync(string id, Caller caller)
     {
@@ -101,6 +104,15 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         await Task.WhenAll(_started.Values.Select(r => r.Ended));
         _stop.Dispose();
         _computeLock.Dispose();
+    }
+
+    private static void CheckMemory(Campaign campaign)
+    {
+        var memory = WorkerMemory.GetBudget(Environment.ProcessorCount);
+        if (WorkerMemory.CheckBudget(new ScenarioPlan(campaign), memory) is { } problem)
+        {
+            throw new GridException(GridErrorCode.Invalid, problem);
+        }
     }
 
     private async Task ComputeAsync(RunFolder folder, CancellationToken stop)

@@ -94,6 +94,7 @@ public static class HttpApi
         app.MapChecks();
         app.MapInstances();
         app.MapMonitors();
+        app.MapWhatIfStream(app.Services.GetRequiredService<RunCache>()).ConfigureForSilo();
         app.MapOpenApi(OpenApi.RoutePattern).RequireAuthorization(Callers.Viewer);
         app.MapLogin();
         app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new BrowserPageMetadata())

@@ -45,6 +45,7 @@ public static class PageServer
         app.Use(access.InvokeAsync);
         app.UseRouting();
         app.MapPages(runs);
+        app.MapWhatIfStream(runs);
         return app;
     }
 }

@@ -1,0 +1,137 @@
+"""Tests against the real tool, which SCENARIOGRID_TOOL names."""
+
+import json
+import os
+import select
+import subprocess
+import sys
+from pathlib import Path
+
+import nbclient
+import nbformat
+import pytest
+
+import scenariogrid as sg
+from scenariogrid._tool import find_command
+
+FILE = Path(__file__).with_name("campaign.yaml")
+PACKAGE = Path(__file__).parent.parent
+
+
+@pytest.fixture(scope="module")
+def campaign():
+    with sg.Campaign(FILE, progress=None) as opened:
+        yield opened
+
+
+def is_running(pid):
+    try:
+        os.kill(pid, 0)
+    except ProcessLookupError:
+        return False
+    return True
+
+
+def test_a_what_if_has_a_row_for_each_combination_and_figure(campaign):
+    table = campaign.what_if({"crash.size": [-0.1, "-50 %"], "feed.deviation": 0.01})
+
+    assert list(table["crash.size"]) == [-0.1, -0.1, "-50 %", "-50 %"]
+    assert list(table["measure"]) == 2 * ["feed.price.p10", "feed.price.mean"]
+    assert list(table["value"][1::2]) == pytest.approx([900, 500], rel=0.1)
+    assert (table["low"] <= table["value"]).all() and (table["value"] <= table["high"]).all()
+
+
+def test_a_what_if_equals_the_run_and_a_failing_verdict_is_a_result(campaign, tmp_path):
+    run = campaign.run(runs=tmp_path)
+
+    assert run.status == "fail"
+    assert (run.folder / "report.html").exists()
+    assert run.configurations["price"][0] == campaign.what_if([{}], measures=["feed.price.mean"])["value"][0]
+
+
+def test_a_proposal_is_judged_and_progress_is_reported(tmp_path):
+    updates = []
+
+    run = sg.Campaign(FILE, progress=updates.append).run({"feed.deviation": 0.02}, runs=tmp_path)
+
+    assert list(run.configurations.query("name == 'proposal'")["feed.deviation"]) == [0.02]
+    assert 1 in [update.fraction for update in updates]
+
+
+def test_the_exposure_compares_a_change(campaign):
+    routes = campaign.exposure({"bridge.tvl": "50M USD"}, table="routes")
+
+    assert routes.groupby("configuration")["takes"].max().to_dict() == {"current": 100e6, "proposed": 50e6}
+
+
+def test_errors_have_the_message_of_the_tool(campaign, tmp_path):
+    with pytest.raises(sg.ScenarioGridError, match=r"cases\[0\] crash.size.*RANGE"):
+        campaign.what_if({"crash.size": -7})
+    with pytest.raises(sg.ScenarioGridError, match="did you mean 'deviation'"):
+        campaign.run(settings={"feed.deviaton": 0.01}, runs=tmp_path)
+    with pytest.raises(sg.ScenarioGridError, match="there is no program"):
+        sg.Campaign(FILE, tool=tmp_path / "missing")
+
+
+def test_an_interrupted_what_if_leaves_the_campaign_usable():
+    def interrupt(_):
+        raise KeyboardInterrupt
+
+    with sg.Campaign(FILE, progress=interrupt) as campaign:
+        with pytest.raises(KeyboardInterrupt):
+            campaign.what_if({"crash.size": [-0.1, -0.2]})
+        campaign._progress = None
+        assert len(campaign.what_if([{}])) == 2
+        pid = campaign._server._process.pid
+
+    assert not is_running(pid)
+
+
+@pytest.mark.parametrize("ending", ["pass", "os.kill(os.getpid(), 9)"])
+def test_no_process_outlives_python(ending):
+    script = f"""
+import os
+import scenariogrid as sg
+campaign = sg.Campaign({str(FILE)!r})
+campaign.what_if([{{}}])
+print(campaign._server._process.pid, flush=True)
+input()
+{ending}
+"""
+    with subprocess.Popen(
+        [sys.executable, "-c", script], cwd=PACKAGE, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as owner:
+        # The supervisor ends only after the tool.
+        supervisor = os.pidfd_open(int(owner.stdout.readline()))
+        owner.communicate("\n")
+
+    has_ended, _, _ = select.select([supervisor], [], [], 120)
+    os.close(supervisor)
+    assert has_ended
+
+
+def test_a_cluster_gives_the_same_results_and_keeps_no_what_if(campaign, tmp_path, monkeypatch):
+    def call(*arguments):
+        return subprocess.run([*find_command(None), *arguments], capture_output=True, check=True).stdout
+
+    cases = {"crash.size": [-0.1, -0.5]}
+    monkeypatch.chdir(tmp_path)
+    call("cluster", "up", "--silos", "1")
+    try:
+        with sg.Campaign(FILE, cluster="local", progress=None) as remote:
+            assert remote.what_if(cases).equals(campaign.what_if(cases))
+            run = remote.submit()
+        listed = json.dumps(json.loads(call("list", "--cluster", "local", "--output", "json")))
+    finally:
+        call("cluster", "down")
+
+    assert run.status == "fail"
+    assert run.folder.name in listed and "what-if" not in listed
+
+
+def test_the_notebook_runs():
+    notebook = nbformat.read(PACKAGE / "what-if.ipynb", as_version=4)
+
+    nbclient.NotebookClient(notebook, timeout=None, resources={"metadata": {"path": PACKAGE}}).execute()
+
+    assert "100000" in notebook.cells[3].outputs[-1]["data"]["text/plain"]
