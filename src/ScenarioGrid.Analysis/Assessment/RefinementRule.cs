@@ -41,7 +41,10 @@ internal sealed class RefinementRule : IFindingRule
     /// <summary>Returns the terms of the goal on which passing cells differ, although none has an interval.</summary>
     private static IEnumerable<Objective> FindUnsupportedObjectives(Frontier frontier)
     {
-        if (frontier.Recommendation is not { Reason: DecisionReason.CurrentFails or DecisionReason.NoCurrent })
+        // The goal decides if the current configuration is not kept for its limits.
+        var isChosenByGoal = frontier.Recommendation
+            is { Reason: DecisionReason.CurrentFails or DecisionReason.NoCurrent } or { Cell.Limits.Length: 0 };
+        if (!isChosenByGoal)
         {
             return [];
         }

@@ -37,8 +37,11 @@ internal struct SkewedTail
 
     /// <summary>Returns true if enough paths make up the tail (Kish's effective number), or it hardly matters.
     /// </summary>
-    public readonly bool Supports(double estimate) =>
-        _sum * _sum >= MinEffectivePaths * _squares || Norm <= ImmaterialShare * Math.Abs(estimate);
+    /// <param name="estimate">The value of the estimate.</param>
+    /// <param name="enoughPaths">An effective number that suffices even if it is below the usual minimum.</param>
+    public readonly bool Supports(double estimate, double enoughPaths = MinEffectivePaths) =>
+        _sum * _sum >= Math.Min(enoughPaths, MinEffectivePaths) * _squares
+        || Norm <= ImmaterialShare * Math.Abs(estimate);
 
     /// <summary>Returns the distance from an estimate to its bound on the side of this tail.</summary>
     /// <param name="symmetric">The estimate with Student's interval.</param>

@@ -73,10 +73,15 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     /// <summary>Returns false if so few paths determine an estimate that they cannot support an interval.</summary>
     internal bool HasEnoughPaths(Sample sample, Estimate estimate)
     {
-        var hasUpperTail = MeasureTail(sample, sign: 1).Supports(estimate.Value);
-        return TailShare < 1
-            ? hasUpperTail && double.IsFinite(estimate.StandardError)
-            : hasUpperTail && MeasureTail(sample, sign: -1).Supports(estimate.Value);
+        if (TailShare < 1)
+        {
+            return double.IsFinite(estimate.StandardError) && MeasureTail(sample, sign: 1).Supports(estimate.Value);
+        }
+
+        // Each side of a normal sample has about a third of its paths, so a small one cannot have the usual number.
+        var enough = Math.Max(2, sample.Paths / 8.0);
+        return MeasureTail(sample, sign: 1).Supports(estimate.Value, enough)
+            && MeasureTail(sample, sign: -1).Supports(estimate.Value, enough);
     }
 
     private protected override Estimate AllowForUnobservedPaths(Estimate estimate, Sample sample)

@@ -62,7 +62,7 @@ public class EditorPageTests
         await picker.SetInputFilesAsync(folder["positions.csv"]);
         await Expect(page.Locator("#inputs")).ToContainTextAsync("200M USD");
         await page.GetByText("Write a campaign for my book").ClickAsync();
-        await Expect(page.Locator("#facts")).ToContainTextAsync("3 configurations \u00d7 384 paths");
+        await Expect(page.Locator("#facts")).ToContainTextAsync("3 configurations \u00d7 256 paths");
         await site.AssertHealthyAsync(page, "try-files");
 
         await ReplaceAsync(page, "[^]*", BookCampaign.Text);

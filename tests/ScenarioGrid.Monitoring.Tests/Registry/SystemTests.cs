@@ -449,7 +449,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         _system.Accepted["wrsETH"] = 30e6;
 
         // A lower quantile needs fewer paths.
-        var text = (await _system.WriteAsync())!.Replace(".p95", ".p50").Replace("paths: 384", "paths: 16");
+        var text = (await _system.WriteAsync())!.Replace(".p95", ".p50").Replace("paths: 256", "paths: 16");
         var submission = await CampaignResolver.ResolveAsync(
             new CampaignSubmission(text, 16), Registry, campaigns, MonitoringCluster.Catalog, owner);
         var id = (await campaigns.SubmitAsync(submission, owner)).Campaign;

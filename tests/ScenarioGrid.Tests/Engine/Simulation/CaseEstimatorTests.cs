@@ -57,6 +57,15 @@ public sealed class CaseEstimatorTests
     }
 
     [Fact]
+    public void A_small_sample_of_a_common_loss_has_a_true_interval()
+    {
+        var population = CreatePopulation(lossShare: 1, sigma: 0.3);
+
+        Assert.InRange(Draw(population, "a.locked", "mean", paths: 16).Count(e => e.HasInterval), 180, Seeds);
+        AssertCoverage(population, "a.locked", paths: 16);
+    }
+
+    [Fact]
     public void A_limit_keeps_the_bound_that_its_verdict_needs()
     {
         var estimate = Draw(new double[PopulationSize], "a.stolen", "es90", paths: 384)[0];
