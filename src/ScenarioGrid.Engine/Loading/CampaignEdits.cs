@@ -130,7 +130,7 @@ public static class CampaignEdits
             $"presets={{{string.Join(", ", presets)}}}");
     }
 
-    /// <summary>Returns the settings of each preset as written, and those of "current" under an empty name.</summary>
+    /// <summary>Returns the text of each preset's settings. The last entry is "current", with an empty name.</summary>
     internal static OrderedDictionary<string, Dictionary<string, string>> ListNamedSettings(this Campaign campaign)
     {
         static Dictionary<string, string> Format(IEnumerable<SpecEntry> entries) =>

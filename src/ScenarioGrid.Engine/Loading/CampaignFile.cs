@@ -193,15 +193,15 @@ public static class CampaignFile
     private static (Sweep Sweep, long? Current) ReadSweep(
         SpecMap map, BoundScenario system, KeyReader keys, ValueReader values)
     {
-        // A proposal is judged even if no objective ranks it, so it must not choose its own circumstances either.
+        // A proposal is judged even if no objective ranks it, so it may also set only decision variables.
         var hasProposal = map.TryGet("presets", out var presets) && presets is SpecMap named
             && named.Entries.Any(preset => Preset.IsProposalName(preset.Key));
-        var hasObjectives = map.TryGet("objectives", out var goals) && goals is not SpecMap { Entries.Count: 0 }
+        var needsDecisions = map.TryGet("objectives", out var goals) && goals is not SpecMap { Entries.Count: 0 }
             && (hasProposal || ObjectiveBinder.CanRank(goals));
         var sweeps = new SweepBinder(system, keys, values);
         var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
-            map, sweeps.Read(section, hasObjectives), hasObjectives);
+            map, sweeps.Read(section, needsDecisions), needsDecisions);
         sweep = new SettingAnnotationBinder(system, keys, values).Read(map, sweep);
         CapFillDefaults.ApplyToWritten(system);
         CapFillDefaults.ApplyToVaried(sweep.Axes, system, keys.Problems);

@@ -38,7 +38,7 @@ internal struct SkewedTail
     /// <summary>Returns true if enough paths make up the tail (Kish's effective number), or it hardly matters.
     /// </summary>
     /// <param name="estimate">The value of the estimate.</param>
-    /// <param name="enoughPaths">An effective number that suffices even if it is below the usual minimum.</param>
+    /// <param name="enoughPaths">The required effective number. At most 5 are ever required.</param>
     public readonly bool Supports(double estimate, double enoughPaths = MinEffectivePaths) =>
         _sum * _sum >= Math.Min(enoughPaths, MinEffectivePaths) * _squares
         || Norm <= ImmaterialShare * Math.Abs(estimate);
