@@ -65,6 +65,7 @@ public static class StoredRun
             Feedback = reruns.Feedback,
             CostBenefits = reruns.CostBenefits,
             Service = reruns.Service,
+            Map = StoredMap.Read(folder, outcome),
             ReverseStressNotes = RunNotes.Read(folder),
         };
     }

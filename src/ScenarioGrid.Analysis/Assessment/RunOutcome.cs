@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
@@ -31,6 +32,9 @@ public sealed record RunOutcome(
 
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
+
+    /// <summary>The stress map of the reported configuration, or null if none was computed.</summary>
+    public StressMap? Map { get; init; }
 
     /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
     public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];

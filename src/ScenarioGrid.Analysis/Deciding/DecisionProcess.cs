@@ -131,7 +131,6 @@ public static class DecisionProcess
         new NeighbourPathsStep(),
         new ChangeCostStep(),
         new RiskReductionStep(),
-        new BreakEvenStep(companion: new ConditionStep()),
         new ConditionStep(),
     ];
 

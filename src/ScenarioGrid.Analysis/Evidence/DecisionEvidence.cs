@@ -61,9 +61,6 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>The results of varying the assumed inputs, in the order in which the cells were checked.</summary>
     public IReadOnlyList<AssumptionCheck> AssumptionChecks { get; init; } = [];
 
-    /// <summary>The break-even values of the reported configuration, or null if nothing can be varied.</summary>
-    public BreakEven? BreakEven { get; init; }
-
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 

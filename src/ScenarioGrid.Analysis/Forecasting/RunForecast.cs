@@ -44,7 +44,7 @@ public sealed class RunForecast
     /// <summary>The time of a draw or a tactic with few paths, in paths of a full block (measured).</summary>
     private const int SmallCasePaths = 32;
 
-    /// <summary>The steps of the searches for conditions and break-even values, each a full case (assumed).</summary>
+    /// <summary>The steps of the searches for conditions, each a full case (assumed).</summary>
     private const int BisectionBatches = 12;
 
     /// <summary>The most work of those searches, as a share of an exhaustive sweep (assumed).</summary>

@@ -36,7 +36,7 @@ internal static class OutcomePrinter
 
                 break;
             default:
-                PrintSummary(data, runFolder, terminal);
+                terminal.WriteLines(LayOut(outcome, runFolder, terminal).LayOutSummary());
                 break;
         }
     }
@@ -49,13 +49,12 @@ internal static class OutcomePrinter
         _ => new("? undecided", Verdict.Undecided),
     };
 
-    /// <summary>Prints the memo, shortened to one screen.</summary>
-    private static void PrintSummary(ReportData data, string? runFolder, Terminal terminal)
-    {
-        var outcome = data.Outcome;
-        var memo = DecisionMemo.Create(data, runFolder);
-        terminal.WriteLines(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutSummary());
-    }
+    /// <summary>Returns true unless a format is meant for programs.</summary>
+    public static bool IsForReaders(string output) => output is not ("json" or "jsonl" or "csv");
+
+    /// <summary>Prepares the memo of a run for a terminal.</summary>
+    public static ConsoleMemo LayOut(RunOutcome outcome, string? runFolder, Terminal terminal) => new(
+        DecisionMemo.Create(new ReportData(outcome), runFolder), outcome.Provenance.Run, runFolder, terminal.Width);
 
     /// <summary>Prints the whole memo, its appendix and the errors of cells.</summary>
     /// <param name="outcome">The run.</param>

@@ -39,7 +39,7 @@ internal sealed record ProgressUpdate(ProgressPhase Phase, string Text, long? Do
     public static ProgressUpdate ForStep(string step, long pathTicks = 0)
     {
         var activity = step == WorkMeter.Report ? "preparing the report" : $"checking: {step}";
-        var work = pathTicks > 0 ? $"  {Terminal.FormatCount(pathTicks)} path-ticks so far" : "";
+        var work = pathTicks > 0 ? $"  {Terminal.FormatCount(pathTicks)} simulated steps so far" : "";
         return new ProgressUpdate(ProgressPhase.Decide, activity + work) { Step = step, IsLoggedByDefault = true };
     }
 

@@ -56,6 +56,48 @@ internal static class RunCompletion
         return ExitCode.FromStatus(outcome.Assessment.Status);
     }
 
+    /// <summary>Prints the results of a run that has just ended. A reader's verdict is followed by the map.</summary>
+    /// <inheritdoc cref="ShowAsync"/>
+    public static async Task<int> ShowNewAsync(
+        RunFolder folder, RunOutcome? outcome, int workers, string output, Terminal terminal, CancellationToken stop)
+    {
+        if (outcome is null || !OutcomePrinter.IsForReaders(output))
+        {
+            return await ShowAsync(folder, outcome, output, terminal, stop);
+        }
+
+        var path = GetShortPath(folder);
+        terminal.WriteLines(OutcomePrinter.LayOut(outcome, path, terminal).LayOutHead());
+        var mapping = AddMapAsync(folder, outcome, workers, stop);
+        var mapped = terminal.ShowWhile("drawing the stress map", () => mapping.GetAwaiter().GetResult());
+        terminal.WriteLines(OutcomePrinter.LayOut(mapped, path, terminal).LayOutBody());
+        return ExitCode.FromStatus(outcome.Assessment.Status);
+    }
+
+    /// <summary>Computes the stress map of a completed run, and writes the report and the post again with it.</summary>
+    /// <returns>The outcome with its map. An interruption only leaves the map out, because the verdict stands.
+    /// </returns>
+    public static async Task<RunOutcome> AddMapAsync(
+        RunFolder folder, RunOutcome outcome, int workers, CancellationToken stop)
+    {
+        var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
+        try
+        {
+            if (outcome.Map is null
+                && await Task.Run(() => StoredMap.ComputeAsync(folder, outcome, options), stop) is { } map)
+            {
+                outcome = outcome with { Map = map };
+                RunWriter.WriteForReaders(folder, outcome);
+            }
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // The report without a map is already written.
+        }
+
+        return outcome;
+    }
+
     /// <summary>Prints the locations of the report and the forum post, or how to query a large run.</summary>
     public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {

@@ -84,23 +84,25 @@ public static class CampaignEdits
     }
 
     /// <summary>Returns a campaign whose proposal is the current configuration with some changes.</summary>
-    /// <remarks>It has no objectives and no stress cases, so the changes may also set uncertainties.</remarks>
+    /// <remarks>
+    /// The changes may also set uncertainties, which no file's proposal may. The campaign therefore serves only to
+    /// compare exact figures, and its text has no proposal that a run could adopt.
+    /// </remarks>
     /// <param name="campaign">The campaign.</param>
     /// <param name="changes">Settings such as "bridge.threshold=13".</param>
     public static Campaign WithProposal(this Campaign campaign, IEnumerable<string> changes)
     {
         var root = ReadRoot(campaign.WithAllCells().WithoutProposal());
         List<string> overrides = ["objectives={}", "uncertainties={}", "assumptions={}", "labels={}"];
-        if (!root.TryGet("presets", out var presets) || presets is not SpecMap)
-        {
-            overrides.Add("presets={}");
-        }
+        overrides.AddRange(root.TryGet("current", out var section) && section is SpecMap ? [] : ["current={}"]);
 
         var current = CampaignFile.ListCurrent(root)
             .Select(entry => $"{entry.Key}={CampaignOverrides.FormatValue(entry.Value)}");
-        overrides.Add("presets.proposal={}");
-        overrides.AddRange(current.Concat(changes).Select(setting => $"presets.proposal.{setting}"));
-        return Apply(campaign, root, [.. overrides]);
+        overrides.AddRange("presets={}", "presets.changed={}");
+        overrides.AddRange(current.Concat(changes).Select(setting => $"presets.changed.{setting}"));
+        var changed = Apply(campaign, root, [.. overrides]);
+        var proposal = changed.Sweep.Presets[0] with { Name = "proposal" };
+        return changed with { Sweep = changed.Sweep with { Presets = [proposal] } };
     }
 
     /// <summary>Returns the campaign in which no cap is filled.</summary>

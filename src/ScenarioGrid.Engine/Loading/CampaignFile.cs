@@ -196,8 +196,8 @@ public static class CampaignFile
         // A proposal is judged even if no objective ranks it, so it may also set only decision variables.
         var hasProposal = map.TryGet("presets", out var presets) && presets is SpecMap named
             && named.Entries.Any(preset => Preset.IsProposalName(preset.Key));
-        var needsDecisions = map.TryGet("objectives", out var goals) && goals is not SpecMap { Entries.Count: 0 }
-            && (hasProposal || ObjectiveBinder.CanRank(goals));
+        var needsDecisions = hasProposal || (map.TryGet("objectives", out var goals)
+            && goals is not SpecMap { Entries.Count: 0 } && ObjectiveBinder.CanRank(goals));
         var sweeps = new SweepBinder(system, keys, values);
         var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(

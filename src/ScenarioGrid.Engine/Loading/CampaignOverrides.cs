@@ -45,7 +45,7 @@ public static class CampaignOverrides
                 problems.Add(
                     Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (ResolvePaths(root, changes, synonyms.Resolve(text[..equals])) is not [_, ..] paths)
+            else if (Resolve(root, changes, synonyms.Resolve(text[..equals])) is not [_, ..] paths)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
                     $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
@@ -166,6 +166,18 @@ public static class CampaignOverrides
                 map.Append(new SpecEntry(key, value.Line, value.Column, child));
             }
         }
+    }
+
+    /// <summary>Returns the paths of a name. A setting under "current" or in the proposal belongs to the proposal.
+    /// </summary>
+    private static List<string> Resolve(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)
+    {
+        root.TryGet("presets", out var section);
+        var presets = earlierChanges.GetValueOrDefault("presets", section!) as SpecMap;
+        var proposal = presets?.Entries.FirstOrDefault(preset => Preset.IsProposalName(preset.Key));
+        var isDecided = proposal?.Value is SpecMap settings
+            && settings.Entries.Concat(CampaignFile.ListCurrent(root)).Any(entry => entry.Key == name);
+        return isDecided ? [$"presets.{proposal!.Key}.{name}"] : ResolvePaths(root, earlierChanges, name);
     }
 
     /// <summary>Returns the path of a name, or one for each member of its group. An unknown name has none.</summary>

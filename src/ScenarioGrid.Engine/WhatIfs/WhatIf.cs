@@ -51,7 +51,7 @@ public sealed class WhatIf
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(question);
-        var limited = campaign.Limits.Select(l => Figure.From(campaign, l.Measure, l.Statistic).Name).ToList();
+        var limited = campaign.Limits.Select(limit => GetFigureName(campaign, limit)).ToList();
         var objectives = campaign.Objectives.Select(o => Figure.From(campaign, o.Measure, o.Statistic).Name);
         string[] names = [.. (question.Measures ?? [.. limited, .. objectives]).Distinct()];
         string[] unlimited = [.. names.Except(limited)];
@@ -76,6 +76,10 @@ public sealed class WhatIf
         var casesOfCell = cells.Index().ToLookup(c => (long)Array.IndexOf(distinct, c.Item), c => c.Index);
         return new WhatIf(selected, casesOfCell, Array.ConvertAll(names, name => Find(selected, name, unlimited)));
     }
+
+    /// <summary>Returns the name of the figure that a limit bounds, such as "lending.badDebt.p99".</summary>
+    public static string GetFigureName(Campaign campaign, LimitSpec limit) =>
+        Figure.From(campaign, limit.Measure, limit.Statistic).Name;
 
     /// <summary>Returns a simulator that uses the thread pool of this process.</summary>
     /// <param name="workers">The number of workers, at least 1.</param>
@@ -129,7 +133,7 @@ public sealed class WhatIf
 
     private static string GetCaseName(int index) => FormattableString.Invariant($"{CasePrefix}{index}");
 
-    private static string GetFigureName(int index) => FormattableString.Invariant($"{FigurePrefix}{index}");
+    private static string GetObjectiveName(int index) => FormattableString.Invariant($"{FigurePrefix}{index}");
 
     private static void Check(WhatIfQuestion question, int figures, int unlimitedFigures)
     {
@@ -177,7 +181,7 @@ public sealed class WhatIf
             overrides.AddRange(settings.Select(entry => $"presets.{GetCaseName(index)}.{entry.Key}={entry.Value}"));
         }
 
-        return overrides.Concat(figures.Select((name, index) => $"objectives.{GetFigureName(index)}=report {name}"));
+        return overrides.Concat(figures.Select((name, i) => $"objectives.{GetObjectiveName(i)}=report {name}"));
     }
 
     /// <summary>Binds the campaign of the cases, and locates each error in the question.</summary>
@@ -218,7 +222,7 @@ public sealed class WhatIf
     {
         if (Array.IndexOf(unlimited, name) is >= 0 and var index)
         {
-            var objective = campaign.Objectives.First(spec => spec.Axis == GetFigureName(index));
+            var objective = campaign.Objectives.First(spec => spec.Axis == GetObjectiveName(index));
             return Figure.From(campaign, objective.Measure, objective.Statistic) with { Name = name };
         }
 

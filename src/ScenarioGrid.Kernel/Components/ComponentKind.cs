@@ -86,6 +86,9 @@ public sealed class ComponentKind
     /// <summary>Target slot and stress input of a shock, or null for other kinds.</summary>
     public ShockAttribute? Shock { get; private init; }
 
+    /// <summary>The words and the size of a shock, or null if the kind declares none.</summary>
+    public ShockPhraseAttribute? Phrase => Type.GetCustomAttribute<ShockPhraseAttribute>();
+
     /// <summary>True if the kind is driven by historical prices.</summary>
     public bool ReadsSeries => typeof(ISeriesReader).IsAssignableFrom(Type);
 

@@ -43,6 +43,9 @@ public sealed record ParameterInfo(
     /// <summary>The declared display name, or null if the words of the name are used.</summary>
     public DisplayNameAttribute? Display => Property?.GetCustomAttribute<DisplayNameAttribute>();
 
+    /// <summary>The declaration that makes the parameter an axis of the stress map, or null.</summary>
+    public StressAxisAttribute? StressAxis => Property?.GetCustomAttribute<StressAxisAttribute>();
+
     /// <summary>The declared range of plausible values, or null if it follows from the unit.</summary>
     public PlausibleAttribute? Plausible =>
         ClassDefault?.Plausible ?? Property?.GetCustomAttribute<PlausibleAttribute>();

@@ -91,6 +91,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         /// the price.
         /// </summary>
         [DisplayName("response of implied volatility to a fall")]
+        [StressAxis("the reaction of implied volatility")]
         [Sourced("Deribit quotes, 2026", IsEstimate = true)] [Plausible(10, 50)]
         [Bounds(0, 1000)] public Quantity<PerYear> FallResponse { get; init; } = new(25);
 

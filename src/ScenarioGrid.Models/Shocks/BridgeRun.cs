@@ -18,6 +18,8 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: bridge-run, bridge: bridge, multiple: 10, for: 1d}
 /// </code></example>
 [Shock("bridge-run", "bridge", "outflowMultiple")]
+[ShockPhrase(
+    "withdrawals from {target} rise to {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for")]
 public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 {

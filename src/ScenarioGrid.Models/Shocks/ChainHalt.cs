@@ -20,6 +20,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: chain-halt, chain: ethereum, for: 2h}
 /// </code></example>
 [Shock("chain-halt", "chain", "halted")]
+[ShockPhrase("{target} halts for {size}", Size = "for")]
 [MainParameters("for")]
 public sealed class ChainHalt(ChainHalt.Parameters p) : Shock
 {

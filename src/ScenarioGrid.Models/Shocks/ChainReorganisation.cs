@@ -20,6 +20,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: chain-reorganisation, chain: bitcoin, blocks: 6 blocks}
 /// </code></example>
 [Shock("chain-reorganisation", "chain", "reorg")]
+[ShockPhrase("{target} has a reorganisation of {size}", Size = "blocks")]
 [MainParameters("blocks")]
 public sealed class ChainReorganisation(ChainReorganisation.Parameters p) : Shock
 {

@@ -23,6 +23,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: correlation, market: eth, weight: 50 %, for: 3d}
 /// </code></example>
 [Shock("correlation", "market", "correlationStress")]
+[ShockPhrase("the correlations of {target} move {size} of the way to 1", Size = "weight")]
 [MainParameters("weight", "for")]
 public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
 {

@@ -23,6 +23,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: cryptanalysis, prover: provers, bits: 64, for: 1d}
 /// </code></example>
 [Shock("cryptanalysis", "prover", "bitsLost")]
+[ShockPhrase("the proofs of {target} lose {size} bits of security", Size = "bits")]
 [MainParameters("bits", "for")]
 public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
 {

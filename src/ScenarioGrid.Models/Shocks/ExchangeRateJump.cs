@@ -26,6 +26,9 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: exchange-rate-jump, oracle: rate, size: 20 %}
 /// </code></example>
 [Shock("exchange-rate-jump", "oracle", "rateMultiple")]
+[ShockPhrase(
+    "the exchange rate in {target} rises by {size}", IfNegative = "the exchange rate in {target} falls by {size}",
+    Size = "size", Scale = SizeScale.RelativeChange)]
 [MainParameters("size")]
 public sealed class ExchangeRateJump(ExchangeRateJump.Parameters p) : Shock
 {

@@ -16,6 +16,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: host-takeover, host: cloud, for: 2h}
 /// </code></example>
 [Shock("host-takeover", "host", "compromised")]
+[ShockPhrase("{target} is compromised for {size}", Size = "for")]
 [MainParameters("for")]
 public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
 {

@@ -25,6 +25,8 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: hot-app, chain: shards, multiple: 30, for: 3h}
 /// </code></example>
 [Shock("hot-app", "chain", "hotAppMultiple")]
+[ShockPhrase(
+    "demand for one application on {target} rises to {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class HotApp(HotApp.Parameters p) : Shock
 {

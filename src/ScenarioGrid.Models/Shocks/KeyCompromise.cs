@@ -21,6 +21,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: key-compromise, target: bridge}
 /// </code></example>
 [Shock("key-compromise", "target", KeyHolders.StressInput)]
+[ShockPhrase("signing keys of {target} are stolen")]
 [MainParameters("organisations")]
 public sealed class KeyCompromise(KeyCompromise.Parameters p) : Shock
 {

@@ -26,6 +26,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///      halfLife: 1h}
 /// </code></example>
 [Shock("liquidity-flight", "venue", "liquidityMultiple")]
+[ShockPhrase("liquidity at {target} falls by {size}", Size = "fraction", Scale = SizeScale.ShareLost)]
 [MainParameters("fraction", "halfLife", "for", "recovery")]
 public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
 {

@@ -24,6 +24,9 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: oracle-error, oracle: feed, size: 30 %, for: 1h}
 /// </code></example>
 [Shock("oracle-error", "oracle", "priceMultiple")]
+[ShockPhrase(
+    "{target} reads {size} too high for {for}", IfNegative = "{target} reads {size} too low for {for}", Size = "size",
+    Scale = SizeScale.RelativeChange)]
 [MainParameters("size", "for")]
 public sealed class OracleError(OracleError.Parameters p) : Shock
 {

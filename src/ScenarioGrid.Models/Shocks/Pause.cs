@@ -19,6 +19,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: pause, target: pool, for: 4h}
 /// </code></example>
 [Shock("pause", "target", "halted")]
+[ShockPhrase("{target} is paused for {size}", Size = "for")]
 [MainParameters("for")]
 public sealed class Pause(Pause.Parameters p) : Shock
 {

@@ -21,6 +21,9 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 40m}
 /// </code></example>
 [Shock("price-jump", "market", "logShift")]
+[ShockPhrase(
+    "{target} rises by {size}[ in {fall}]", IfNegative = "{target} falls by {size}[ in {fall}]", Size = "size",
+    Scale = SizeScale.RelativeChange)]
 [MainParameters("size", "fall", "recovery")]
 public sealed class PriceJump(PriceJump.Parameters p) : Shock
 {

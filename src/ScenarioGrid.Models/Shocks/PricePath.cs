@@ -35,6 +35,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///      asset: eth}
 /// </code></example>
 [Shock("price-path", "market", "logShift")]
+[ShockPhrase("{target} follows the price path {shape}")]
 [MainParameters("shape", "asset", "releaseHalfLife")]
 public sealed class PricePath(PricePath.Parameters p) : Shock
 {

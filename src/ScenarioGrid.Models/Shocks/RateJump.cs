@@ -21,6 +21,8 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: rate-jump, market: pt, rise: 20 %/yr, riseTime: 6h}
 /// </code></example>
 [Shock("rate-jump", "market", "rateShift")]
+[ShockPhrase(
+    "the yield of {target} rises by {size}", IfNegative = "the yield of {target} falls by {size}", Size = "rise")]
 [MainParameters("rise", "riseTime", "halfLife")]
 public sealed class RateJump(RateJump.Parameters p) : Shock
 {

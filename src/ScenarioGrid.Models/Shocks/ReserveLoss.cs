@@ -20,6 +20,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: reserve-loss, market: usdc, fraction: 8 %, for: 2d}
 /// </code></example>
 [Shock("reserve-loss", "market", "reserveLoss")]
+[ShockPhrase("{target} loses {size} of its reserve for {for}", Size = "fraction")]
 [MainParameters("fraction", "for")]
 public sealed class ReserveLoss(ReserveLoss.Parameters p) : Shock
 {

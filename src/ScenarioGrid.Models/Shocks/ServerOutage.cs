@@ -25,6 +25,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: server-outage, service: rpc, fraction: 50 %, for: 45m}
 /// </code></example>
 [Shock("server-outage", "service", "serversDown")]
+[ShockPhrase("{target} loses {size} of its servers for {for}", Size = "fraction")]
 [MainParameters("fraction", "for")]
 public sealed class ServerOutage(ServerOutage.Parameters p) : Shock
 {

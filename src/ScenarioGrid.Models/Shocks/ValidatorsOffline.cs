@@ -23,6 +23,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: validators-offline, stake: stake, share: 40 %, for: 1h}
 /// </code></example>
 [Shock("validators-offline", "stake", "offline")]
+[ShockPhrase("{size} of {target} goes offline for {for}", Size = "share")]
 [MainParameters("share", "for")]
 public sealed class ValidatorsOffline(ValidatorsOffline.Parameters p) : Shock
 {

@@ -30,6 +30,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: whipsaw, market: eth, volatility: 400 %/yr, for: 1d}
 /// </code></example>
 [Shock("whipsaw", "market", "whipsaw")]
+[ShockPhrase("swings add {size} to the volatility of {target}", Size = "volatility")]
 [MainParameters("volatility", "for", "halfLife")]
 public sealed class WhipsawShock(WhipsawShock.Parameters p) : Shock
 {

@@ -13,23 +13,6 @@ namespace ScenarioGrid.Reporting.Formats;
 /// </summary>
 internal static class EvidenceJson
 {
-    public static JsonObject? ConvertBreakEven(BreakEven? found) => found is null ? null : new JsonObject
-    {
-        ["cell"] = found.Cell,
-        ["stressCase"] = found.StressCase,
-        ["holds"] = found.Holds,
-        ["paths"] = found.Paths,
-        ["values"] = ToArray(found.Values.Select(ConvertBreakEvenValue)),
-    };
-
-    private static JsonObject ConvertBreakEvenValue(BreakEvenValue value) => new()
-    {
-        ["quantity"] = ToCode(value.Quantity),
-        ["multiple"] = value.Multiple,
-        ["isFound"] = value.IsFound,
-        ["amount"] = value.Amount,
-    };
-
     public static JsonArray ConvertAttacks(ReportData data) =>
         ToArray(data.Outcome.Evidence.TacticSearches.Select(search => new JsonObject
         {

@@ -91,7 +91,6 @@ internal sealed class JsonReport : ReportFormat
         ["uncoveredLosses"] = ToArray(data.UncoveredLosses.Select(ConvertLoss)),
         ["exposure"] = ToArray(ConvertExposures(data)),
         ["recommendation"] = RecommendationJson.Convert(data),
-        ["breakEven"] = EvidenceJson.ConvertBreakEven(data.Outcome.Evidence.BreakEven),
         ["attacks"] = EvidenceJson.ConvertAttacks(data),
         ["assumptions"] = EvidenceJson.ConvertAssumptions(data),
         ["inputs"] = EvidenceJson.ConvertInputs(inputs),
@@ -102,6 +101,7 @@ internal sealed class JsonReport : ReportFormat
     private static JsonObject ConvertMemo(DecisionMemo memo) => new()
     {
         ["title"] = memo.JudgesProposal ? $"{memo.Label.Split(' ', 2)[1]}: {memo.Title}" : memo.Title,
+        ["scenario"] = memo.Screen.Scenario,
         ["explanation"] = string.Join(' ', memo.Verdict),
         ["caveats"] = ToArray(memo.Caveats),
         ["appendix"] = ToArray(memo.Appendix),

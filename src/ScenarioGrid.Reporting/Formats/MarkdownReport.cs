@@ -21,13 +21,14 @@ internal sealed class MarkdownReport : ReportFormat
         List<string> paragraphs =
         [
             memo.IsTitledByChange ? $"## {headline}" : $"## {Escape(data.Campaign.Name)}\n\n**{headline}**",
-            Escape(string.Join(' ', memo.Verdict)),
+            Escape(string.Join(' ', memo.Verdict.Prepend(memo.Screen.Scenario)).Trim()),
             .. morePaths,
+            .. FormatScreen(memo),
             .. FormatIntroduction(memo),
         ];
         paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));
         paragraphs.Add($"![Chart]({DecisionMemo.ChartFileName}.png)");
-        paragraphs.AddRange(memo.BlocksAfterChart.SelectMany(Format));
+        paragraphs.AddRange(memo.BlocksAfterChart.Except(GetLeadingBlocks(memo)).SelectMany(Format));
         if (memo.IsPost && FormatCaveats(memo, "- ") is [_, ..] caveats)
         {
             paragraphs.AddRange("### Caveats", string.Join('\n', caveats));
@@ -39,6 +40,28 @@ internal sealed class MarkdownReport : ReportFormat
         paragraphs.AddRange(MemoAppendix.GetTables(data).Select(Format));
         paragraphs.Add("</details>\n");
         to.Write(Encoding.UTF8.GetBytes(string.Join("\n\n", paragraphs)));
+    }
+
+    private static MemoBlock[] GetLeadingBlocks(DecisionMemo memo) => memo.Screen.LeadsWithRoutes ? [memo.Routes] : [];
+
+    private static List<string> FormatScreen(DecisionMemo memo)
+    {
+        var screen = memo.Screen;
+        List<string> paragraphs = [.. screen.FigureTables.Select(Format), .. GetLeadingBlocks(memo).SelectMany(Format)];
+        if (screen.Map is { } map)
+        {
+            var caption = Escape($"{map.Caption}. Columns: {map.ColumnTitle}");
+            paragraphs.AddRange($"### {MapPanel.Title}", caption, Format(map.Table), Escape(map.Legend));
+        }
+
+        if (screen.Options is { } options)
+        {
+            var table = Format(options.ToTable(hasBars: false));
+            paragraphs.AddRange($"### {OptionsPanel.Title}", Escape(options.Caption), table, Escape(options.Legend));
+        }
+
+        paragraphs.AddRange(screen.Breaks.Select(list => $"**{list.Heading}** {Escape(list.JoinClauses())}."));
+        return paragraphs.FindAll(text => text.Length > 0);
     }
 
     private static IEnumerable<string> FormatIntroduction(DecisionMemo memo)

@@ -38,6 +38,16 @@ public static class RunWriter
         }
     }
 
+    /// <summary>Writes the report and the post again. Only they show the stress map.</summary>
+    public static void WriteForReaders(RunFolder folder, RunOutcome outcome)
+    {
+        var data = new ReportData(outcome);
+        foreach (var format in new[] { ReportFormats.Find("html"), ReportFormats.Find("md") })
+        {
+            AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
+        }
+    }
+
     /// <summary>Writes an image. If it cannot be drawn, removes any older image and returns a warning.</summary>
     internal static string? WriteIllustration(string folder, ReportFormat format, ReportData data)
     {

@@ -13,6 +13,7 @@ public static class Figures
     internal const double MinUnlimited = 1e29;
 
     private const int Digits = 3;
+    private const int SampledDigits = 2;
     private const int PreciseDigits = 4;
     private const int MaxDigits = 17;
     private const double Cent = 0.01;
@@ -35,6 +36,14 @@ public static class Figures
     public static string FormatPrecise(double value, UnitInfo unit, params double[] limits) =>
         FormatBesideLimits(value, unit, PreciseDigits, limits);
 
+    /// <summary>Formats a simulated value with two digits, or more if that would round it across a limit.</summary>
+    public static string FormatSampled(double value, UnitInfo unit, params double[] limits) =>
+        FormatBesideLimits(value, unit, SampledDigits, limits);
+
+    /// <summary>Formats a confidence bound like <see cref="FormatSampled"/>, but rounds it outwards.</summary>
+    public static string FormatBound(double value, UnitInfo unit, bool isUpper, params double[] limits) =>
+        FormatBesideLimits(value, unit, SampledDigits, limits, isUpper ? Rounding.Up : Rounding.Down);
+
     /// <summary>Formats two values, with more digits if they would otherwise look equal.</summary>
     public static (string From, string To) FormatPair(double from, double to, UnitInfo unit)
     {
@@ -48,7 +57,7 @@ public static class Figures
 
     /// <summary>Formats a limit with as many digits as it has.</summary>
     public static string FormatExact(double value, UnitInfo unit) => double.IsFinite(value)
-        ? FormatUntil(value, unit, Digits, isRare: false, shown => Axis.IsSame(shown, value))
+        ? FormatUntil(Digits, digits => Round(value, unit, digits), shown => Axis.IsSame(shown, value))
         : QuantityFormat.Input(value, unit);
 
     /// <summary>Formats the value of a parameter. A rate is given per day or per year, according to its size.</summary>
@@ -164,7 +173,8 @@ public static class Figures
     private static bool IsNearPar(double value, UnitInfo unit) =>
         value is > 0.99 and < 1.1 && (IsShare(unit) || unit == UsdPerToken.Info || unit == Number.Info);
 
-    private static string FormatBesideLimits(double value, UnitInfo unit, int minDigits, double[] limits)
+    private static string FormatBesideLimits(
+        double value, UnitInfo unit, int minDigits, double[] limits, Rounding rounding = Rounding.Nearest)
     {
         if (!double.IsFinite(value))
         {
@@ -183,16 +193,16 @@ public static class Figures
             return $"< {FormatExact(MinRareShare, unit)}";
         }
 
-        return FormatUntil(value, unit, minDigits, isRare, shown => bounds.All(
+        return FormatUntil(minDigits, digits => Round(value, unit, digits, isRare, rounding), shown => bounds.All(
             limit => (Axis.IsSame(shown, limit) ? 0 : shown.CompareTo(limit)) == value.CompareTo(limit)));
     }
 
     private static string FormatUntil(
-        double value, UnitInfo unit, int minDigits, bool isRare, Func<double, bool> isAccurate)
+        int minDigits, Func<int, (string Text, double Shown)> round, Func<double, bool> isAccurate)
     {
         for (var digits = minDigits; ; digits++)
         {
-            var (text, shown) = Round(value, unit, digits, isRare);
+            var (text, shown) = round(digits);
             if (digits == MaxDigits || isAccurate(shown))
             {
                 return text;
@@ -201,18 +211,33 @@ public static class Figures
     }
 
     /// <summary>Returns the text of a rounded value and the value in base units that the text denotes.</summary>
-    private static (string Text, double Shown) Round(double value, UnitInfo unit, int digits, bool isRare = false)
+    private static (string Text, double Shown) Round(
+        double value, UnitInfo unit, int digits, bool isRare = false, Rounding rounding = Rounding.Nearest)
     {
         if ((isRare || IsTinyShare(value, unit)) && value >= MinRareShare)
         {
-            var (text, shown) = Round(1 / value, Count.Info, digits);
+            var (text, shown) = Round(1 / value, Count.Info, digits, isRare: false, (Rounding)(-(int)rounding));
             return ($"1 in {text}", 1 / shown);
         }
 
-        var display = ChooseUnit(QuantityFormat.Rounded(value, digits), unit);
-        var number = QuantityFormat.Rounded(value / display.Factor, digits);
+        var display = ChooseUnit(RoundNumber(value, digits, rounding), unit);
+        var number = RoundNumber(value / display.Factor, digits, rounding);
         var hasMagnitude = display.Factor >= 1e3 && unit.Symbol != "s";
         return ($"{FormatNumber(number)}{(hasMagnitude ? "" : " ")}{display.Name}".TrimEnd(), number * display.Factor);
+    }
+
+    private static double RoundNumber(double value, int digits, Rounding rounding)
+    {
+        var nearest = QuantityFormat.Rounded(value, digits);
+        if (Axis.IsSame(nearest, value) || (int)rounding * (nearest - value) >= 0)
+        {
+            return nearest;
+        }
+
+        var exponent = value.ToString("E16", CultureInfo.InvariantCulture).Split('E')[1];
+        var lastDigit = int.Parse(exponent, CultureInfo.InvariantCulture) - digits + 1;
+        var step = double.Parse(FormattableString.Invariant($"1e{lastDigit}"), CultureInfo.InvariantCulture);
+        return QuantityFormat.Rounded(nearest + (int)rounding * step, digits);
     }
 
     private static DisplayUnit ChooseUnit(double value, UnitInfo unit) => DisplayUnit.Choose(unit, [value]) switch
@@ -230,4 +255,11 @@ public static class Figures
         >= 1e-4 and < 1e15 => number.ToString("R", CultureInfo.InvariantCulture),
         _ => number.ToString("0.################e0", CultureInfo.InvariantCulture),
     };
+
+    private enum Rounding
+    {
+        Down = -1,
+        Nearest = 0,
+        Up = 1,
+    }
 }

@@ -12,7 +12,6 @@ namespace ScenarioGrid.Reporting.Memo;
 internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<Criterion> Criteria)
 {
     private const int MinCaps = 3;
-    private const int MaxRows = 8;
 
     /// <summary>Returns true for a supply cap, a borrow cap or a debt cap.</summary>
     public static bool IsCap(Axis axis) =>
@@ -64,7 +63,7 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
 
         // The condition of the reported cap may apply to those that were not checked too.
         var colour = context.Data.Reported is { IsConditional: true } ? Verdict.Undecided : Verdict.Pass;
-        return new MemoValue("pass at stated values", colour);
+        return new MemoValue(MemoContext.PartlyChecked, colour);
     }
 
     /// <summary>Returns the first criterion in the worst stress case, or NaN if there is none.</summary>
@@ -73,30 +72,13 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
             ? first.GetValue(worst)
             : double.NaN;
 
-    /// <summary>Tabulates the caps. A long sweep keeps those with a role and those where the verdict changes.</summary>
-    public MemoBlock CreateBlock(MemoContext context)
+    /// <summary>Returns the configurations, starting with those between which the verdict changes.</summary>
+    public IEnumerable<EvaluatedCell> Rank()
     {
-        bool Differs(int row, int other) => Cells.ElementAtOrDefault(other)?.Verdict != Cells[row].Verdict;
-        bool HasRole(int row) => GetRole(context, Cells[row]).Length > 0;
-        string Name(EvaluatedCell cell) => context.FormatSetting(Axis, cell.Settings[Axis])
-            + (GetRole(context, cell) is { Length: > 0 } role ? $" ({role})" : "");
-
-        var rows = Enumerable.Range(0, Cells.Count).OrderByDescending(HasRole)
-            .ThenByDescending(row => Differs(row, row - 1) || Differs(row, row + 1)).Take(MaxRows).Order();
-        var table = new TableBuilder<EvaluatedCell>(rows.Select(row => Cells[row]));
-        table.AddText(context.GetLabel(Axis), Name);
-        string Format(Criterion criterion, EvaluatedCell cell) =>
-            criterion.Format(context.GetEstimate(cell, criterion).Value)
-            + (cell.IsStopped && !criterion.IsExact ? " (rough)" : "");
-        void Add(Criterion criterion) =>
-            table.AddFigures(criterion.Label, cell => Format(criterion, cell), isOptional: criterion != Criteria[0]);
-
-        Add(Criteria[0]);
-        table.AddFigures(
-            "Worst stress", cell => GetStressedValue(cell) is not double.NaN and var v ? Criteria[0].Format(v) : "");
-        Criteria.Skip(1).Take(1).ToList().ForEach(Add);
-        table.Add(new MemoColumn("Verdict"), cell => FormatVerdict(context, cell));
-        return new MemoBlock("caps", "Results by cap", table.Build(cell => cell.Index), []);
+        bool Differs(int row, int other) =>
+            (Cells.ElementAtOrDefault(other) ?? Cells[row]).Verdict != Cells[row].Verdict;
+        var rows = Enumerable.Range(0, Cells.Count);
+        return rows.OrderByDescending(row => Differs(row, row - 1) || Differs(row, row + 1)).Select(row => Cells[row]);
     }
 
     private static IReadOnlyList<Criterion> RankCriteria(MemoContext context, List<EvaluatedCell> cells)

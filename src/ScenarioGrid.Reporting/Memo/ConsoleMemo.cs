@@ -9,11 +9,12 @@ public sealed class ConsoleMemo
     /// <summary>The maximum number of characters in a line.</summary>
     public const int MaxWidth = 100;
 
-    /// <summary>The maximum number of lines of the summary. Two closing messages bring it to 35.</summary>
-    public const int MaxLines = 33;
+    /// <summary>The maximum number of lines of the summary. Tables follow the first screen while they fit.</summary>
+    public const int MaxLines = 43;
 
     private const int MinWidth = 80;
     private const int LabelWidth = 17;
+    private const int MaxRoutes = 4;
 
     private readonly DecisionMemo _memo;
     private readonly string _run;
@@ -41,21 +42,44 @@ public sealed class ConsoleMemo
     /// <summary>Returns the lines of the whole memo. Only commands can exceed the width.</summary>
     public IReadOnlyList<StyledText> LayOutDetails()
     {
-        var lines = LayOutVerdict();
+        List<StyledText> lines = [.. LayOutHead(), .. LayOutPanels(), .. LayOutRemarks()];
         foreach (var block in _sections.Where(section => section.Count > 0).GroupBy(section => section.Block))
         {
             lines.AddRange("", StyledText.Bold(block.Key.Title));
             lines.AddRange(block.SelectMany(section => LayOut(section, section.Count, isSummary: false).Prepend(""))
                 .Skip(1));
-            lines.AddRange(_memo.IsPost && block.Key == _memo.Parameters ? LayOutCaveats().Prepend("") : []);
         }
 
         return lines;
     }
 
-    /// <summary>Returns at most <see cref="MaxLines"/> lines, with as many rows and notes as fit.</summary>
-    public IReadOnlyList<StyledText> LayOutSummary()
+    /// <summary>Returns the first screen, and the most important tables that fit below it.</summary>
+    public IReadOnlyList<StyledText> LayOutSummary() => [.. LayOutHead(), .. LayOutBody()];
+
+    /// <summary>Returns the verdict, the scenario and the key figures, none of which depend on the map.</summary>
+    public IReadOnlyList<StyledText> LayOutHead()
     {
+        var verdict = _memo.Status switch
+        {
+            RunStatus.Pass => Verdict.Pass,
+            RunStatus.Fail => Verdict.Fail,
+            _ => Verdict.Undecided,
+        };
+        var status = StyledText.From(new MemoValue($"{_memo.Label}: ", verdict));
+        var lines = _layout.LayOutParagraph("", StyledText.Faint(JoinLines($"{_run}: {_memo.Scope}"))).ToList();
+        lines.AddRange(_layout.LayOutParagraph(status, StyledText.Bold(JoinLines(_memo.Title))));
+        lines.AddRange(_layout.LayOutParagraph("", JoinLines(_memo.Screen.Scenario)));
+        lines.AddRange(_layout.LayOutParagraph("", JoinLines(string.Join(' ', _memo.Verdict))));
+        lines.AddRange(_memo.MorePaths is { } note ? LayOut(note, isSummary: false) : []);
+        lines.AddRange(_memo.Screen.FigureTables.SelectMany(table => _layout.LayOutTable(table).Prepend("")));
+        return lines;
+    }
+
+    /// <summary>Returns the lines that follow <see cref="LayOutHead"/>, with as many rows and notes as fit.</summary>
+    public IReadOnlyList<StyledText> LayOutBody()
+    {
+        List<StyledText> screen = [.. LayOutPanels(), .. LayOutRemarks()];
+        var room = MaxLines - LayOutHead().Count - screen.Count;
         var counts = _sections.ToDictionary(section => section, _ => 0);
         var priorities = _memo.IsPost ? GetPostPriorities() : GetPriorities();
         foreach (var (section, target) in priorities.Where(entry => IsInSummary(entry.Section)))
@@ -63,7 +87,7 @@ public sealed class ConsoleMemo
             while (counts[section] < Math.Min(target, section.Count))
             {
                 counts[section]++;
-                if (LayOutSummary(counts).Count > MaxLines)
+                if (LayOutTables(counts).Count > room)
                 {
                     counts[section]--;
                     break;
@@ -71,21 +95,21 @@ public sealed class ConsoleMemo
             }
         }
 
-        return LayOutSummary(counts);
+        return [.. screen, .. LayOutTables(counts)];
     }
 
     /// <summary>Returns false for the sections that only the full memo has.</summary>
     private bool IsInSummary(Section section)
     {
         var hasOnlyTables = section.Block == _memo.Routes || section.Block == _memo.Subjects;
-        return section.Block != _memo.InstanceFigures && (!hasOnlyTables || section.Table is not null);
+        var isOnScreen = section.Block == _memo.Routes && _memo.Screen.LeadsWithRoutes;
+        return section.Block != _memo.InstanceFigures && !isOnScreen && (!hasOnlyTables || section.Table is not null);
     }
 
     /// <summary>Returns the order in which sections receive space, and the rows or notes that each may reach.</summary>
     private IEnumerable<(Section Section, int Count)> GetPriorities()
     {
         List<(Section, int)> order = [.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)];
-        order.AddRange(Rows(_memo.Caps, MaxLines));
         if (!_memo.Losses.IsEmpty)
         {
             order.AddRange([.. Rows(_memo.Parameters, 5), .. Notes(_memo.Parameters, 1)]);
@@ -114,11 +138,10 @@ public sealed class ConsoleMemo
     {
         var figures = _memo.ExactFigures is [var first, ..] ? first : _memo.Parameters;
         var impact = _memo.FoldsSimulation ? MemoBlock.Empty : _memo.Impact;
-        var hasSweep = !_memo.Caps.IsEmpty;
         var body = _memo.BlocksBeforeChart.Concat(_memo.BlocksAfterChart).ToList();
 
-        List<(Section, int)> order = [.. Rows(_memo.Caps, MaxLines), .. Rows(figures, 3)];
-        order.AddRange([.. Rows(impact, hasSweep ? 0 : 2), .. Rows(_memo.Routes, 1), .. Notes(impact, 2)]);
+        List<(Section, int)> order = [.. Rows(figures, 3)];
+        order.AddRange([.. Rows(impact, 2), .. Rows(_memo.Routes, 1), .. Notes(impact, 2)]);
         order.AddRange([.. Rows(_memo.Losses, 3), .. Rows(figures, 6), .. Rows(impact, 4), .. Rows(_memo.Routes, 3)]);
         order.AddRange(Rows(_memo.Parameters, _memo.Parameters.Tables is [{ Rows.Count: 1 }] ? 0 : MaxLines));
         order.AddRange(body.SelectMany(block => Rows(block, 3)));
@@ -132,9 +155,9 @@ public sealed class ConsoleMemo
     private IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => _sections
         .Where(section => section.Block == block && section.Table is null).Select(section => (section, count));
 
-    private List<StyledText> LayOutSummary(Dictionary<Section, int> counts)
+    private List<StyledText> LayOutTables(Dictionary<Section, int> counts)
     {
-        var lines = LayOutVerdict();
+        List<StyledText> lines = [];
 
         // The notes of the later blocks are collected below their tables, which saves empty lines.
         var shown = _sections.Where(section => counts[section] > 0).OrderBy(section => IsLateNotes(section) ? 1 : 0);
@@ -150,7 +173,6 @@ public sealed class ConsoleMemo
             lines.AddRange(LayOut(section, counts[section], isSummary: true));
         }
 
-        lines.AddRange(_memo.IsPost ? LayOutCaveats().Prepend("") : []);
         var byPath = ShellCommand.Format(["show", _runFolder ?? _run, "--details"]);
         var command = byPath.Length <= _width - LabelWidth ? byPath : ShellCommand.Format(["show", _run, "--details"]);
         lines.AddRange(_layout.LayOutParagraph(CreateLabel("Full memo"), command));
@@ -160,32 +182,45 @@ public sealed class ConsoleMemo
     private bool IsLateNotes(Section section) =>
         section.Table is null && (_memo.IsPost || _memo.BlocksAfterChart.Contains(section.Block));
 
-    private List<StyledText> LayOutVerdict()
+    /// <summary>Lays out the attack routes or the map, the options and the circumstances that break a limit.</summary>
+    private List<StyledText> LayOutPanels()
     {
-        var verdict = _memo.Status switch
+        var screen = _memo.Screen;
+        List<StyledText> lines = [];
+        IEnumerable<StyledText> Remark(string text) => _layout.LayOutParagraph("", StyledText.Faint(JoinLines(text)));
+        if (screen.LeadsWithRoutes)
         {
-            RunStatus.Pass => Verdict.Pass,
-            RunStatus.Fail => Verdict.Fail,
-            _ => Verdict.Undecided,
-        };
-        var status = StyledText.From(new MemoValue($"{_memo.Label}: ", verdict));
-        var morePaths = _memo.MorePaths is { } note ? LayOut(note, isSummary: false) : [];
-        var notes = morePaths.Concat(_memo.IsPost ? [] : LayOutCaveats());
-        var sentences = _memo.Verdict.Concat(_memo.Effects);
-        return
-        [
-            .. _layout.LayOutParagraph("", StyledText.Faint(JoinLines($"{_run}: {_memo.Scope}"))),
-            .. _layout.LayOutParagraph(status, StyledText.Bold(JoinLines(_memo.Title))),
-            .. _layout.LayOutParagraph("", JoinLines(string.Join(' ', sentences))),
-            .. notes,
-        ];
+            var routes = _sections.First(section => section.Block == _memo.Routes);
+            lines.AddRange(["", .. LayOut(routes, Math.Min(routes.Count, MaxRoutes), isSummary: true)]);
+        }
+        else if (screen.Map is { } map)
+        {
+            lines.AddRange(["", .. LayOutHeading(map.Caption, $". Columns: {map.ColumnTitle}")]);
+            lines.AddRange([.. _layout.LayOutTable(map.Table), .. Remark(map.Legend)]);
+        }
+
+        if (screen.Options is { } options)
+        {
+            lines.AddRange(["", .. LayOutHeading("Options", $": {options.Caption}")]);
+            lines.AddRange([.. _layout.LayOutTable(options.ToTable(hasBars: true)), .. Remark(options.Legend)]);
+        }
+
+        var breaks = screen.Breaks.SelectMany(list => LayOutHeading(list.Heading, $" {list.JoinClauses()}."));
+        return screen.Breaks.Count == 0 ? lines : [.. lines, "", .. breaks];
     }
 
-    private IEnumerable<StyledText> LayOutCaveats()
+    private IEnumerable<StyledText> LayOutHeading(string heading, string rest) =>
+        _layout.LayOutParagraph("", StyledText.Bold(JoinLines(heading)) + StyledText.Sanitise(rest));
+
+    /// <summary>Lays out the further effects of a proposal, and the caveats.</summary>
+    private IEnumerable<StyledText> LayOutRemarks()
     {
+        var effects = _layout.LayOutParagraph("", JoinLines(string.Join(' ', _memo.Effects)));
         var loss = _memo.UncoveredLoss is { } uncovered ? LayOut(uncovered, isSummary: false) : [];
         var label = StyledText.Yellow("Caveat: ");
-        return _memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text))).Concat(loss);
+        var caveats = _memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text)));
+        List<StyledText> lines = [.. effects, .. caveats, .. loss];
+        return lines.Count == 0 ? [] : lines.Prepend("");
     }
 
     /// <summary>Lays out the first rows or notes of a section, and counts important omissions.</summary>

@@ -103,12 +103,44 @@ internal sealed class Criterion
         _ => Figures.Format(value, Unit, _limitValues),
     };
 
+    /// <summary>Formats an estimate with two digits, unless it is free of sampling error.</summary>
+    public string FormatSampled(Estimate estimate) => estimate switch
+    {
+        { HasData: false } => "not observed",
+        _ when estimate.Low == estimate.High => Format(estimate.Value),
+        _ => FormatSampled(estimate.Value),
+    };
+
+    /// <summary>Formats a value with two digits, unless the figure is exact.</summary>
+    public string FormatSampled(double value) =>
+        IsSampled(value) ? Figures.FormatSampled(value, Unit, _limitValues) : Format(value);
+
+    /// <summary>Formats a confidence bound with two digits, rounded outwards.</summary>
+    public string FormatBound(double value, bool isUpper) =>
+        IsSampled(value) ? Figures.FormatBound(value, Unit, isUpper, _limitValues) : Format(value);
+
+    /// <summary>Formats an interval whose ends are rounded outwards, or else the estimate.</summary>
+    public string FormatRange(Estimate estimate)
+    {
+        var low = FormatBound(estimate.Low, isUpper: false);
+        var high = FormatBound(estimate.High, isUpper: true);
+        return (estimate.Low, estimate.High) switch
+        {
+            _ when !estimate.HasData || estimate.Low == estimate.High => FormatSampled(estimate),
+            (double.NegativeInfinity or 0, double.PositiveInfinity) => $"about {FormatSampled(estimate)}",
+            (double.NegativeInfinity, _) => $"at most {high}",
+            (_, double.PositiveInfinity) => $"at least {low}",
+            _ => Figures.Join(low, "to", high),
+        };
+    }
+
     /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
     public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues)
         + (_isApproximate && estimate.StandardError > 0 && double.IsFinite(estimate.High) ? " (approx.)" : "");
 
     /// <summary>Formats an estimate, and marks an objective that rests on too few paths for an interval.</summary>
-    public string FormatEstimate(Estimate estimate) => Format(estimate.Value) + (IsRough(estimate) ? " (rough)" : "");
+    public string FormatEstimate(Estimate estimate) =>
+        IsRough(estimate) ? $"{FormatSampled(estimate)} (few paths)" : Format(estimate.Value);
 
     /// <summary>Returns true for a mean or an expected shortfall that a few paths determine.</summary>
     public bool IsRough(Estimate estimate) =>
@@ -141,6 +173,8 @@ internal sealed class Criterion
     /// <summary>Returns false for a case that is judged by medians, unless it keeps this limit from passing.</summary>
     public bool IsComparable(StressCaseResult result) =>
         !result.UsesMedians || (Limit is not null && result.Limits[Position].Verdict != Verdict.Pass);
+
+    private bool IsSampled(double value) => !IsExact && double.IsFinite(value) && !BookFigures.IsAssetUnit(Unit);
 
     private string GetStatisticLabel(Campaign campaign)
     {

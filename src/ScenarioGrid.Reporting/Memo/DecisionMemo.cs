@@ -21,7 +21,8 @@ public sealed record DecisionMemo
     /// <summary>The largest number of words in the status, the title and the verdict together.</summary>
     public const int MaxHeadlineWords = 50;
 
-    /// <summary>The largest number of words outside the tables and the appendix of a memo on a proposal.</summary>
+    /// <summary>The largest number of words in a memo on a proposal, besides its first screen, tables and appendix.
+    /// </summary>
     public const int MaxPostWords = 450;
 
     /// <summary>The status of the run.</summary>
@@ -31,7 +32,7 @@ public sealed record DecisionMemo
     public bool JudgesProposal { get; init; }
 
     /// <summary>The status as it precedes the title, with its symbol.</summary>
-    public string Label => VerdictText.Label(Status, JudgesProposal);
+    public string Label => IsRemedy ? "\u2717 Fails today" : VerdictText.Label(Status, JudgesProposal);
 
     /// <summary>The action as a heading, such as "No change required".</summary>
     public required string Title { get; init; }
@@ -103,12 +104,12 @@ public sealed record DecisionMemo
     /// <summary>The exact figures of all but the most affected lender, for the appendix.</summary>
     public IReadOnlyList<MemoBlock> OtherLenders { get; init; } = [];
 
-    /// <summary>The loss and the verdict at each value of a swept cap.</summary>
-    public MemoBlock Caps { get; init; } = MemoBlock.Empty;
+    /// <summary>The scenario, the key figures, the map and the options, which follow the title.</summary>
+    public FirstScreen Screen { get; init; } = FirstScreen.Empty;
 
     /// <summary>The blocks between the verdict and the chart, without empty ones.</summary>
     public IEnumerable<MemoBlock> BlocksBeforeChart =>
-        Keep(IsPost ? [.. ExactFigures, ShownImpact, Caps, Subjects] : [Parameters, Impact, Caps, Subjects]);
+        Keep(IsPost ? [.. ExactFigures, ShownImpact, Subjects] : [Parameters, Impact, Subjects]);
 
     /// <summary>The blocks between the chart and the appendix, without empty ones.</summary>
     public IEnumerable<MemoBlock> BlocksAfterChart =>
@@ -119,6 +120,9 @@ public sealed record DecisionMemo
 
     /// <summary>True if <see cref="Impact"/> is in the appendix, because the proposal does not affect it.</summary>
     internal bool FoldsSimulation { get; init; }
+
+    /// <summary>True if the current configuration fails, and the title is the change that repairs it.</summary>
+    internal bool IsRemedy { get; init; }
 
     /// <summary>True if the title names a change, and so replaces the campaign's name as the heading.</summary>
     internal bool IsTitledByChange => IsPost && JudgesProposal;
@@ -159,6 +163,8 @@ public sealed record DecisionMemo
         {
             Status = context.Status,
             JudgesProposal = context.Data.Assessment.JudgesProposal,
+            IsRemedy = context is { Status: RunStatus.Fail, RecommendsChange: true, Current: not null }
+                && !context.Data.Assessment.JudgesProposal,
             Title = verdict.GetTitle(),
             Scope = MethodBlock.GetScope(context),
             Verdict = UnboundedFigures.AddRemedy(context, verdict.GetSentences()),
@@ -172,7 +178,6 @@ public sealed record DecisionMemo
             Method = TakeCaveats(MethodBlock.Create(context)),
             Reproduction = reproduction,
             Description = context.Campaign.Description.Trim(),
-            Caps = CapSweep.Find(context)?.CreateBlock(context) ?? MemoBlock.Empty,
         };
         memo = post is { FoldsSimulation: true } ? memo : memo with { Losses = new LossesBlock(context).Create() };
 
@@ -182,7 +187,8 @@ public sealed record DecisionMemo
         var texts = caveats.ConvertAll(caveat => caveat.Text);
         memo = (memo with { Caveats = texts[..shown], Appendix = texts[shown..] }).FitHeadline();
         memo = memo.AddExposure(context, isPost: post is not null);
-        return post?.Arrange(memo) ?? memo;
+        memo = post?.Arrange(memo) ?? memo;
+        return memo with { Screen = FirstScreen.Create(context, memo) };
     }
 
     /// <summary>Moves the text that exceeds <see cref="MaxHeadlineWords"/> to the appendix.</summary>

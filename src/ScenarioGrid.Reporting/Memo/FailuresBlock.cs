@@ -19,7 +19,7 @@ internal sealed class FailuresBlock(MemoContext context)
         var cases = SortCases();
         MemoNote?[] notes =
         [
-            DescribeError(), BreakEvenNote.Create(context), DescribeUntested(attacks), .. attacks.GetNotes(),
+            DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(),
             .. context.Data.Outcome.ReverseStressNotes.Select(note => new MemoNote("Reverse stress", note)),
             DescribeStressCases(cases.Count), .. attacks.GetTactics(), .. DescribeCombinedCases(),
         ];
@@ -161,8 +161,9 @@ internal sealed class FailuresBlock(MemoContext context)
             let changes = StressCaseText.ListCombinedChanges(context.Campaign, context.Data.Results[cell.Index])
             where changes is not null
             group context.Name(cell) by string.Join(". ", changes.DefaultIfEmpty("No change from the base case"));
+        var isShared = groups.Count() == 1;
         return groups.Select(group => new MemoNote(
-            "Combined case", $"For {Prose.List(group)}, it has these values. {group.Key}."));
+            "All stresses", isShared ? $"{group.Key}." : $"For {Prose.List(group)}: {group.Key}."));
     }
 
     private static bool HasCaseBetterThanBase(EvaluatedCell cell) => cell.StressCases.Any(

@@ -332,7 +332,7 @@ internal sealed class ImpactBlock(MemoContext context)
             {
                 { Verdict: not Verdict.Pass } attack => MemoContext.FormatVerdict(Evaluate(attack, limit).Verdict),
                 _ when context.HasTacticSearch(cell) => MemoContext.FormatVerdict(cell.Limits[limit.Position].Verdict),
-                _ => new MemoValue("not tested", Verdict.Undecided),
+                _ => MemoContext.Open("not tested"),
             };
         }
 
@@ -344,16 +344,16 @@ internal sealed class ImpactBlock(MemoContext context)
             Verdict.Fail => MemoContext.FormatVerdict(verdict),
             _ when failsUnderStress && cell.FailsRequiredCases =>
                 MemoContext.FormatStressFailure(cell.Limits[limit.Position]),
-            _ when cell.AwaitsChecks && failsUnderStress => new MemoValue("fails stress", Verdict.Undecided),
+            _ when cell.AwaitsChecks && failsUnderStress => MemoContext.Open("fails stress"),
             _ when cell.AwaitsChecks => MemoContext.FormatVerdict(cell, verdict),
-            Verdict.Undecided when failsUnderStress => new MemoValue("undecided, fails stress", Verdict.Undecided),
+            Verdict.Undecided when failsUnderStress => MemoContext.Open("fails stress"),
             _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
-                new MemoValue(verdict == Verdict.Pass ? "undecided (stress)" : "undecided", Verdict.Undecided),
-            Verdict.Pass when failsUnderStress => new MemoValue("fails stress", Verdict.Undecided),
+                MemoContext.Open(verdict == Verdict.Pass ? "stress" : "undecided"),
+            Verdict.Pass when failsUnderStress => new MemoValue("pass (fails stress)", Verdict.Undecided),
             Verdict.Pass when stressVerdicts.Count == 0 && context.Campaign.StressCases.All.Count > 0 && !cell.Passes =>
-                new MemoValue("undecided (stress)", Verdict.Undecided),
+                MemoContext.Open("stress"),
             Verdict.Pass when cell is { Passes: true, IsTested: false } => MemoContext.FormatVerdict(cell),
-            Verdict.Pass when cell.IsConditional => new MemoValue("pass at stated values", Verdict.Undecided),
+            Verdict.Pass when cell.IsConditional => new MemoValue(MemoContext.PartlyChecked, Verdict.Undecided),
             _ => MemoContext.FormatVerdict(verdict),
         };
     }

@@ -15,6 +15,9 @@ internal sealed class MemoContext
     /// <summary>The length to which a name from the campaign file is shortened within a sentence.</summary>
     private const int MaxNameWords = 7;
 
+    /// <summary>The verdict on a configuration that meets its limits, but has not faced every check.</summary>
+    public const string PartlyChecked = "pass (partly checked)";
+
     public MemoContext(ReportData data, string? runFolder)
     {
         Data = data;
@@ -26,7 +29,7 @@ internal sealed class MemoContext
     }
 
     /// <summary>The verdict on a breach that exists today, and to which a proposal adds little.</summary>
-    public static MemoValue InheritedBreach { get; } = new("inherited breach", Verdict.Undecided);
+    public static MemoValue InheritedBreach { get; } = Open("inherited breach");
 
     public ReportData Data { get; }
 
@@ -113,6 +116,14 @@ internal sealed class MemoContext
     public Estimate GetEstimate(EvaluatedCell cell, Criterion criterion) =>
         Data.GetEstimate(cell.Index, criterion.Measure, criterion.Statistic) ?? Estimate.NoData;
 
+    /// <summary>Returns the results that count for the verdict of a configuration, the base case first.</summary>
+    public List<LimitResult> ListResults(EvaluatedCell cell) =>
+        LimitResult.List(Campaign, cell, Data.Results[cell.Index]);
+
+    /// <summary>Returns the worst result of one limit, or else of all, in any case of a configuration.</summary>
+    public LimitResult FindWorst(EvaluatedCell cell, Criterion? limit = null) => LimitResult.FindTightest(
+        Campaign, ListResults(cell).Where(result => limit is null || result.Limit == limit.Position))!;
+
     /// <summary>Returns the limit with the worst verdict and, among those, the least headroom.</summary>
     /// <remarks>A breach in dollars comes first, because it shows what is at stake. A figure that has a sentence
     /// of its own comes last.</remarks>
@@ -132,7 +143,7 @@ internal sealed class MemoContext
         var limit = FindTightestLimit(verdicts);
         var verdict = verdicts[limit.Position];
         var label = limit.GetLabel(Campaign, verdict);
-        return $"{label}: {limit.Format(limit.GetValue(verdict))} (limit {limit.LimitText})";
+        return $"{label}: {limit.FormatSampled(limit.GetValue(verdict))} (limit {limit.LimitText})";
     }
 
     /// <summary>Returns a sentence for the price of each objective that has one, each after a space.</summary>
@@ -174,8 +185,8 @@ internal sealed class MemoContext
         var verdict = FormatVerdict(cell);
         return verdict.Verdict switch
         {
-            Verdict.Pass when IsLeftOutOfSearch(cell) => new MemoValue("pass, no tactic search", Verdict.Undecided),
-            Verdict.Pass when cell.Assumptions is null => new MemoValue("pass at stated values", Verdict.Undecided),
+            Verdict.Pass when IsLeftOutOfSearch(cell) || cell.Assumptions is null =>
+                new MemoValue(PartlyChecked, Verdict.Undecided),
             _ => verdict,
         };
     }
@@ -186,14 +197,14 @@ internal sealed class MemoContext
         { Limits.Length: 0 } => new MemoValue(""),
         { AwaitsChecks: true, Verdict: not Verdict.Fail } => FormatVerdict(cell, cell.Verdict),
         { WithoutInherited: { Passes: true, IsTested: true, IsConditional: false } } => InheritedBreach,
-        { IsConditional: true } => new MemoValue("conditional", Verdict.Undecided),
+        { IsConditional: true } => Open("conditional"),
         _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
         { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
         { FailsRequiredCases: true } => FormatStressFailure(cell.Limits),
         { Passes: false } => FormatVerdict(cell.Verdict),
-        { IsTested: false } => new MemoValue("not tested", Verdict.Undecided),
+        { IsTested: false } => Open("not tested"),
         _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
-            new MemoValue($"fails {Prose.Count(failed, "stress case")}", Verdict.Undecided),
+            new MemoValue($"pass (fails {Prose.Count(failed, "stress case")})", Verdict.Undecided),
         _ => FormatVerdict(Verdict.Pass),
     };
 
@@ -204,11 +215,15 @@ internal sealed class MemoContext
     /// <summary>Returns one verdict of a configuration. Before the run's checks, only a failure is known.</summary>
     public static MemoValue FormatVerdict(EvaluatedCell cell, Verdict verdict) =>
         cell.AwaitsChecks && verdict != Verdict.Fail
-            ? new MemoValue("not yet checked", Verdict.Undecided)
+            ? Open("not yet checked")
             : FormatVerdict(verdict);
 
-    /// <summary>Returns "pass", "fail" or "undecided".</summary>
-    public static MemoValue FormatVerdict(Verdict verdict) => new(verdict.ToString().ToLowerInvariant(), verdict);
+    /// <summary>Returns "pass", "fail" or "open (undecided)".</summary>
+    public static MemoValue FormatVerdict(Verdict verdict) =>
+        verdict == Verdict.Undecided ? Open("undecided") : new(verdict.ToString().ToLowerInvariant(), verdict);
+
+    /// <summary>Returns the verdict of a result that neither passes nor fails, with the reason.</summary>
+    public static MemoValue Open(string reason) => new($"open ({reason})", Verdict.Undecided);
 
     /// <summary>Returns a number that is smaller for a worse verdict.</summary>
     public static int Rank(Verdict verdict) => verdict switch

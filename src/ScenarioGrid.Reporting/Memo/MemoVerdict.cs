@@ -79,14 +79,14 @@ internal sealed class MemoVerdict(MemoContext context)
         var first = context.Cells[0];
         if (context.Status is RunStatus.Pass or RunStatus.Fail && CapSweep?.Describe() is { } range)
         {
-            return [range, DescribeStatus(first), DescribeDecisiveFigure(first)];
+            return [.. new[] { range, DescribeStatus(first), DescribeDecisiveFigure(first) }.OfType<string>()];
         }
 
         if (context is { Status: RunStatus.Fail, Proposed: { IsConditional: true } proposed })
         {
             // The condition comes early, so that it fits into the headline.
             var failure = $"{Prose.Capitalise(context.Name(first))} fails.";
-            return [failure, Describe(proposed), DescribeDecisiveFigure(first)];
+            return [.. new[] { failure, Describe(proposed), DescribeDecisiveFigure(first) }.OfType<string>()];
         }
 
         string?[] sentences = context.Limits.Count == 0
@@ -308,58 +308,18 @@ internal sealed class MemoVerdict(MemoContext context)
     private static string ListAttacks(EvaluatedCell cell) =>
         MemoContext.Shorten(Prose.List(cell.InfeasibleAttacks.Select(Prose.Quote)));
 
-    /// <summary>States the worst breach or, if there is none, the limit with the least headroom.</summary>
-    private string DescribeDecisiveFigure(EvaluatedCell cell)
+    /// <summary>States a hidden loss or a breach that has a sentence of its own. The first screen has all others.
+    /// </summary>
+    private string? DescribeDecisiveFigure(EvaluatedCell cell)
     {
         if (cell.HiddenLoss is { } hidden && HiddenLossText.DescribeFigure(context.Campaign, hidden) is { } figure)
         {
             return figure;
         }
 
-        var failsBaseCase = cell.Limits.Any(limit => limit.Verdict == Verdict.Fail);
         var breachesOnlyFigures = cell.Limits.All(limit => limit.IsExact || limit.Verdict != Verdict.Fail);
-        if (failsBaseCase && breachesOnlyFigures && new StatedFigures(context, cell).DescribeBreach() is { } breach)
-        {
-            return breach;
-        }
-
-        if (!failsBaseCase && AttackConstraints.FindWorst(cell.AttackCases, null) is { Criteria.Length: > 0 } attack
-            && (attack.Verdict == Verdict.Fail || !cell.FailsRequiredCases))
-        {
-            var limits = StressCaseVerdict.Evaluate(context.Campaign, attack.Criteria);
-            return $"{context.DescribeTightestLimit(limits)} under attack by {Prose.Quote(attack.Attack)}.";
-        }
-
-        if (cell.Index == Proposal?.Cell.Index && cell.Passes && DescribeWorstStress(cell) is { } stressed)
-        {
-            return stressed;
-        }
-
-        var passesBaseCase = cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
-        var worst = cell.StressCases
-            .Where(result => result.Fails || (!result.IsAccepted && passesBaseCase && !cell.Passes))
-            .MinBy(result => (!result.Fails, IsCombined(result), result.Limits.Min(l => l.Margin)));
-        var place = cell.StressCases.Count > 0 && !failsBaseCase ? " in the base case" : "";
-        return worst is null || failsBaseCase
-            ? $"{context.DescribeTightestLimit(cell.Limits)}{place}."
-            : $"{context.DescribeTightestLimit(worst.Limits)} in {context.NameCase(worst.Name)}.";
+        return breachesOnlyFigures ? new StatedFigures(context, cell).DescribeBreach() : null;
     }
-
-    /// <summary>States the limit with the least headroom in any stress case, or null if the base case has less.
-    /// </summary>
-    private string? DescribeWorstStress(EvaluatedCell cell)
-    {
-        double GetMargin(LimitVerdict[] limits) => limits[context.FindTightestLimit(limits).Position].Margin;
-        var worst = cell.StressCases.Where(result => result is { IsAccepted: true, UsesMedians: false })
-            .MinBy(result => GetMargin(result.Limits));
-        return worst is not null && GetMargin(worst.Limits) < GetMargin(cell.Limits)
-            ? $"{context.DescribeTightestLimit(worst.Limits)} in the worst stress case."
-            : null;
-    }
-
-    /// <summary>Returns true if a case worsens everything at once, so that it does not show the cause.</summary>
-    private bool IsCombined(StressCaseResult result) =>
-        result.Fails && context.Campaign.StressCases.All.Any(c => c.Name == result.Name && c.Settings is null);
 
     private string? DescribeConsequence()
     {

@@ -53,7 +53,7 @@ public static class RoutesBlock
 
     private static string GetName(InstanceRoute item) => $"{item.Instance}: {item.Route.Name}";
 
-    private static string FormatNeeds(AttackRoute route)
+    internal static string FormatNeeds(AttackRoute route)
     {
         static string Format(string label, double? amount) =>
             amount is null ? "" : $"{label} {Figures.FormatIfKnown(amount, Usd.Info)}";

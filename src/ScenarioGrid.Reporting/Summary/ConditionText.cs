@@ -48,6 +48,26 @@ public static class ConditionText
         return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
     }
 
+    /// <summary>Returns the opposite of the condition, such as "pool refill time is above about 100 s".</summary>
+    internal static string DescribeBreach(Campaign campaign, AssumptionCheck check)
+    {
+        if (check.Condition is not { BreakEven: not null } condition)
+        {
+            return "several assumed inputs are worse together";
+        }
+
+        string DescribeOne(PassCondition part)
+        {
+            var value = QuantityFormat.Rounded(part.BreakEven!.Value, Digits);
+            var isNumber = FindParameter(campaign, part.Input).Unit is not null;
+            var stated = Format(campaign, part.Input, part.Input.Value);
+            var level = Format(campaign, part.Input, value);
+            return $"{Name(campaign, part.Input)} is {(isNumber ? "about " : "")}{level} instead of {stated}";
+        }
+
+        return Prose.List(new[] { condition, condition.Partner }.OfType<PassCondition>().Select(DescribeOne));
+    }
+
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>
     internal static string GetLabel(Campaign campaign, AssumedRange input) =>
         SettingLabels.Get(campaign, [.. input.Owners], input.Parameter, FindParameter(campaign, input));

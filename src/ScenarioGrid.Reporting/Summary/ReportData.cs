@@ -145,8 +145,8 @@ public sealed class ReportData : ResultLookup
     };
 
     /// <summary>
-    /// Returns "recommended", "frontier", "dominated" or "stopped early", followed by the name of the cell if it has
-    /// one. Without objectives, every cell is "measured".
+    /// Returns "recommended", "frontier", "dominated" or "stopped early". Without objectives, every cell is
+    /// "measured". The name of a cell replaces its place relative to the frontier, and precedes any other standing.
     /// </summary>
     public string GetStanding(long cell)
     {
@@ -157,7 +157,13 @@ public sealed class ReportData : ResultLookup
             _ when FindCell(cell) is { IsStopped: true } => "stopped early",
             _ => IsOnFrontier(cell) ? "frontier" : "dominated",
         };
-        return Campaign.GetCellName(cell) is { } name ? $"{standing}, {name}" : standing;
+        var name = Campaign.GetCellName(cell);
+        return (standing, name) switch
+        {
+            (_, null) => standing,
+            ("frontier" or "dominated" or "measured", _) => name,
+            _ => $"{name}, {standing}",
+        };
     }
 
     /// <summary>Returns "; effective sample size 2.1M" for a probability estimated by importance splitting, and

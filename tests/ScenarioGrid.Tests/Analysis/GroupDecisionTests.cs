@@ -2,8 +2,8 @@ using System.Text;
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Assumptions;
-using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -12,6 +12,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Analysis.StressMaps;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Tests.Reporting.Memo;
@@ -34,14 +35,14 @@ public class GroupDecisionTests
     }
 
     [Fact]
-    public void Break_even_values_scale_the_members_of_a_varied_group()
+    public async Task The_stress_map_scales_the_members_of_a_varied_group()
     {
         const string Tight = "limits=[loss.p50 < 300k USD]";
-        var group = Run("current={pool-*.liquidity: 9M USD}", Tight).Evidence.BreakEven!;
-        var stated = Run("pool-*.liquidity=9M USD", "current={}", Tight).Evidence.BreakEven!;
+        var group = await StressMapTests.MapAsync(Run("current={pool-*.liquidity: 9M USD}", Tight));
+        var stated = await StressMapTests.MapAsync(Run("pool-*.liquidity=9M USD", "current={}", Tight));
 
-        Assert.Equal(stated.Values, group.Values);
-        Assert.Contains(group.Values, value => value.Quantity == StressQuantity.Liquidity);
+        Assert.Equal(stated!.Squares, group!.Squares);
+        Assert.Equal(MapInput.Liquidity, group.Columns.Input);
     }
 
     [Theory]

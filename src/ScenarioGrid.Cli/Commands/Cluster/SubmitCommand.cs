@@ -128,7 +128,8 @@ internal static class SubmitCommand
 
             var status = await run.FollowAsync(RunWriter.Write, ShowAsync, stop);
             terminal.HideProgress();
-            var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
+            var exit = await RunCompletion.ShowNewAsync(
+                folder, run.Outcome, Environment.ProcessorCount, output, terminal, stop);
             RunCompletion.PrintNextSteps(folder, ClusterProgress.Summarise(status), terminal);
             return exit;
         }

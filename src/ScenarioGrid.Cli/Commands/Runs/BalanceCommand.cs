@@ -61,7 +61,8 @@ internal static class BalanceCommand
                 var outcome = await RunCompletion.WriteAsync(folder, parsed.GetValue(search.Workers), stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
-                var exit = await RunCompletion.ShowAsync(folder, outcome, parsed.GetValue(output)!, terminal, stop);
+                var exit = await RunCompletion.ShowNewAsync(
+                    folder, outcome, parsed.GetValue(search.Workers), parsed.GetValue(output)!, terminal, stop);
                 var work = Terminal.FormatCount(rounds.PathTicks);
                 var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
                 var cells = campaign.Sweep.Cells + campaign.Sweep.ExtraCells.Count;

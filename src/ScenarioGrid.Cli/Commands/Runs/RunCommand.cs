@@ -71,7 +71,7 @@ internal static class RunCommand
         {
             var outcome = await ComputeAsync(folder, workers, progress.Show, stop, earlier);
             terminal.HideProgress();
-            var exit = await RunCompletion.ShowAsync(folder, outcome, output, terminal, stop);
+            var exit = await RunCompletion.ShowNewAsync(folder, outcome, workers, output, terminal, stop);
             var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
             var summary = $"{Prose.Count(folder.Count - initialCells, "cell")} in {duration}";
             RunCompletion.PrintNextSteps(folder, summary, terminal);

@@ -9,6 +9,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Silo.Local;
+using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 
@@ -68,9 +69,15 @@ internal static class UiCommand
     }
 
     /// <summary>Returns the runs of a folder as a source for the pages. New runs use all cores.</summary>
-    public static FolderRuns OpenFolder(string root, ComponentCatalog catalog) => new(
-        root, catalog,
-        (folder, stop) => RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop));
+    public static FolderRuns OpenFolder(string root, ComponentCatalog catalog) => new(root, catalog, ComputeAsync);
+
+    private static async Task ComputeAsync(RunFolder folder, CancellationToken stop)
+    {
+        if (await RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop) is { } outcome)
+        {
+            await RunCompletion.AddMapAsync(folder, outcome, Environment.ProcessorCount, stop);
+        }
+    }
 
     private static async Task<int> ServeClusterAsync(Server server, string address, CancellationToken stop)
     {

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Components;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Drawing;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
@@ -41,11 +42,21 @@ public sealed class MemoView
     /// <summary>The reason why there is no chart, or null.</summary>
     public string? ChartError { get; }
 
-    /// <summary>True if the caveats follow the blocks instead of the verdict.</summary>
-    public bool HasCaveatSection => Memo.IsPost && (Memo.Caveats.Count > 0 || Memo.UncoveredLoss is not null);
+    /// <summary>True if the chart is on the first screen, because that has neither a map nor attack routes.</summary>
+    public bool LeadsWithChart => Memo.Screen is { Map: null, LeadsWithRoutes: false };
+
+    /// <summary>The largest attack routes.</summary>
+    public MemoTable LeadingRoutes => Memo.Routes.Tables[0] with { Rows = [.. Memo.Routes.Tables[0].Rows.Take(4)] };
 
     public IEnumerable<LinkView> Menu => (Memo.IsPost ? Memo.BlocksBeforeChart : []).Concat(Memo.BlocksAfterChart)
         .Select(block => new LinkView(block.Title, $"#{GetId(block)}")).Prepend(new LinkView("Verdict", "#verdict"));
+
+    /// <summary>Returns the CSS classes of a value. That of the tested square of a map is in brackets.</summary>
+    public static string GetStyle(MemoValue value) =>
+        value.Verdict?.ToString().ToLowerInvariant() + (value.Text.StartsWith('[') ? " tested" : "");
+
+    /// <summary>Formats a position from 0 to 1 as a percentage for SVG.</summary>
+    public static string FormatPosition(double position) => FormattableString.Invariant($"{100 * position:0.#}%");
 
     /// <summary>Returns the element id of a block, which differs from those of the appendix.</summary>
     public static string GetId(MemoBlock block) => $"memo-{block.Id}";

@@ -13,7 +13,7 @@ internal static partial class MemoLimits
         var data = new ReportData(outcome);
         var memo = DecisionMemo.Create(data, $"runs/{outcome.Provenance.Run}");
         var lines = GetSummary(memo, outcome.Provenance.Run);
-        Assert.InRange(lines.Length, 4, 35);
+        Assert.InRange(lines.Length, 4, ConsoleMemo.MaxLines);
         Assert.All(lines, line => Assert.True(line.Length <= 100, line));
         Assert.InRange(memo.Verdict.Count, 1, 3);
         Assert.InRange(CountHeadlineWords(memo), 1, 50);

@@ -19,7 +19,7 @@ public class ProposalPostTests
     [InlineData(
         "LINK.supplyCap", "0", "1000000", "fall of LINK", "| 0 LINK | 1,000,000 LINK |\n| LINK LTV | n/a | 50 % |",
         "threshold | n/a | 60 %", "bonus | n/a | 8 %", "Not tested: Manipulation of the price of LINK")]
-    public void A_post_has_at_most_450_words_and_the_chart_for_its_type_of_change(
+    public void A_post_has_at_most_600_words_and_the_chart_for_its_type_of_change(
         string term, string current, string proposed, string chart, params string[] contents)
     {
         var data = Run(term, current, proposed);
@@ -29,7 +29,7 @@ public class ProposalPostTests
 
         var post = Encoding.UTF8.GetString(stream.ToArray()).Split("<details>")[0];
         var words = post.Split('\n').Where(line => !line.StartsWith('|')).SelectMany(Prose.GetWords);
-        Assert.InRange(words.Count(word => word.Any(char.IsLetterOrDigit)), 50, 450);
+        Assert.InRange(words.Count(word => word.Any(char.IsLetterOrDigit)), 50, 600);
         Assert.Matches($"^## .*: {term.Split('.')[0]} ", post);
         Assert.All(contents, content => Assert.Contains(content, post, StringComparison.Ordinal));
         Assert.DoesNotMatch(@"\bkeep\b|1/yr|merged|(?s:liquidatable at once.*liquidatable at once)", post);
@@ -49,7 +49,7 @@ public class ProposalPostTests
         var lines = MemoLimits.GetSummary(memo);
         Assert.All(["480,000", "530,000", "1,000,000", "9,000,000"], cap =>
             Assert.Contains(lines, line => line.StartsWith($"{cap} rsETH", StringComparison.Ordinal)));
-        Assert.Equal("fail", memo.Caps.Tables[0].Rows[^1].Values[^1].Text);
+        Assert.Equal("fail", memo.Screen.Options!.Rows[^1].Verdict.Text);
         Assert.DoesNotContain(memo.Impact.Notes, note => note.Text.Contains("Open credit", StringComparison.Ordinal));
         Assert.Equal("6M USD", memo.ExactFigures.Single(b => b.Id == "liquidity").Tables[0].Rows[0].Values[1].Text);
         Assert.EndsWith("by rsETH supply cap", DecisionChart.Create(data).Title, StringComparison.Ordinal);

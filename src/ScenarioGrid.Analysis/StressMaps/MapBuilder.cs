@@ -1,0 +1,118 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.StressMaps;
+
+/// <summary>Returns the estimate of each limit in some cases. A case that ends in an error has none.</summary>
+internal delegate Task<Estimate[][]> SquareSimulator(IReadOnlyList<MapChange[]> cases, int paths);
+
+/// <summary>The choice of the axes of a stress map, and the simulation of its squares.</summary>
+/// <param name="inputs">The scenario in the mapped configuration.</param>
+/// <param name="limit">The index of the limit whose figure is shown.</param>
+/// <param name="tested">The estimate of each limit in the scenario as it is stated.</param>
+/// <param name="simulate">The executor.</param>
+internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] tested, SquareSimulator simulate)
+{
+    private const int MaxRows = 5;
+    private const int MaxProbed = 8;
+    private const int ProbePaths = 32;
+    private const int MinSquarePaths = 128;
+
+    private Campaign Campaign => inputs.Campaign;
+
+    /// <summary>Returns the map, or null if no stress affects the limit.</summary>
+    public async Task<StressMap?> BuildAsync(double[] settings)
+    {
+        var axes = await ChooseAxesAsync().ConfigureAwait(false);
+        if (axes.Count == 0)
+        {
+            return null;
+        }
+
+        var columns = axes[^1];
+        var rows = axes.Count > 1 ? Shorten(axes[0].Axis) : null;
+        var ofRows = rows?.Levels.Select(axes[0].Apply) ?? [[]];
+        var cases = ofRows.SelectMany(_ => columns.Axis.Levels, (row, level) => Join(row, columns.Apply(level)));
+        var squares = await SimulateSquaresAsync([.. cases]).ConfigureAwait(false);
+        return new StressMap(settings, limit, rows, columns.Axis, squares);
+    }
+
+    /// <summary>Drops the mildest level if the tested one is in the middle, and otherwise the harshest.</summary>
+    private static MapAxis Shorten(MapAxis axis)
+    {
+        var skipped = axis is { Tested: 2, Levels.Length: > MaxRows } ? 1 : 0;
+        return axis with { Levels = [.. axis.Levels.Skip(skipped).Take(MaxRows)], Tested = axis.Tested - skipped };
+    }
+
+    private static MapChange[] Join(MapChange[] first, MapChange[] second) => [.. first, .. second];
+
+    /// <summary>Returns up to two axes. Shocks come before other inputs, unless a kind declares an axis.</summary>
+    private async Task<List<MapCandidate>> ChooseAxesAsync()
+    {
+        var holds = Campaign.Limits[limit].Evaluate(tested[limit]).Margin >= 0;
+        var shocks = MapCandidate.FindShocks(inputs, holds).ToList();
+        var effective = await RankAsync(shocks).ConfigureAwait(false);
+        var declared = MapCandidate.FindDeclared(inputs, holds).Take(effective.Count > 0 ? 1 : 0);
+        List<MapCandidate> axes = [.. effective.Take(1), .. declared, .. effective.Skip(1)];
+        var others = axes.Count < 2 ? MapCandidate.FindOthers(inputs, holds).ToList() : [];
+        axes.AddRange(await RankAsync(others).ConfigureAwait(false));
+
+        // Two stresses can be harmless alone and break a limit together.
+        var sized = shocks.Where(shock => shock.Axis.Input == MapInput.ShockSize);
+        var listed = others.Where(other => Campaign.StressCases.Axes.Any(axis => axis.Name == other.Axis.Name));
+        return [.. axes.Union(sized).Union(listed).Take(2)];
+    }
+
+    /// <summary>Returns the candidates that affect the limit, by the effect of their removal.</summary>
+    /// <remarks>The effect of the harshest level breaks ties, as in a scenario without a loss.</remarks>
+    private async Task<List<MapCandidate>> RankAsync(List<MapCandidate> all)
+    {
+        var candidates = all.Take(MaxProbed).ToList();
+        if (candidates.Count == 0)
+        {
+            return [];
+        }
+
+        var removals = candidates.Select(candidate => candidate.Apply(candidate.Removed));
+        var extremes = candidates.Select(candidate => candidate.Apply(candidate.Axis.Levels[^1]));
+        var paths = Math.Min(ProbePaths, Campaign.InitialPaths);
+        var results = await simulate([.. removals, .. extremes, []], paths).ConfigureAwait(false);
+        double GetEffect(int probe) => results[probe].Length > 0 && results[^1].Length > 0
+            ? double.MaxNumber(Math.Abs(results[probe][limit].Value - results[^1][limit].Value), 0)
+            : 0;
+
+        var ranked =
+            from index in Enumerable.Range(0, candidates.Count)
+            let removal = GetEffect(index)
+            let extreme = GetEffect(candidates.Count + index)
+            where removal > 0 || extreme > 0
+            orderby removal descending, extreme descending
+            select candidates[index];
+        return [.. ranked];
+    }
+
+    /// <summary>Simulates the fewest paths that can show a pass, and all paths where those leave a doubt.</summary>
+    private async Task<Estimate[][]> SimulateSquaresAsync(List<MapChange[]> cases)
+    {
+        var needed = Campaign.Limits.Where(spec => !spec.IsExact).Max(spec => spec.GetFewestPathsToPass() ?? 0);
+        var firstPaths = Math.Min(Campaign.InitialPaths, Math.Max(MinSquarePaths, needed));
+        var squares = cases.Select(_ => tested).ToArray();
+        var open = Enumerable.Range(0, cases.Count).Where(index => cases[index].Length > 0).ToList();
+        foreach (var paths in new[] { firstPaths, Campaign.InitialPaths }.Distinct().TakeWhile(_ => open.Count > 0))
+        {
+            var results = await simulate(open.ConvertAll(index => cases[index]), paths).ConfigureAwait(false);
+            foreach (var (index, result) in open.Zip(results))
+            {
+                squares[index] = result;
+            }
+
+            open.RemoveAll(index => !IsUndecided(squares[index]));
+        }
+
+        return squares;
+    }
+
+    private bool IsUndecided(Estimate[] square) =>
+        square.Length > 0 && LimitResult.FindSimulated(Campaign, square).Verdict == Verdict.Undecided;
+}

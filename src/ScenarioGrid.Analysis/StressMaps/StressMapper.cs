@@ -1,0 +1,130 @@
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.StressMaps;
+
+/// <summary>The computation of a <see cref="StressMap"/>, for a finished run or for a what-if.</summary>
+/// <remarks>A campaign has no map if all its limits are exact, or if it estimates a rare event.</remarks>
+public static class StressMapper
+{
+    /// <summary>Maps a configuration of a finished run, with the random numbers of its sweep.</summary>
+    /// <returns>The map, or null. A scenario that hides a loss has none, because its squares would hide it too.
+    /// </returns>
+    public static async Task<StressMap?> ComputeAsync(
+        Campaign campaign, EvaluatedCell cell, CellResult result, ICaseRunner runner)
+    {
+        if (!CanMap(campaign) || !cell.IsTested)
+        {
+            return null;
+        }
+
+        var simulated = LimitResult.List(campaign, cell, result).Where(r => !campaign.Limits[r.Limit].IsExact);
+        var limit = LimitResult.FindTightest(campaign, simulated)!.Limit;
+        var stated = CreateRequest(campaign, cell, limit);
+        Task<Estimate[][]> SimulateAsync(IReadOnlyList<MapChange[]> cases, int paths)
+        {
+            var results = runner.Run([.. cases.Select(changes => Change(stated with { Paths = paths }, changes))]);
+            return Task.FromResult(results.Select(square => GetLimits(campaign, square)).ToArray());
+        }
+
+        var isAsSwept = stated is { Overrides.Count: 0, Continuation: null } && !cell.IsStopped;
+        var tested = isAsSwept
+            ? GetLimits(campaign, result)
+            : (await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0];
+        var builder = new MapBuilder(new ScenarioInputs(campaign, cell.Settings), limit, tested, SimulateAsync);
+        return tested.Length == 0 ? null : await builder.BuildAsync(cell.Settings).ConfigureAwait(false);
+    }
+
+    /// <summary>Maps one case of a what-if.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="settings">The settings of the case, as in a <see cref="WhatIfQuestion"/>.</param>
+    /// <param name="simulate">The executor, such as a cluster.</param>
+    /// <param name="stop">Cancels the simulation.</param>
+    /// <returns>The map or null, and the campaign to which its settings refer.</returns>
+    /// <exception cref="Engine.Loading.CampaignException">A setting is invalid.</exception>
+    public static async Task<(StressMap? Map, Campaign Campaign)> ComputeAsync(
+        Campaign campaign, IReadOnlyDictionary<string, string> settings, CellSimulator simulate, CancellationToken stop)
+    {
+        if (!CanMap(campaign))
+        {
+            return (null, campaign);
+        }
+
+        var figures = campaign.Limits.Select(limit => WhatIf.GetFigureName(campaign, limit)).ToList();
+        async Task<Estimate[][]> SimulateAsync(IReadOnlyList<MapChange[]> cases, int paths)
+        {
+            var question = new WhatIfQuestion([.. cases.Select(changes => Merge(settings, changes))])
+            {
+                Measures = figures, Paths = paths,
+            };
+            var rows = await WhatIf.Create(campaign, question).RunAsync(simulate, stop)
+                .ToLookupAsync(row => row.Case, cancellationToken: stop).ConfigureAwait(false);
+            return [.. cases.Select((_, index) => GetLimits(figures, [.. rows[index]]))];
+        }
+
+        var single = WhatIf.Create(campaign, new WhatIfQuestion([settings]) { Measures = figures }).Campaign;
+        var values = new CellGrid(single.Sweep, single.Seed).Settings(0);
+        var tested = (await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0];
+        if (tested.Length == 0)
+        {
+            return (null, single);
+        }
+
+        var tightest = LimitResult.FindSimulated(single, tested).Limit;
+        var builder = new MapBuilder(new ScenarioInputs(single, values), tightest, tested, SimulateAsync);
+        return (await builder.BuildAsync(values).ConfigureAwait(false), single);
+    }
+
+    private static bool CanMap(Campaign campaign) =>
+        campaign.RareEvent is null && campaign.Limits.Any(limit => !limit.IsExact);
+
+    /// <summary>Returns the base case with the most harmful tactic known, and with its stresses run to their end.
+    /// </summary>
+    private static CaseRequest CreateRequest(Campaign campaign, EvaluatedCell cell, int limit)
+    {
+        var position = campaign.Objectives.Count + limit;
+        var worst = cell.AttackCases
+            .Where(attack => attack is { StressCase: null, IsDisregarded: false, Criteria.Length: > 0 })
+            .Select(attack => (attack.Tactic, campaign.Limits[limit].Evaluate(attack.Criteria[position]).Margin))
+            .Prepend((Tactic: [], cell.Limits[limit].Margin))
+            .MinBy(attack => attack.Margin);
+        var request = new CaseRequest(cell.Settings, campaign.InitialPaths)
+        {
+            Overrides = worst.Tactic, MeasuresOnlyCriteria = true,
+        };
+        var continued = ContinuedCase.Create(campaign, cell, request);
+        var simulated = campaign.Limits.Where(spec => !spec.IsExact);
+        return continued is not null && simulated.All(continued.ReplacesStated) ? continued.Request : request;
+    }
+
+    /// <summary>Adds the inputs of a square. Only a duration or a tactic needs ticks of its own.</summary>
+    private static CaseRequest Change(CaseRequest stated, MapChange[] changes) => stated with
+    {
+        Overrides = [.. stated.Overrides, .. changes.Select(change => change.Input)],
+        KeepsTimeGrid = stated.Overrides.Count == 0 && changes.All(change => change.Unit != Second.Info),
+    };
+
+    private static Dictionary<string, string> Merge(IReadOnlyDictionary<string, string> settings, MapChange[] changes)
+    {
+        var merged = settings.ToDictionary();
+        foreach (var (input, unit) in changes)
+        {
+            merged[input.Key] = QuantityFormat.Exact(input.Value, unit);
+        }
+
+        return merged;
+    }
+
+    private static Estimate[] GetLimits(Campaign campaign, CellResult result) =>
+        result.Error is null ? result.GetBaseCriteria(campaign)[campaign.Objectives.Count..] : [];
+
+    private static Estimate[] GetLimits(List<string> figures, List<WhatIfRow> rows) =>
+        rows.Exists(row => row.Error is not null)
+            ? []
+            : [.. figures.Select(name => rows.First(row => row.Measure == name).Estimate)];
+}

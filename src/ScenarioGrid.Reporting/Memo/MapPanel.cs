@@ -1,0 +1,170 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>A <see cref="StressMap"/> as formatted text.</summary>
+public sealed class MapPanel
+{
+    /// <summary>The heading of the panel.</summary>
+    public const string Title = "Which stress does it survive?";
+
+    private const string OtherLimit = "\u2020";
+    private const string Over = "\u2717";
+
+    private readonly Campaign _campaign;
+    private readonly StressMap _map;
+    private readonly StressPhrases _phrases;
+    private readonly Criterion _limit;
+
+    /// <summary>Formats a map.</summary>
+    /// <param name="campaign">The campaign to which its settings refer.</param>
+    /// <param name="map">The map.</param>
+    /// <param name="subject">The mapped configuration as the end of the caption, such as " under the proposal".</param>
+    public MapPanel(Campaign campaign, StressMap map, string subject = "")
+    {
+        _campaign = campaign;
+        _map = map;
+        _phrases = new StressPhrases(new ScenarioInputs(campaign, map.Settings));
+        _limit = Criterion.FromLimits(campaign)[map.Limit];
+
+        var unit = map.Squares.Any(square => FormatValue(square).EndsWith(" USD", StringComparison.Ordinal));
+        Caption = $"{_limit.Label}{(unit ? " in USD" : "")}{subject}";
+        ColumnTitle = _phrases.Describe(map.Columns, level: null);
+        RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
+        Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
+        Rows = [.. Enumerable.Range(0, RowCount).Select(CreateRow)];
+    }
+
+    /// <summary>The figure in the squares, with its unit and the configuration.</summary>
+    public string Caption { get; }
+
+    /// <summary>The stress that grows from left to right, with an ellipsis in place of its level.</summary>
+    public string ColumnTitle { get; }
+
+    /// <summary>The stress that grows from top to bottom. It is empty if the map has a single row.</summary>
+    public string RowTitle { get; }
+
+    /// <summary>The level of each column.</summary>
+    public IReadOnlyList<string> Columns { get; }
+
+    /// <summary>The rows, each with its level followed by its squares. The tested square is in brackets.</summary>
+    public IReadOnlyList<MemoRow> Rows { get; }
+
+    /// <summary>The explanation of the marks, and of what the map leaves out.</summary>
+    public string Legend
+    {
+        get
+        {
+            var hasOther = Rows.SelectMany(row => row.Values).Any(v => v.Text.Contains(OtherLimit[0]));
+            var other = hasOther ? $", {OtherLimit} of another limit" : "";
+            return $"[ ] tested, ? too close to call, {Over} breach{other}. Other inputs and tactics stay fixed.";
+        }
+    }
+
+    /// <summary>The map as a table, whose first heading is the title of the rows.</summary>
+    public MemoTable Table =>
+        new([new MemoColumn(RowTitle), .. Columns.Select(level => new MemoColumn(level, IsNumeric: true))], Rows);
+
+    /// <summary>True if the estimates of the tested square meet the simulated limits.</summary>
+    internal bool HoldsAsTested => !Breaks(TestedRow, _map.Columns.Tested);
+
+    private int RowCount => _map.Rows?.Levels.Length ?? 1;
+
+    private int TestedRow => _map.Rows?.Tested ?? 0;
+
+    /// <summary>Returns a clause for each of the nearest squares whose outcome is not that of the tested one.</summary>
+    /// <remarks>It looks along each axis, and then for a combination that neither axis implies.</remarks>
+    internal List<string> DescribeEdges()
+    {
+        var step = HoldsAsTested ? 1 : -1;
+        var beyond =
+            from row in Enumerable.Range(0, RowCount)
+            from column in Enumerable.Range(0, Columns.Count)
+            let offset = (Rows: step * (row - TestedRow), Columns: step * (column - _map.Columns.Tested))
+            where offset is { Rows: >= 0, Columns: >= 0 } && (HoldsAsTested ? Breaks(row, column) : Holds(row, column))
+            orderby offset.Rows + offset.Columns, offset.Rows
+            select offset;
+        var offsets = beyond.ToList();
+        var nearest = offsets.FindAll(offset =>
+            !offsets.Exists(other => other != offset && other.Rows <= offset.Rows && other.Columns <= offset.Columns));
+        var alone = nearest.FindAll(offset => offset.Rows == 0 || offset.Columns == 0);
+        var edges = alone.Concat(nearest.Except(alone).Take(1));
+        return [.. edges.Select(e => Describe(TestedRow + step * e.Rows, _map.Columns.Tested + step * e.Columns))];
+    }
+
+    /// <summary>States the harshest square if it clearly holds, and otherwise returns null.</summary>
+    internal string? DescribeHarshest() =>
+        Holds(RowCount - 1, Columns.Count - 1) ? Describe(RowCount - 1, Columns.Count - 1) : null;
+
+    private LimitResult? FindTightest(int row, int column) =>
+        _map.At(row, column) is { Length: > 0 } square ? LimitResult.FindSimulated(_campaign, square) : null;
+
+    private bool Breaks(int row, int column) =>
+        FindTightest(row, column) is { Verdict: not Verdict.Pass, Outcome.Margin: <= 0 };
+
+    private bool Holds(int row, int column) => FindTightest(row, column)?.Verdict == Verdict.Pass;
+
+    private string Describe(int row, int column)
+    {
+        string?[] clauses =
+        [
+            row == TestedRow ? null : _phrases.Describe(_map.Rows!, _map.Rows!.Levels[row]),
+            column == _map.Columns.Tested ? null : _phrases.Describe(_map.Columns, _map.Columns.Levels[column]),
+        ];
+        return Prose.List(clauses.OfType<string>()) + DescribeDoubt(row, column);
+    }
+
+    /// <summary>Qualifies a breach. On a single axis, it starts somewhere after the last level that holds.</summary>
+    private string DescribeDoubt(int row, int column)
+    {
+        var isLikely = FindTightest(row, column)!.Verdict == Verdict.Undecided;
+        var holding = (row == TestedRow, column == _map.Columns.Tested) switch
+        {
+            _ when Holds(row, column) => null,
+            (true, false) => FindLastHolding(_map.Columns, column, level => Holds(row, level)),
+            (false, true) => FindLastHolding(_map.Rows!, row, level => Holds(level, column)),
+            _ => null,
+        };
+        string?[] remarks = [isLikely ? "probably" : null, holding is null ? null : $"it holds at {holding}"];
+        return remarks is [null, null] ? "" : $" ({string.Join("; ", remarks.OfType<string>())})";
+    }
+
+    private string? FindLastHolding(MapAxis axis, int breach, Func<int, bool> holds)
+    {
+        var between = Enumerable.Range(axis.Tested + 1, breach - axis.Tested - 1);
+        return between.TakeWhile(holds).Select(level => _phrases.FormatLevel(axis, axis.Levels[level])).LastOrDefault();
+    }
+
+    private MemoRow CreateRow(int row)
+    {
+        var level = _map.Rows is null ? "" : _phrases.FormatLevel(_map.Rows, _map.Rows.Levels[row]);
+        return new MemoRow([level, .. _map.Columns.Levels.Select((_, column) => CreateSquare(row, column))]);
+    }
+
+    private MemoValue CreateSquare(int row, int column)
+    {
+        if (FindTightest(row, column) is not { } tightest)
+        {
+            return new MemoValue("error", Verdict.Undecided);
+        }
+
+        var square = _map.At(row, column);
+        var mark = tightest.Verdict switch
+        {
+            Verdict.Pass => "",
+            Verdict.Fail => $" {Over}",
+            _ => " ?",
+        };
+        var isOther = _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != tightest.Verdict;
+        var text = FormatValue(square).Replace(" USD", "", StringComparison.Ordinal) + mark;
+        text += isOther ? OtherLimit : "";
+        var isTested = row == TestedRow && column == _map.Columns.Tested;
+        return new MemoValue(isTested ? $"[{text}]" : text, tightest.Verdict);
+    }
+
+    private string FormatValue(Estimate[] square) => square.Length == 0 ? "" : _limit.FormatSampled(square[_map.Limit]);
+}

@@ -1,0 +1,139 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The sentences that state the scenario and the confidence bound that decides the status.</summary>
+/// <param name="context">The memo's context.</param>
+/// <param name="cell">The configuration whose verdict is the status.</param>
+internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
+{
+    private Campaign Campaign => context.Campaign;
+
+    /// <summary>Returns the sentences for an exact limit, a simulated one, or both.</summary>
+    public string Describe(LimitResult? exact, LimitResult? simulated)
+    {
+        List<string> sentences = [];
+        var terms = context.Cells.Count > 1 && cell.Index == context.Current?.Index ? "today's terms" : null;
+        if (exact is not null)
+        {
+            var limit = context.Limits[exact.Limit];
+            exact = GetBaseCase(exact) is { Verdict: Verdict.Fail } breach ? breach : exact;
+            var figure = $"the {Lower(limit.Label)} is {limit.Format(exact.Estimate.Value)}{DescribeCase(exact)}";
+            sentences.Add($"{Prose.Capitalise(Introduce(terms, figure))}, against a limit of {FormatLimit(limit)}.");
+            sentences.AddRange(DescribeChange(limit));
+        }
+
+        if (simulated is not null)
+        {
+            var limit = context.Limits[simulated.Limit];
+            var baseCase = GetBaseCase(simulated);
+            var claim = Introduce(exact is null ? terms : null, $"{DescribeStresses()}, {Claim(baseCase)}");
+            sentences.Add($"{Prose.Capitalise(claim)}.");
+            sentences.AddRange(baseCase.Verdict == Verdict.Fail ? [] : DescribeWorst(baseCase, simulated));
+            sentences.Add($"The limit is {FormatLimit(limit)}.");
+            sentences.AddRange(exact is null ? DescribeChange(limit) : []);
+        }
+
+        return string.Join(' ', sentences);
+    }
+
+    private static string Lower(string label) => SettingLabels.ToLowerCase(label);
+
+    private static string Introduce(string? terms, string clause) => terms is null ? clause : $"on {terms}, {clause}";
+
+    private static string FormatLimit(Criterion limit) =>
+        (limit.Limit!.IsUpper ? "" : "at least ") + Figures.FormatExact(limit.Limit.Limit, limit.Unit);
+
+    private LimitResult GetBaseCase(LimitResult of) =>
+        context.ListResults(cell).First(other => other.Limit == of.Limit);
+
+    private string DescribeStresses()
+    {
+        var phrases = new StressPhrases(new ScenarioInputs(Campaign, cell.Settings));
+        var clauses = phrases.DescribeScenario();
+        return clauses.Count == 0
+            ? $"over {Prose.Duration(Campaign.Grid.Horizon)} without a scripted shock"
+            : $"if {Prose.List(clauses)}";
+    }
+
+    private string Claim(LimitResult result)
+    {
+        var limit = context.Limits[result.Limit];
+        var bound = DescribeBound(result);
+        if (!result.Estimate.HasData)
+        {
+            return $"no path shows {MeasureLabels.Get(Campaign, limit.Measure)}";
+        }
+
+        return DescribeShare(limit, result) is { } share
+            ? $"{MeasureLabels.Get(Campaign, limit.Measure)} would be {bound} in {share} of simulations"
+            : $"the {MeasureLabels.Get(Campaign, limit.Measure, limit.Statistic)} would be {bound}";
+    }
+
+    /// <summary>Returns the share of paths for which a decided quantile makes a claim, and otherwise null.</summary>
+    private static string? DescribeShare(Criterion limit, LimitResult result)
+    {
+        if (limit.Statistic is not ['p', >= '0' and <= '9', ..] || result.Verdict == Verdict.Undecided)
+        {
+            return null;
+        }
+
+        var below = decimal.Parse(limit.Statistic[1..], CultureInfo.InvariantCulture);
+        var share = IsUpperBound(limit, result) ? below : 100 - below;
+        return FormattableString.Invariant($"{(result.Verdict == Verdict.Fail ? "the worst " : "")}{share} %");
+    }
+
+    /// <summary>Returns true if the upper end of the interval decides, as it does when an upper limit passes.</summary>
+    private static bool IsUpperBound(Criterion limit, LimitResult result) =>
+        limit.Limit!.IsUpper == (result.Verdict == Verdict.Pass);
+
+    private string DescribeBound(LimitResult result)
+    {
+        var limit = context.Limits[result.Limit];
+        var estimate = result.Estimate;
+        if (result.Verdict == Verdict.Undecided)
+        {
+            return limit.FormatRange(estimate);
+        }
+
+        var isUpper = IsUpperBound(limit, result);
+        var value = isUpper ? estimate.High : estimate.Low;
+        var text = estimate.Low == estimate.High ? limit.Format(value) : limit.FormatBound(value, isUpper);
+        var isPlain = (isUpper && value == 0) || limit.IsExact || double.IsInfinity(value);
+        return isPlain ? text : $"{(isUpper ? "at most" : "at least")} {text}";
+    }
+
+    private IEnumerable<string> DescribeWorst(LimitResult baseCase, LimitResult worst)
+    {
+        if (DescribeCase(worst) is { Length: > 0 } place && DescribeBound(worst) != DescribeBound(baseCase))
+        {
+            var subject = worst.Outcome.UsesMedian ? "its median" : "it";
+            yield return $"{Prose.Capitalise(place.TrimStart())}, {subject} would be {DescribeBound(worst)}.";
+        }
+    }
+
+    /// <summary>Returns the case of a result after a space, or an empty text for the plain base case.</summary>
+    private string DescribeCase(LimitResult result) => result switch
+    {
+        { StressCase: not null, Verdict: Verdict.Pass } => " in the worst stress case",
+        { StressCase: { } name } => $" in {context.NameCase(name)}",
+        { Attack: not null } => " with the attacker's best tactic",
+        _ => "",
+    };
+
+    /// <summary>States the same limit after a recommended change that the status does not describe.</summary>
+    private IEnumerable<string> DescribeChange(Criterion limit)
+    {
+        if (context.RecommendsChange && context.Proposed!.Index != cell.Index)
+        {
+            var worst = context.FindWorst(context.Proposed, limit);
+            var place = worst.StressCase is null ? "" : " in the worst stress case";
+            yield return $"With the change, it would be {DescribeBound(worst)}{place}.";
+        }
+    }
+}

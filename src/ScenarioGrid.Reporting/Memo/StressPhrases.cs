@@ -1,0 +1,193 @@
+using System.Text.RegularExpressions;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The clauses that state the stresses of a scenario, such as "ETH falls by 30 % in 12 hours".</summary>
+internal sealed partial class StressPhrases(ScenarioInputs inputs)
+{
+    /// <summary>The text that stands for the level in the title of an axis.</summary>
+    private const string AnyLevel = "\u2026";
+
+    private const string TargetToken = "{target}";
+    private const int MaxClauses = 4;
+
+    private Campaign Campaign => inputs.Campaign;
+
+    /// <summary>Returns the clauses of all crises, shocks and attacks. Equal shocks share one clause.</summary>
+    public List<string> DescribeScenario()
+    {
+        // Prices come first, because the other shocks mostly amplify their moves.
+        var groups = inputs.ActiveShocks
+            .OrderByDescending(shock => shock.Kind.Shock!.StressInput == WellKnownNames.Ports.LogShift)
+            .GroupBy(shock => Describe(shock, inputs.GetSize(shock)));
+        var shocks = groups.SelectMany(group => AddTargets(group.Key, [.. group])).ToList();
+        var crises = inputs.ActiveCrises.Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
+        var attacks = inputs.ActiveAttacks.Where(attack => !IsPartOfCrisis(attack.Time!)).Select(DescribeAttack);
+        var others = crises.Concat(attacks).Distinct().ToList();
+
+        var room = Math.Max(1, MaxClauses - others.Count);
+        var shown = shocks.Count > room ? room - 1 : room;
+        List<string> clauses = [.. shocks.Take(shown), .. others];
+        return shocks.Count > room ? [.. clauses, $"{shocks.Count - shown} more shocks occur"] : clauses;
+    }
+
+    /// <summary>Returns the clause for one level of an axis, or the title of the axis if the level is null.</summary>
+    public string Describe(MapAxis axis, double? level)
+    {
+        var text = level is { } value ? FormatLevel(axis, value) : AnyLevel;
+        return axis.Input switch
+        {
+            MapInput.ShockSize => DescribeSize(FindShock(axis.Name)!, text),
+            MapInput.Liquidity => $"liquidity is {text} of the stated amount",
+            MapInput.Declared => $"{axis.Name} is {text} of the stated one",
+            MapInput.Parameter => $"{DescribeParameter(axis.Name)} is {text}",
+            _ when FindResource(axis.Name) is { } resource => $"the attacker's {resource.Name} is {text}",
+            _ => $"{DescribeEntry(axis.Name)} at {text} of the stated severity",
+        };
+    }
+
+    /// <summary>Formats a level of an axis in the unit of its input.</summary>
+    public string FormatLevel(MapAxis axis, double level) => axis.Input switch
+    {
+        MapInput.ShockSize => FormatSize(FindShock(axis.Name)!, level),
+        MapInput.Parameter => Figures.FormatInput(FindParameter(axis.Name), level, axis.Levels.Max()),
+        MapInput.Severity when FindResource(axis.Name) is { } resource =>
+            Figures.FormatDollars(level * resource.Dollars),
+        _ => Figures.Format(level, Fraction.Info),
+    };
+
+    /// <summary>Returns a name within a sentence. An asset or a group has no article.</summary>
+    private static string Name(string target)
+    {
+        var words = MemoContext.Shorten(SettingLabels.ToLowerCase(SettingLabels.FromName(target)));
+        var isProperName = NamePattern.IsGroup(target) || (words.Any(char.IsUpper) && !words.Contains(' '));
+        return isProperName ? words : $"the {words}";
+    }
+
+    /// <summary>Fills in the targets. Several cannot be the subject of a clause, whose verb is singular.</summary>
+    private static IEnumerable<string> AddTargets(string clause, List<ShockSpec> shocks)
+    {
+        var names = shocks.Select(shock => Name(shock.Target)).Distinct().ToList();
+        var joined = names.Count > 2 ? $"{names[0]} and {names.Count - 1} others" : Prose.List(names);
+        var targets = clause.StartsWith(TargetToken, StringComparison.Ordinal) ? names : [joined];
+        return targets.Select(target => clause.Replace(TargetToken, target, StringComparison.Ordinal));
+    }
+
+    private static string DescribeCrisis(CrisisSpec crisis) => $"the crisis {Prose.Quote(crisis.Crisis)} recurs";
+
+    private static string AddArticle(string noun) => $"{("aeiou".Contains(noun[0]) ? "an" : "a")} {noun}";
+
+    [GeneratedRegex(@"\[([^\]{]*\{(\w+)\}[^\]]*)\]")]
+    private static partial Regex OptionalText();
+
+    [GeneratedRegex(@"\{(\w+)\}")]
+    private static partial Regex Token();
+
+    private bool IsPartOfCrisis(StressTime time) =>
+        time.IsNested && Campaign.Crises.Any(crisis => crisis.Name == time.After);
+
+    private ShockSpec? FindShock(string name) => Campaign.Shocks.FirstOrDefault(shock => shock.Name == name);
+
+    private string DescribeSize(ShockSpec shock, string size) => AddTargets(Fill(shock, size), [shock]).Single();
+
+    private string DescribeEntry(string name)
+    {
+        if (FindShock(name) is { } shock)
+        {
+            return DescribeSize(shock, size: "");
+        }
+
+        var crisis = Campaign.Crises.FirstOrDefault(other => other.Name == name);
+        return crisis is null ? $"the attack {Prose.Quote(name)} runs" : DescribeCrisis(crisis);
+    }
+
+    private string Describe(ShockSpec shock, double? size)
+    {
+        var clause = size is { } known ? Fill(shock, FormatSize(shock, known)) : Fill(shock, size: "");
+        var severity = size is null ? DescribeSeverity(shock.Name) : "";
+        return clause + severity + (inputs.MayNotOccur(shock.Name) ? " on some paths" : "");
+    }
+
+    private string DescribeSeverity(string name) => inputs.GetSeverity(name) is not 1 and var severity
+        ? $" at {Figures.Format(severity, Fraction.Info)} of its severity"
+        : "";
+
+    private string DescribeAttack(InstanceSpec attack)
+    {
+        var means = FindResource(attack.Name) is { } resource
+            ? $" ({resource.Name} {Figures.FormatDollars(resource.Dollars)})"
+            : "";
+        return $"{AddArticle(attack.Kind.Name)} attack starts{means}";
+    }
+
+    /// <summary>Fills the declared phrase of a shock, apart from its target.</summary>
+    private string Fill(ShockSpec shock, string size)
+    {
+        var kind = shock.Kind;
+        var values = inputs.GetValues(shock.Name, kind, shock.Values);
+        var phrase = kind.Phrase ?? new ShockPhraseAttribute($"{AddArticle(kind.Name)} shock hits {TargetToken}");
+        var text = inputs.GetSize(shock) < 0 ? phrase.IfNegative ?? phrase.Text : phrase.Text;
+        bool IsSet(Match optional) => values[kind.IndexOf(optional.Groups[2].Value)] != 0;
+        string FormatToken(Match token) => token.Groups[1].Value switch
+        {
+            "size" => size,
+            var name when kind.IndexOf(name) is >= 0 and var index => Format(shock, index, values[index]),
+            _ => token.Value,
+        };
+
+        text = OptionalText().Replace(text, optional => IsSet(optional) ? optional.Groups[1].Value : "");
+        return Token().Replace(text, FormatToken);
+    }
+
+    private string FormatSize(ShockSpec shock, double size)
+    {
+        var phrase = shock.Kind.Phrase!;
+        var shown = QuantityFormat.Rounded(phrase.IfNegative is null ? size : Math.Abs(size), 3);
+        var index = shock.Kind.IndexOf(phrase.Size!);
+        var text = Format(shock, index, shock.Kind.Parameters[index].Unit == Second.Info ? size : shown);
+        return phrase.Scale == SizeScale.Multiple ? $"{text} times" : text;
+    }
+
+    private string Format(ShockSpec shock, int index, double value) => shock.Kind.Parameters[index] switch
+    {
+        { Unit: var unit } when unit == Second.Info => Prose.Duration(value * inputs.GetTimeScale(shock.Name)),
+        var parameter => Figures.FormatInput(parameter, value),
+    };
+
+    /// <summary>Returns the largest resource in dollars of an attack, at its severity, or null if it has none.
+    /// </summary>
+    private Resource? FindResource(string name)
+    {
+        var resources =
+            from attack in inputs.ActiveAttacks
+            where attack.Name == name
+            from entry in attack.Kind.Parameters.Zip(inputs.GetValues(name, attack.Kind, attack.Values))
+            where entry.First.Role == ParameterRole.Resource && entry.First.Unit == Usd.Info
+            where entry.Second is > 0 and < Quantity.None
+            let label = SettingLabels.GetName(entry.First.Name, entry.First)
+            select new Resource(label, entry.Second * inputs.GetSeverity(name));
+        return resources.MaxBy(resource => resource.Dollars);
+    }
+
+    private ParameterInfo FindParameter(string key)
+    {
+        var parts = key.Split('.', 2);
+        var kind = Campaign.Instances.First(instance => instance.Name == parts[0]).Kind;
+        return kind.Parameters[kind.IndexOf(parts[1])];
+    }
+
+    private string DescribeParameter(string key)
+    {
+        var parts = key.Split('.', 2);
+        var label = SettingLabels.Get(Campaign, [parts[0]], parts[1], FindParameter(key));
+        return $"the {SettingLabels.ToLowerCase(label)}";
+    }
+
+    private sealed record Resource(string Name, double Dollars);
+}

@@ -1,0 +1,151 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Analysis.StressMaps;
+
+/// <summary>Tests on prices that only shocks move, so that every square is known.</summary>
+public sealed class StressMapTests
+{
+    private const string Crash = "{at: 1h, name: crash, shock: price-jump, market: eth, fall: 0s, recovery: 0s";
+    private const string Depeg = "{at: 1h, name: depeg, shock: price-jump, market: eth, size: -3 %, recovery: 0s}";
+    private const string Flight = "{at: 1h, shock: liquidity-flight, venue: pool, halfLife: 0s}";
+
+    public static TheoryData<string> ShockKinds =>
+        [.. BuiltInComponents.Catalog.Shocks.Select(kind => kind.Name)];
+
+    [Theory]
+    [InlineData("size: -30 %}")]
+    [InlineData("size: -16.33399734659244 %, severity: 2}")]
+    public async Task Each_square_has_the_price_that_its_two_labels_state(string size)
+    {
+        var map = (await MapAsync(Run("eth.price.p50 > 550 USD", $"{Flight}, {Depeg}, {Crash}, {size}")))!;
+
+        Assert.Equal(("crash", "depeg"), (map.Rows!.Name, map.Columns.Name));
+        Assert.Equal([-0.2, -0.3, -0.4, -0.5, -0.6], map.Rows.Levels.Select(level => Math.Round(level, 9)));
+        Assert.Equal([0, -0.03, -0.05, -0.07, -0.1, -0.15], map.Columns.Levels);
+        foreach (var (row, fall) in map.Rows.Levels.Index())
+        {
+            Assert.All(map.Columns.Levels.Index(), column =>
+                Assert.Equal(1000 * (1 + fall) * (1 + column.Item), map.At(row, column.Index)[0].Value, 1e-6));
+        }
+    }
+
+    [Fact]
+    public async Task A_what_if_has_the_same_map_as_a_run_with_its_settings()
+    {
+        var outcome = Run("eth.price.p50 > 550 USD", $"{Depeg}, {Crash}, size: -20 %}}");
+        var other = Create("eth.price.p50 > 550 USD", $"{Depeg}, {Crash}, size: -30 %}}");
+        var settings = new Dictionary<string, string> { ["crash.size"] = "-20 %" };
+
+        var (map, campaign) = await StressMapper.ComputeAsync(
+            other, settings, WhatIf.CreateLocalSimulator(1), CancellationToken.None);
+
+        Assert.Equal(new MapPanel(outcome.Campaign, (await MapAsync(outcome))!).Rows.SelectMany(row => row.Values),
+            new MapPanel(campaign, map!).Rows.SelectMany(row => row.Values));
+    }
+
+    [Fact]
+    public async Task The_first_screen_states_the_scenario_and_the_nearest_breaches_without_changing_the_status()
+    {
+        var outcome = Run("eth.price.p50 > 550 USD", $"{Crash}, size: -30 %}}, {Depeg}, {Flight}");
+
+        var before = DecisionMemo.Create(new ReportData(outcome));
+        var memo = DecisionMemo.Create(new ReportData(outcome with { Map = await MapAsync(outcome) }));
+
+        Assert.StartsWith(
+            "If ETH falls by 30 %, ETH falls by 3 % in 40 minutes and liquidity at the pool falls by 50 %, price would "
+            + "be at least 679 USD", memo.Screen.Scenario, StringComparison.Ordinal);
+        Assert.Equal(
+            ["ETH falls by 50 % (it holds at 40 %)", "ETH falls by 40 % and ETH falls by 10 % in 40 minutes"],
+            Assert.Single(memo.Screen.Breaks).Clauses);
+        Assert.Equal(GetHead(before), GetHead(memo));
+    }
+
+    [Fact]
+    public async Task A_failing_scenario_shows_the_milder_stress_that_it_survives()
+    {
+        var screen = await DescribeAsync("eth.price.p50 > 800 USD", $"{Crash}, size: -30 %}}");
+
+        Assert.Contains("would be at most 700 USD", screen.Scenario, StringComparison.Ordinal);
+        Assert.Equal(["ETH falls by 15 %"], Assert.Single(screen.Breaks).Clauses);
+        Assert.Equal(Verdict.Fail, screen.Map!.Rows[0].Values.Single(value => value.Text.StartsWith('[')).Verdict);
+    }
+
+    [Fact]
+    public async Task A_square_that_breaches_another_limit_is_never_shown_as_holding()
+    {
+        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: 20 %, recovery: 0s}";
+
+        var screen = await DescribeAsync(
+            "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Crash}, size: -30 %}}, {Rally}");
+
+        var mildest = screen.Map!.Rows[0].Values.Skip(1).ToList();
+        Assert.Equal((Verdict.Pass, Verdict.Fail), (mildest[0].Verdict, mildest[^1].Verdict));
+        Assert.EndsWith("\u2020", mildest[^1].Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_scenario_in_which_nothing_affects_the_limit_has_no_map() =>
+        Assert.Null(await MapAsync(Run("eth.price.p50 > 550 USD", stress: "")));
+
+    [Theory]
+    [MemberData(nameof(ShockKinds))]
+    public void The_declared_size_of_a_shock_scales_as_its_severity_does(string name)
+    {
+        var kind = BuiltInComponents.Catalog.Shocks.Single(other => other.Name == name);
+        var phrase = Assert.IsType<ShockPhraseAttribute>(kind.Phrase);
+        if (phrase.Size is null)
+        {
+            return;
+        }
+
+        double[] values = [.. kind.Parameters.Select(parameter => parameter.Default)];
+        double[] halved = [.. values];
+        var size = kind.IndexOf(phrase.Size);
+        halved[size] = ScenarioInputs.ApplySeverity(phrase.Scale, values[size], 0.5);
+
+        Assert.All([0.0, 1000, 5000, 10_000, 100_000], seconds => Assert.Equal(
+            kind.CreateShock(values).ValueAt(seconds, 0.5), kind.CreateShock(halved).ValueAt(seconds, 1), 1e-9));
+    }
+
+    internal static Task<StressMap?> MapAsync(RunOutcome outcome)
+    {
+        var cell = outcome.Frontier.FindReported(outcome.Campaign.Current)!;
+        var runner = new LocalCaseRunner(outcome.Campaign, new ParallelOptions { MaxDegreeOfParallelism = 1 });
+        return StressMapper.ComputeAsync(outcome.Campaign, cell, outcome.Results[(int)cell.Index], runner);
+    }
+
+    private static IEnumerable<string> GetHead(DecisionMemo memo) =>
+        new ConsoleMemo(memo, "run").LayOutHead().Select(line => line.ToString());
+
+    private static async Task<FirstScreen> DescribeAsync(string limits, string stress)
+    {
+        var outcome = Run(limits, stress);
+        return DecisionMemo.Create(new ReportData(outcome with { Map = await MapAsync(outcome) })).Screen;
+    }
+
+    private static RunOutcome Run(string limits, string stress) => CampaignRuns.RunAllCells(Create(limits, stress));
+
+    private static Campaign Create(string limits, string stress) => TestCampaigns.Parse($$"""
+        version: 1
+        campaign: map
+        paths: 16
+        scenario:
+          horizon: 2h
+          instances:
+            eth: {kind: gbm-market, spot: 1000 USD, volatility: 0 %/yr, drift: 0 /yr}
+            btc: {kind: gbm-market, spot: 1000 USD, volatility: 0 %/yr, drift: 0 /yr}
+            pool: {kind: constant-product-venue, market: eth}
+          stress: [{{stress}}]
+        limits: [{{limits}}]
+        """);
+}
