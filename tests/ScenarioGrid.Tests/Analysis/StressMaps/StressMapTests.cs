@@ -20,7 +20,7 @@ public sealed class StressMapTests
     private const string Flight = "{at: 1h, shock: liquidity-flight, venue: pool, halfLife: 0s}";
 
     public static TheoryData<string> ShockKinds =>
-        [.. BuiltInComponents.Catalog.Shocks.Select(kind => kind.Name)];
+        [.. BuiltInComponents.Catalog.Shocks.Keys];
 
     [Theory]
     [InlineData("size: -30 %}")]
@@ -101,7 +101,7 @@ public sealed class StressMapTests
     [MemberData(nameof(ShockKinds))]
     public void The_declared_size_of_a_shock_scales_as_its_severity_does(string name)
     {
-        var kind = BuiltInComponents.Catalog.Shocks.Single(other => other.Name == name);
+        var kind = BuiltInComponents.Catalog.Shocks[name];
         var phrase = Assert.IsType<ShockPhraseAttribute>(kind.Phrase);
         if (phrase.Size is null)
         {
