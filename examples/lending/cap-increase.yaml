@@ -6,7 +6,7 @@ description: >-
   The supply cap of wstETH is nearly full. Can the lender raise it, and how far? The book is synthetic, and the
   liquidity and the crash are assumed. The limit of 3M USD on bad debt is the sample lender's own policy.
 seed: 1
-paths: 384
+paths: 256
 scenario:
   horizon: 24h
   tick: 6m

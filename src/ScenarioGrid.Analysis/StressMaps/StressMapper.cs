@@ -107,6 +107,7 @@ public static class StressMapper
     {
         Overrides = [.. stated.Overrides, .. changes.Select(change => change.Input)],
         KeepsTimeGrid = stated.Overrides.Count == 0 && changes.All(change => change.Unit != Second.Info),
+        HasOwnTimeGrid = true,
     };
 
     private static Dictionary<string, string> Merge(IReadOnlyDictionary<string, string> settings, MapChange[] changes)

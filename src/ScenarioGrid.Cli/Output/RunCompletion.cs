@@ -10,6 +10,9 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>The final steps of a local or remote run: writing the report and printing the results.</summary>
 internal static class RunCompletion
 {
+    /// <summary>The environment variable whose value 0 leaves the stress map out.</summary>
+    public const string MapVariable = "SCENARIOGRID_MAP";
+
     /// <summary>Gathers the evidence for a run that has all its results, and writes its report.</summary>
     /// <returns>The outcome, or null for a large run, which gets no report.</returns>
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, int workers, CancellationToken stop)
@@ -83,7 +86,7 @@ internal static class RunCompletion
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
         try
         {
-            if (outcome.Map is null
+            if (outcome.Map is null && Environment.GetEnvironmentVariable(MapVariable) != "0"
                 && await Task.Run(() => StoredMap.ComputeAsync(folder, outcome, options), stop) is { } map)
             {
                 outcome = outcome with { Map = map };

@@ -22,8 +22,8 @@ internal static class KeyFigureList
             : [];
 
         var limits = context.Limits.Where(limit => limit != deciding && !context.HasOwnSentence(limit)).ToList();
-        var criteria = context.Objectives.Concat(limits).Select(criterion => Compare(context, criterion, cells));
-        var compared = criteria.Where(figure => figure.Note.Label != deciding?.Label).ToList();
+        var criteria = context.Objectives.Where(objective => !objective.IsLimited).Concat(limits);
+        var compared = criteria.Select(criterion => Compare(context, criterion, cells)).ToList();
         var hasChange = compared.Exists(figure => figure.IsChanged);
         var shown = compared.Where(figure => figure.IsChanged || !hasChange).Select(figure => figure.Note);
         List<MemoNote> figures = [.. exact.Take(1), .. others.Take(1), .. cost, .. shown];

@@ -154,7 +154,7 @@ public sealed class TemplateTests : IDisposable
         Assert.Equal(warns, json.Contains("proposal-not-supported", StringComparison.Ordinal));
         Assert.Matches("Simulated.* falls by 30 %", post);
         Assert.Matches("Main inputs.* never repay.* 80 %", post);
-        Assert.Matches("Combined case.* 1.2 times as severe", post);
+        Assert.Matches("All stresses.* 1.2 times as severe", post);
         Assert.Contains("1M USD of debt", post, StringComparison.Ordinal);
         Assert.All([ended.Expect(warns ? ExitCode.LimitViolated : ExitCode.Ok).Out, post], memo =>
         {

@@ -36,7 +36,7 @@ public partial class HtmlReportTests
             .ToLookup(section => (string?)section.Parent!.Attribute("id") == "appendix");
         string[] expected =
         [
-            "verdict", .. memo.BlocksBeforeChart.Select(MemoView.GetId), "chart",
+            "verdict", "chart", .. memo.BlocksBeforeChart.Select(MemoView.GetId),
             .. memo.BlocksAfterChart.Select(MemoView.GetId),
         ];
         Assert.Equal(expected, sections[false].Select(section => (string?)section.Attribute("id")));

@@ -27,7 +27,7 @@ public class StressCasesSectionTests
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
         var withCurrent = outcome with { Campaign = outcome.Campaign with { Current = choice } };
         Assert.StartsWith("\u25c6 current: ", Table(withCurrent)!.Element("tbody")!.Value, StringComparison.Ordinal);
-        Assert.Equal("recommended, current", new ReportData(withCurrent).GetStanding(choice));
+        Assert.Equal("current, recommended", new ReportData(withCurrent).GetStanding(choice));
         var other = new ReportData(outcome with { Campaign = outcome.Campaign with { Current = 0 } });
         Assert.Matches("^(frontier|dominated), current$", other.GetStanding(0));
     }

@@ -45,7 +45,7 @@ public class DecisionMemoTests
         Assert.Equal((RunStatus.Pass, "No change required"), (memo.Status, memo.Title));
         Assert.Equal("Liquidation threshold|85 %|keep", GetRow(memo.Parameters));
         Assert.Equal("Bad debt, mean|3M USD|2.97M to 3.03M USD|3M USD|< 8M USD|pass", GetRow(memo.Impact));
-        Assert.Equal("Liquidation threshold 75 %|1M USD|+2M USD|pass at stated values", GetRow(memo.Options));
+        Assert.Equal("Liquidation threshold 75 %|1M USD|+2M USD|pass (partly checked)", GetRow(memo.Options));
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public class DecisionMemoTests
         Assert.Equal(
             "Bad debt, mean|3M USD|1M USD|-2M USD|15M \u2192 5M USD|< 8M USD|fail (stress) \u2192 pass",
             GetRow(memo.Impact));
-        Assert.Contains("15M USD", memo.Verdict[1], StringComparison.Ordinal);
+        Assert.Contains("at least 14M USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Contains("30M USD (25 %)", memo.Parameters.Notes[0].Text, StringComparison.Ordinal);
         Assert.Contains(memo.Caveats, warning => warning.StartsWith("Provisional", StringComparison.Ordinal));
     }
@@ -154,7 +154,7 @@ public class DecisionMemoTests
         Assert.Contains(memo.Caveats, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
-        Assert.EndsWith("|pass, no tactic search", GetRow(memo.Options), StringComparison.Ordinal);
+        Assert.EndsWith("|pass (partly checked)", GetRow(memo.Options), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -188,7 +188,7 @@ public class DecisionMemoTests
 
         Assert.Equal(RunStatus.Undecided, memo.Status);
         Assert.Contains("and fails", memo.Verdict[0], StringComparison.Ordinal);
-        Assert.Contains("|undecided, fails stress", GetRow(memo.Impact), StringComparison.Ordinal);
+        Assert.Contains("|open (fails stress)", GetRow(memo.Impact), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -254,7 +254,8 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 3e6]));
         var table = memo.Parameters.Tables[0];
         var longTable = table with { Rows = [.. Enumerable.Repeat(table.Rows[0], 50)] };
-        var crowded = memo with { Parameters = memo.Parameters with { Tables = [longTable] } };
+        var parameters = memo.Parameters with { Tables = [longTable] };
+        var crowded = memo with { Parameters = parameters, Screen = FirstScreen.Empty };
 
         var lines = MemoLimits.GetSummary(crowded);
 
