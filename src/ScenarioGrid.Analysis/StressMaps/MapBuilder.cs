@@ -17,7 +17,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     private const int MaxRows = 5;
     private const int MaxProbed = 8;
     private const int ProbePaths = 32;
-    private const int MinSquarePaths = 128;
+    private const int MinSquarePaths = 96;
 
     private Campaign Campaign => inputs.Campaign;
 

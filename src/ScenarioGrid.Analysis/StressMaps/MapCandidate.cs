@@ -7,7 +7,11 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Analysis.StressMaps;
 
 /// <summary>The value of an input in one square of a map.</summary>
-internal sealed record MapChange(InputOverride Input, UnitInfo Unit);
+internal sealed record MapChange(InputOverride Input, UnitInfo Unit)
+{
+    /// <summary>True for the duration of a shock, whose end must fall on a tick.</summary>
+    public bool MovesTicks { get; init; }
+}
 
 /// <summary>An input that could become an axis of a stress map.</summary>
 internal sealed class MapCandidate
@@ -92,7 +96,9 @@ internal sealed class MapCandidate
         var parameter = shock.Kind.Parameters[shock.Kind.IndexOf(phrase.Size!)];
         double GetValue(double level) =>
             ScenarioInputs.ApplySeverity(phrase.Scale, level, 1 / inputs.GetSeverity(shock.Name));
-        MapChange[] Apply(double level) => [new(new(shock.Name, parameter.Name, GetValue(level)), parameter.Unit!)];
+        var isDuration = parameter.Unit == Second.Info;
+        MapChange[] Apply(double level) =>
+            [new(new(shock.Name, parameter.Name, GetValue(level)), parameter.Unit!) { MovesTicks = isDuration }];
 
         var levels = Ladder.ForSize(phrase.Scale, parameter, stated, holds)
             .Where(level => level == stated || IsWithinBounds(parameter, GetValue(level)));

@@ -4,7 +4,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.StressMaps;
 
@@ -87,26 +86,25 @@ public static class StressMapper
     /// </summary>
     private static CaseRequest CreateRequest(Campaign campaign, EvaluatedCell cell, int limit)
     {
-        var position = campaign.Objectives.Count + limit;
-        var worst = cell.AttackCases
-            .Where(attack => attack is { StressCase: null, IsDisregarded: false, Criteria.Length: > 0 })
-            .Select(attack => (attack.Tactic, campaign.Limits[limit].Evaluate(attack.Criteria[position]).Margin))
-            .Prepend((Tactic: [], cell.Limits[limit].Margin))
-            .MinBy(attack => attack.Margin);
+        double GetMargin(AttackCaseResult attack) =>
+            campaign.Limits[limit].Evaluate(attack.Criteria[campaign.Objectives.Count + limit]).Margin;
+        var tactics = cell.AttackCases
+            .Where(attack => attack is { StressCase: null, IsDisregarded: false, Criteria.Length: > 0 });
+        var worst = tactics.Where(attack => GetMargin(attack) < cell.Limits[limit].Margin).MinBy(GetMargin);
         var request = new CaseRequest(cell.Settings, campaign.InitialPaths)
         {
-            Overrides = worst.Tactic, MeasuresOnlyCriteria = true,
+            Overrides = worst?.Tactic ?? [], MeasuresOnlyCriteria = true,
         };
         var continued = ContinuedCase.Create(campaign, cell, request);
         var simulated = campaign.Limits.Where(spec => !spec.IsExact);
         return continued is not null && simulated.All(continued.ReplacesStated) ? continued.Request : request;
     }
 
-    /// <summary>Adds the inputs of a square. Only a duration or a tactic needs ticks of its own.</summary>
+    /// <summary>Adds the inputs of a square. Squares share their ticks, and so their random numbers, if they can.</summary>
     private static CaseRequest Change(CaseRequest stated, MapChange[] changes) => stated with
     {
         Overrides = [.. stated.Overrides, .. changes.Select(change => change.Input)],
-        KeepsTimeGrid = stated.Overrides.Count == 0 && changes.All(change => change.Unit != Second.Info),
+        KeepsTimeGrid = !changes.Any(change => change.MovesTicks),
         HasOwnTimeGrid = true,
     };
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;

@@ -56,7 +56,8 @@ public static class XmlDocs
     internal static IEnumerable<DocParagraph> Remarks(ComponentKind kind, ComponentKind shown) =>
         Describe(kind.Parts.Except(shown.Parts).Prepend(kind.Type));
 
-    private static IEnumerable<DocParagraph> Describe(IEnumerable<Type> types) => types
+    /// <summary>Returns the summary and the remarks of each type that has remarks.</summary>
+    internal static IEnumerable<DocParagraph> Describe(IEnumerable<Type> types) => types
         .Where(type => Remarks(type).Count > 0)
         .Select(type => (IReadOnlyList<DocParagraph>)[new DocParagraph(Summary(type), false), .. Remarks(type)])
         .DistinctBy(DocParagraph.Join).SelectMany(p => p);

@@ -31,11 +31,13 @@ internal static class KeyFigureList
     }
 
     /// <summary>Returns the rows that change in a table of current and proposed values.</summary>
-    private static IEnumerable<MemoNote> ListChanges(MemoTable table) =>
-        from row in table.Rows
-        where table.Columns is [_, { IsNumeric: true }, { IsNumeric: true }] && row.Values[1] != row.Values[2]
-        let label = $"{row.Values[0].Text} ({table.Columns[0].Heading})"
-        select new MemoNote(label, Figures.Join(row.Values[1].Text, "\u2192", row.Values[2].Text));
+    private static IEnumerable<MemoNote> ListChanges(MemoTable table)
+    {
+        MemoNote Describe(IReadOnlyList<MemoValue> row) =>
+            new($"{row[0].Text} ({table.Columns[0].Heading})", Figures.Join(row[1].Text, "\u2192", row[2].Text));
+        var rows = table.Columns is [_, { IsNumeric: true }, { IsNumeric: true }] ? table.Rows : [];
+        return rows.Select(row => row.Values).Where(row => row[1] != row[2]).Select(Describe);
+    }
 
     private static (MemoNote Note, bool IsChanged) Compare(
         MemoContext context, Criterion criterion, IReadOnlyList<EvaluatedCell> cells)

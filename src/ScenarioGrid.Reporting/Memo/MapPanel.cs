@@ -81,14 +81,14 @@ public sealed class MapPanel
     internal List<string> DescribeEdges()
     {
         var step = HoldsAsTested ? 1 : -1;
+        bool Differs(int row, int column) => HoldsAsTested ? Breaks(row, column) : Holds(row, column);
         var beyond =
             from row in Enumerable.Range(0, RowCount)
             from column in Enumerable.Range(0, Columns.Count)
-            let offset = (Rows: step * (row - TestedRow), Columns: step * (column - _map.Columns.Tested))
-            where offset is { Rows: >= 0, Columns: >= 0 } && (HoldsAsTested ? Breaks(row, column) : Holds(row, column))
-            orderby offset.Rows + offset.Columns, offset.Rows
-            select offset;
-        var offsets = beyond.ToList();
+            where Differs(row, column)
+            select (Rows: step * (row - TestedRow), Columns: step * (column - _map.Columns.Tested));
+        var offsets = beyond.Where(offset => offset is { Rows: >= 0, Columns: >= 0 })
+            .OrderBy(offset => (offset.Rows + offset.Columns, offset.Rows)).ToList();
         var nearest = offsets.FindAll(offset =>
             !offsets.Exists(other => other != offset && other.Rows <= offset.Rows && other.Columns <= offset.Columns));
         var alone = nearest.FindAll(offset => offset.Rows == 0 || offset.Columns == 0);

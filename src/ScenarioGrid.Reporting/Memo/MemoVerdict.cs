@@ -160,7 +160,7 @@ internal sealed class MemoVerdict(MemoContext context)
     private string?[] Judge(EvaluatedCell proposal)
     {
         var figure = DescribeDecisiveFigure(proposal);
-        string[] untested = [.. ProposalText.DescribeUntested(context, proposal)];
+        string?[] untested = [.. ProposalText.DescribeUntested(context, proposal)];
         var remedy = proposal.HiddenLoss is { } hidden
             ? $"{Prose.Capitalise(HiddenLossText.DescribeRemedy(hidden))}."
             : null;

@@ -105,7 +105,8 @@ public sealed class OptionsPanel
         var options = recommendation?.Options.Select(option => option.Cell) ?? [];
         var neighbours = recommendation?.Steps.Select(step => step.Neighbour) ?? [];
         var nearest = context.Data.Cells.OrderBy(cell => MemoContext.GetDifferences(cell, marked[^1]).Count());
-        var others = CapSweep.Find(context)?.Rank() ?? options.Take(2).Concat(neighbours).Concat(nearest);
+        var ladder = context.Data.Outcome.Grid.SweptAxes.Count < 2 ? CapSweep.Find(context)?.Rank() : null;
+        var others = ladder ?? options.Take(2).Concat(neighbours).Concat(nearest);
         var chosen = marked.Concat(others).DistinctBy(cell => cell.Index).Take(MaxRows).ToList();
         chosen.Sort((first, second) => first.Settings.AsSpan().SequenceCompareTo(second.Settings));
         return chosen;

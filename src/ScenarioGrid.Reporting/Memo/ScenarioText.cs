@@ -105,7 +105,8 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
         var value = isUpper ? estimate.High : estimate.Low;
         var text = estimate.Low == estimate.High ? limit.Format(value) : limit.FormatBound(value, isUpper);
         var isPlain = (isUpper && value == 0) || limit.IsExact || double.IsInfinity(value);
-        return isPlain ? text : $"{(isUpper ? "at most" : "at least")} {text}";
+        var side = isUpper ? "at most" : "at least";
+        return isPlain ? text : $"{side} {text}";
     }
 
     private IEnumerable<string> DescribeWorst(LimitResult baseCase, LimitResult worst)

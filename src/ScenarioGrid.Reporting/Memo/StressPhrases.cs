@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -164,14 +163,18 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     /// </summary>
     private Resource? FindResource(string name)
     {
+        if (inputs.ActiveAttacks.FirstOrDefault(other => other.Name == name) is not { } attack)
+        {
+            return null;
+        }
+
+        var values = attack.Kind.Parameters.Zip(inputs.GetValues(name, attack.Kind, attack.Values));
         var resources =
-            from attack in inputs.ActiveAttacks
-            where attack.Name == name
-            from entry in attack.Kind.Parameters.Zip(inputs.GetValues(name, attack.Kind, attack.Values))
+            from entry in values
             where entry.First.Role == ParameterRole.Resource && entry.First.Unit == Usd.Info
             where entry.Second is > 0 and < Quantity.None
-            let label = SettingLabels.GetName(entry.First.Name, entry.First)
-            select new Resource(label, entry.Second * inputs.GetSeverity(name));
+            select new Resource(
+                SettingLabels.GetName(entry.First.Name, entry.First), entry.Second * inputs.GetSeverity(name));
         return resources.MaxBy(resource => resource.Dollars);
     }
 

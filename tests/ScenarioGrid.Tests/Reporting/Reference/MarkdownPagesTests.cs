@@ -13,7 +13,10 @@ public class MarkdownPagesTests
     {
         var page = Pages["merton-jump-market.md"];
 
-        Assert.Contains("price = spot * exp(x + logShift + swing)", page, StringComparison.Ordinal);
+        var linked = Pages.Where(other => page.Contains($"]({other.Key})", StringComparison.Ordinal));
+        var equations = page + string.Concat(linked.Select(other => other.Value));
+        Assert.Contains("price = spot * exp(x + logShift + swing)", equations, StringComparison.Ordinal);
+        Assert.DoesNotContain("## Ports", page, StringComparison.Ordinal);
         Assert.Contains("| jumpIntensity |", page, StringComparison.Ordinal);
         Assert.Contains("| drawdown |", page, StringComparison.Ordinal);
 
