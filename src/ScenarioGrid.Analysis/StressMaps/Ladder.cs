@@ -62,7 +62,7 @@ internal static class Ladder
         _ => [10, 5, 3, 2, 1, 0.5],
     };
 
-    /// <summary>Returns the nearest round value. A duration is round in days, hours, minutes or seconds.</summary>
+    /// <summary>Returns the nearest value that is round in the unit in which reports show it.</summary>
     public static double Round(double value, ParameterInfo parameter)
     {
         if (value == 0)
@@ -71,7 +71,12 @@ internal static class Ladder
         }
 
         var size = Math.Abs(value);
-        var unit = parameter.Unit == Second.Info ? TimeUnits.FirstOrDefault(seconds => size >= seconds, 1) : 1;
+        var unit = parameter.Unit?.Symbol switch
+        {
+            "s" => TimeUnits.FirstOrDefault(seconds => size >= seconds, 1),
+            "USD/s" => 1 / TimeUnits[0],
+            _ => 1,
+        };
         var power = 1.0;
         while (power > size / unit)
         {

@@ -100,7 +100,7 @@ public static class StressMapper
         return continued is not null && simulated.All(continued.ReplacesStated) ? continued.Request : request;
     }
 
-    /// <summary>Adds the inputs of a square. Squares share their ticks, and so their random numbers, if they can.</summary>
+    /// <summary>Adds the inputs of a square. If possible, squares share their ticks and random numbers.</summary>
     private static CaseRequest Change(CaseRequest stated, MapChange[] changes) => stated with
     {
         Overrides = [.. stated.Overrides, .. changes.Select(change => change.Input)],
