@@ -29,7 +29,7 @@ public class StressCasesSectionTests
         Assert.StartsWith("\u25c6 current: ", Table(withCurrent)!.Element("tbody")!.Value, StringComparison.Ordinal);
         Assert.Equal("current, recommended", new ReportData(withCurrent).GetStanding(choice));
         var other = new ReportData(outcome with { Campaign = outcome.Campaign with { Current = 0 } });
-        Assert.Matches("^(frontier|dominated), current$", other.GetStanding(0));
+        Assert.Equal("current", other.GetStanding(0));
     }
 
     [Fact]
