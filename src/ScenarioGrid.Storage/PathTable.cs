@@ -30,19 +30,21 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         : [.. new[] { BaseCaseTable, StressCaseTable }.SelectMany(table => Read(GetPath(earlier, table, cell)))];
 
     /// <summary>
-    /// Returns the first objective's measure on every path of a cell. Returns null if the run did not store it or used
-    /// importance splitting.
+    /// Returns the values of each measure on every path of a cell's base case. Returns null if the run did not store
+    /// them or used importance splitting.
     /// </summary>
-    public static double[]? ReadFirstObjective(RunFolder folder, long cell)
+    public static double[][]? ReadBaseCase(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        if (folder.IsInMemory || folder.Campaign is not { RareEvent: null, Objectives: [var objective, ..] })
+        if (folder.IsInMemory || folder.Campaign.RareEvent is not null)
         {
             return null;
         }
 
         var cases = new PathTable(folder).Read(GetPath(folder, BaseCaseTable, cell));
-        return cases is [var baseCase, ..] ? baseCase.Values[objective.Measure] : null;
+        return cases is [var baseCase, ..] && !baseCase.Values.Contains(null)
+            ? [.. baseCase.Values.OfType<double[]>()]
+            : null;
     }
 
     /// <inheritdoc/>

@@ -179,7 +179,7 @@ run_campaign() {
 open_every_page() {
   local path
   local paths=(/ /login /try '/try?run=large' /try/completions.json /reference /cluster '/compare?a=large&b=small'
-    /runs/large{,/report,/explore,/configurations,/configurations/0,/configurations/measures/0,/path,/map})
+    /runs/large{,/report,/explore,/configurations,/configurations/0,/configurations/measures/0,/replay})
   for path in "${paths[@]}"; do
     page ada "$path"
   done >"$work/pages"

@@ -11,18 +11,18 @@ namespace ScenarioGrid.Reporting.Tracing;
 /// <param name="Note">The reason together with the path's value, for machine-readable traces.</param>
 public sealed record PathChoice(int Path, string Reason = "", string? Note = null)
 {
-    /// <summary>Selects the path with the worst value of the first objective.</summary>
+    /// <summary>Selects the path with the worst value of the tightest limit.</summary>
     public const string Worst = "worst";
 
-    /// <summary>Selects the path with the median value of the first objective.</summary>
+    /// <summary>Selects the path with the median value of the tightest limit.</summary>
     public const string Median = "median";
 
     /// <summary>The caveat for runs with importance splitting, whose paths cannot be replayed.</summary>
     public const string RareEventCaveat =
         "traced paths use crude Monte Carlo, so they differ from the run's paths, which used importance splitting";
 
-    /// <summary>Returns true if a campaign has an objective by which its paths can be ranked.</summary>
-    public static bool CanRank(Campaign campaign) => campaign.Objectives.Count > 0;
+    /// <summary>Returns true if a campaign has a limit or an objective by which its paths can be ranked.</summary>
+    public static bool CanRank(Campaign campaign) => campaign.Limits.Count + campaign.Objectives.Count > 0;
 
     /// <summary>Returns true if a path number or selector is valid for a campaign.</summary>
     public static bool Exists(Campaign campaign, string text)
@@ -69,9 +69,8 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
 
     private static PathChoice Describe(Campaign campaign, string text, RankedPath ranked)
     {
-        var objective = campaign.Objectives[0];
-        var measure = campaign.Measures[objective.Measure].Name;
-        var label = MeasureLabels.Get(campaign, objective.Measure)
+        var measure = campaign.Measures[ranked.Measure].Name;
+        var label = MeasureLabels.Get(campaign, ranked.Measure)
             + (ranked.PathCount < campaign.Paths
                 ? $" (a subset of the {campaign.Paths} paths; the trace command uses all of them)" : "");
         var reason = ranked.AreAllEqual

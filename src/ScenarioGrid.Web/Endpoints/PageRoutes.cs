@@ -73,7 +73,7 @@ internal static class PageRoutes
             return Results.Bytes(
                 await cache.GetReportAsync(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
         });
-        app.MapPaths(cache);
+        app.MapReplay(cache);
         app.MapExplore(cache);
         app.MapCompare(cache);
         app.MapGet("/events", IResult (HttpContext http, IHostApplicationLifetime lifetime, long after) =>

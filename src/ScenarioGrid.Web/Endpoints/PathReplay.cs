@@ -1,6 +1,8 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
@@ -17,13 +19,13 @@ internal static class PathReplay
     /// <param name="folder">The run.</param>
     /// <param name="cell">Number of the cell.</param>
     /// <param name="path">See <see cref="PathChoice.Select"/>.</param>
-    /// <param name="stressCase">The stress case, or null for the base case.</param>
-    /// <exception cref="RunFolderException">The replay would take too long.</exception>
-    public static PathSeries Run(RunFolder folder, long cell, string path, StressCase? stressCase)
+    /// <param name="stressCase">The position of the stress case, or null for the base case.</param>
+    /// <exception cref="RunFolderException">The replay would take too long, or the case is undefined.</exception>
+    public static PathSeries Run(RunFolder folder, long cell, string path, int? stressCase)
     {
         ArgumentNullException.ThrowIfNull(folder);
         var campaign = StoredDecision.GetCampaign(folder, cell);
-        var storedValues = stressCase is null ? PathTable.ReadFirstObjective(folder, cell) : null;
+        var storedValues = stressCase is null ? PathTable.ReadBaseCase(folder, cell) : null;
         var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
         if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
         {
@@ -31,7 +33,8 @@ internal static class PathReplay
                 + $"for the base case, use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
         }
 
-        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths) { TracedCase = stressCase };
+        var traced = stressCase is { } index ? GetStressCase(folder, cell, index) : null;
+        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths) { TracedCase = traced };
         RankedPath Find(PathRank rank) => RankedPath.Find(plan, cell, rank, storedValues, paths);
         var choice = PathChoice.Select(campaign, cell, path, Find)
             ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
@@ -41,11 +44,33 @@ internal static class PathReplay
         };
     }
 
-    private static IReadOnlyList<InstanceLoss>? GetMeanLosses(RunFolder folder, long cell)
+    /// <summary>Returns a stress case with its values. Those of the combined case follow from the results.</summary>
+    private static StressCase GetStressCase(RunFolder folder, long cell, int index)
     {
-        var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
-        return results.FirstOrDefault(r => r.Cell == cell) is { Error: null } result
+        var campaign = folder.Campaign;
+        var stressCase = campaign.StressCases.All[index];
+        if (stressCase.Settings is not null)
+        {
+            return stressCase;
+        }
+
+        if (FindResult(folder, cell) is not { } result || result.StressCases.ElementAtOrDefault(index) is null or [])
+        {
+            throw new RunFolderException($"the combined case was not evaluated in configuration {cell}");
+        }
+
+        var settings = StressCaseSettings.Get(campaign, index, result.GetBaseCriteria(campaign), result.StressCases);
+        return stressCase with { Settings = settings };
+    }
+
+    private static IReadOnlyList<InstanceLoss>? GetMeanLosses(RunFolder folder, long cell) =>
+        FindResult(folder, cell) is { } result
             ? InstanceLoss.Rank(new ScenarioPlan(folder.Campaign with { RareEvent = null }), result)
             : null;
+
+    private static CellResult? FindResult(RunFolder folder, long cell)
+    {
+        var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
+        return results.FirstOrDefault(result => result.Cell == cell && result.Error is null);
     }
 }

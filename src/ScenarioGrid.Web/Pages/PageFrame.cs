@@ -26,14 +26,9 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
     /// <summary>Returns the frame of a page of a run.</summary>
     /// <param name="run">The id of the run.</param>
     /// <param name="page">The URL of the page, relative to the run.</param>
-    /// <param name="pathQuery">
-    /// The query string that selects a cell and a simulated path. It is kept when the user switches between the
-    /// timeline and the system map.
-    /// </param>
-    internal static PageFrame ForRun(string run, string page, string pathQuery = "")
+    internal static PageFrame ForRun(string run, string page)
     {
-        LinkView Tab(string text, string url, string query = "") =>
-            new(text, PageUrls.ForRun(run) + url + query, url == page);
+        LinkView Tab(string text, string url) => new(text, PageUrls.ForRun(run) + url, url == page);
 
         return new PageFrame(run, PageUrls.Home, "run")
         {
@@ -41,8 +36,7 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
             [
                 Tab("Report", ""),
                 Tab("Explore", PageUrls.Explorer),
-                Tab("Path", PageUrls.Path, pathQuery),
-                Tab("System", PageUrls.SystemMap, pathQuery),
+                Tab("Replay", PageUrls.Replay),
                 new LinkView("What if", $"{PageUrls.WhatIf}?run={Uri.EscapeDataString(run)}"),
             ],
         };

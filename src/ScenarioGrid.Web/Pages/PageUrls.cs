@@ -18,11 +18,8 @@ internal static class PageUrls
     /// <summary>The data of the explorer, relative to a run.</summary>
     public const string Configurations = "/configurations";
 
-    /// <summary>The timeline of a path, relative to a run.</summary>
-    public const string Path = "/path";
-
-    /// <summary>The system map, relative to a run.</summary>
-    public const string SystemMap = "/map";
+    /// <summary>The replay of a path, relative to a run.</summary>
+    public const string Replay = "/replay";
 
     public static string ForRun(string id) => $"/runs/{Uri.EscapeDataString(id)}";
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;
@@ -8,15 +7,14 @@ namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The cell and path that a URL selects, with links to other selections.</summary>
 /// <param name="run">The id of the run.</param>
-/// <param name="page">The URL of the page, relative to the run.</param>
 /// <param name="configurations">The configurations of the run.</param>
 /// <param name="cell">The requested cell, which may not exist.</param>
 /// <param name="path">The requested path, which may not exist: a number, "worst" or "median".</param>
-public sealed class PathSelection(string run, string page, TraceableCells configurations, long cell, string path)
+public sealed class PathSelection(string run, TraceableCells configurations, long cell, string path)
 {
     public string Run => run;
 
-    public string PageUrl => PageUrls.ForRun(run) + page;
+    public string PageUrl => PageUrls.ForRun(run) + PageUrls.Replay;
 
     public long Cell => cell;
 
@@ -26,10 +24,11 @@ public sealed class PathSelection(string run, string page, TraceableCells config
     public long Case { get; init; }
 
     /// <summary>The names of the base case and of the stress cases.</summary>
-    public IReadOnlyList<string> CaseNames { get; } = ["base case", .. configurations.StressCases.Select(c => c.Name)];
+    public IReadOnlyList<string> CaseNames { get; } =
+        ["base case", .. configurations.Campaign.StressCases.All.Select(c => c.Name)];
 
-    /// <summary>The selected stress case, or null for the base case.</summary>
-    internal StressCase? StressCase => Case > 0 ? configurations.StressCases[(int)Case - 1] : null;
+    /// <summary>The position of the selected stress case in the campaign, or null for the base case.</summary>
+    internal int? StressCase => Case > 0 ? (int)Case - 1 : null;
 
     public long MaxCell => configurations.Grid.Count - 1;
 
@@ -77,7 +76,7 @@ public sealed class PathSelection(string run, string page, TraceableCells config
     /// <summary>Links to the worst and the median path.</summary>
     public IEnumerable<LinkView> PathLinks => RankedPaths.Select(name => CreateLink(name, cell, name));
 
-    /// <summary>The settings of the cell, and a caveat if the run used importance splitting.</summary>
+    /// <summary>The settings of the cell, and the ways in which the replay differs from the run.</summary>
     public IEnumerable<string> Notes
     {
         get
@@ -94,14 +93,16 @@ public sealed class PathSelection(string run, string page, TraceableCells config
             {
                 yield return $"{Prose.Capitalise(PathChoice.RareEventCaveat)}.";
             }
+
+            if (configurations.Recommendation?.Cell is { AttackCases.Count: > 0 } judged && judged.Index == cell)
+            {
+                yield return "Attackers use the tactics in the campaign file. The run also searched for better ones.";
+            }
         }
     }
 
     private string[] RankedPaths =>
         PathChoice.CanRank(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
-
-    internal PageFrame CreateFrame(params string[] scripts) =>
-        PageFrame.ForRun(run, page, PageUrls.CreatePathQuery(cell, path, Case)) with { Scripts = scripts };
 
     /// <summary>Returns a title such as "Configuration 12 (current), path 3: the worst of 64 by bad debt".</summary>
     internal string CreateTitle(PathSeries series)
@@ -114,7 +115,7 @@ public sealed class PathSelection(string run, string page, TraceableCells config
         ];
         var name = string.Join(", ", names.OfType<string>());
         var suffix = name.Length > 0 ? $" ({name})" : "";
-        var inCase = StressCase is { } stressCase ? $" with {stressCase.Name}" : "";
+        var inCase = Case > 0 ? $" with {CaseNames[(int)Case]}" : "";
         return $"Configuration {cell}{suffix}{inCase}, path {series.Choice.Path}{series.Choice.Reason}";
     }
 

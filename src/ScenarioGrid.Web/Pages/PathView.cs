@@ -4,15 +4,9 @@ using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>View model of the page that shows the event timeline and time series of one path.</summary>
-public sealed class PathView(PathSelection selection, PathSeries series) : IPageView
+/// <summary>View model of the event timeline and time series of one path.</summary>
+public sealed class PathView(PathSelection selection, PathSeries series)
 {
-    public PageFrame Frame => selection.CreateFrame("echarts.js", "report.js");
-
-    public PathSelection Selection => selection;
-
-    public string Title => selection.CreateTitle(series);
-
     public IEnumerable<(string Time, string Text)> Events =>
         series.Timeline.Where(line => line.Seconds is not null).Select(line => (line.Time, line.Text));
 
@@ -36,6 +30,8 @@ public sealed class PathView(PathSelection selection, PathSeries series) : IPage
 
     public FigureView Figure => FigureView.FromChart(Charts.Charts[0]);
 
-    public string TraceCommand =>
-        $"scenariogrid trace {selection.Run} --cell {series.Cell} --path {series.Choice.Path}";
+    /// <summary>The command that replays the path, or null for a stress case, which it cannot select.</summary>
+    public string? TraceCommand => selection.StressCase is null
+        ? $"scenariogrid trace {selection.Run} --cell {series.Cell} --path {series.Choice.Path}"
+        : null;
 }

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Web.Pages;
 /// The page replays one path. A sample is one of the times at which the path's values were recorded
 /// (<see cref="PathSeries.Seconds"/>). Only losses of one type are added (see <see cref="InstanceLoss"/>).
 /// </remarks>
-public sealed class SystemMapView : IPageView
+public sealed class SystemMapView
 {
     /// <summary>The largest number of instances for which all kinds and dependencies are visible at once.</summary>
     private const int MaxDetailedInstances = 20;
@@ -38,8 +38,6 @@ public sealed class SystemMapView : IPageView
         var groups = series.IncurredLosses.GroupBy(loss => (Instances[loss.Instance].Chain, loss.Port.DisplayName));
         Spread = [.. groups.Select(group => AddUp([.. group])).OrderBy(row => (row.Onset, -row.Values[^1]))];
     }
-
-    public PageFrame Frame => Selection.CreateFrame("system.js");
 
     public PathSelection Selection { get; }
 

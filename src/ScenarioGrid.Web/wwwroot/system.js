@@ -153,12 +153,13 @@
 
   // --- Time ---
 
+  const beforeEvents = data.events.length > 0 ? `Next: ${data.events[0].text}` : 'This path has no shock, outage or loss.';
   const show = () => {
     const at = Number(slider.value);
     const [now, before] = [data.seconds[at], at > 0 ? data.seconds[at - 1] : 0];
     clock.textContent = data.clocks[at];
     const past = data.events.filter(event => event.at <= now);
-    eventText.textContent = past.length > 0 ? past[past.length - 1].text : 'Nothing has happened yet.';
+    eventText.textContent = past.at(-1)?.text ?? beforeEvents;
     slider.setAttribute('aria-valuetext', `${data.clocks[at]}. ${eventText.textContent}`);
     instances.forEach((instance, i) => {
       const { losses, prices, states } = data.instances[i];
@@ -229,6 +230,7 @@
 
   // --- Start ---
 
+  // Losses accumulate, so the page opens at the end of the path unless the URL names a time.
   if (data.seconds.length > 0) {
     const requested = Number(new URL(location.href).searchParams.get('at') || Infinity);
     const at = data.seconds.findIndex(second => second >= requested);

@@ -70,7 +70,7 @@ public class ExploreTests(SmallRun small)
         await Expect(page).ToHaveURLAsync(new Regex("cell="));
         await Expect(details).ToContainTextAsync("current");
         var pathUrl = await details.Locator("a").First.EvaluateAsync<string>("link => link.pathname + link.search");
-        Assert.StartsWith("/runs/many/path?cell=", pathUrl, StringComparison.Ordinal);
+        Assert.StartsWith("/runs/many/replay?cell=", pathUrl, StringComparison.Ordinal);
         await site.AssertHealthyAsync(page, $"explore-{width}-{scheme}");
 
         // The URL restores the whole selection.

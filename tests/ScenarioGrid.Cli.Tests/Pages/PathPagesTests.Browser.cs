@@ -14,8 +14,8 @@ public sealed partial class PathPagesTests
     [InlineData(420, ColorScheme.Dark)]
     public async Task The_timeline_is_shown_and_another_path_can_be_selected(int width, ColorScheme scheme)
     {
-        var page = await _site.OpenAsync(Address("path"), width, scheme);
-        var heading = page.Locator("#timeline h2");
+        var page = await _site.OpenAsync(Address("replay"), width, scheme);
+        var heading = page.Locator("#system h2");
         await Expect(heading).ToContainTextAsync("the worst of 16");
         await Expect(page.Locator(".timeline")).ToContainTextAsync("vaults: bad debt");
         await Expect(page.Locator(".timeline")).ToContainTextAsync("price jump on eth");
@@ -30,7 +30,7 @@ public sealed partial class PathPagesTests
         var pathField = page.Locator("input[name=path]");
         await pathField.FillAsync("3");
         await pathField.PressAsync("Enter");
-        await page.WaitForURLAsync(url => url.EndsWith("/path?cell=0&path=3", StringComparison.Ordinal));
+        await page.WaitForURLAsync(url => url.EndsWith("/replay?cell=0&path=3", StringComparison.Ordinal));
         await Expect(heading).ToContainTextAsync(new Regex(@"path 3\s*$"));
         await _site.AssertHealthyAsync(page, $"path-other-{width}-{scheme}");
     }
@@ -41,7 +41,7 @@ public sealed partial class PathPagesTests
     [InlineData(420, ColorScheme.Dark)]
     public async Task The_system_map_replays_a_path(int width, ColorScheme scheme)
     {
-        var page = await _site.OpenAsync(Address("map"), width, scheme);
+        var page = await _site.OpenAsync(Address("replay"), width, scheme);
         await Expect(page.Locator("#edges g").Nth(4)).ToBeAttachedAsync();
         var chain = FindInstance(page, "ethereum");
         await Expect(chain).Not.ToContainClassAsync("closed");
@@ -72,7 +72,7 @@ public sealed partial class PathPagesTests
         await File.WriteAllTextAsync(file, SampleSystem.Write(chains: 12) + "store: []");
         (await ConsoleRun.RunAsync("run", file, "--runs", _site.Root, "--id", "system")).Expect(ExitCode.Ok);
 
-        var page = await _site.OpenAsync("runs/system/map");
+        var page = await _site.OpenAsync("runs/system/replay");
         await Expect(page.Locator(".instance")).ToHaveCountAsync(400);
         await Expect(page.Locator(".chains .chain")).ToHaveCountAsync(12);
         await Expect(page.Locator(".chain[aria-label=chain-7] .instance")).ToHaveCountAsync(33);

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The timeline and the system map of one path, in a browser.</summary>
+/// <summary>The page that replays one path.</summary>
 [Collection(SmallRun.Collection)]
 public sealed partial class PathPagesTests : IAsyncLifetime
 {
@@ -25,7 +25,7 @@ public sealed partial class PathPagesTests : IAsyncLifetime
     [Fact]
     public async Task The_pages_of_a_run_can_be_requested_in_any_order()
     {
-        foreach (var page in new[] { "configurations", "path", "map", "explore", "report", "configurations" })
+        foreach (var page in new[] { "configurations", "replay", "explore", "report", "configurations" })
         {
             using var response = await _site.Client.GetAsync(Address(page));
             Assert.True(response.IsSuccessStatusCode, page);
@@ -33,10 +33,10 @@ public sealed partial class PathPagesTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("path?cell=2", "There is no configuration 2. Choose 0 to 1.")]
-    [InlineData("map?case=1", "There is no case 1. Choose 0 to 0.")]
-    [InlineData("map?cell=0&path=16", "There is no path &#39;16&#39;. Choose 0 to 15, worst or median.")]
-    [InlineData("path?path=%3Cimg%3E", "There is no path &#39;&lt;img&gt;&#39;. Choose 0 to 15, worst or median.")]
+    [InlineData("replay?cell=2", "There is no configuration 2. Choose 0 to 1.")]
+    [InlineData("replay?case=1", "There is no case 1. Choose 0 to 0.")]
+    [InlineData("replay?cell=0&path=16", "There is no path &#39;16&#39;. Choose 0 to 15, worst or median.")]
+    [InlineData("replay?path=%3Cimg%3E", "There is no path &#39;&lt;img&gt;&#39;. Choose 0 to 15, worst or median.")]
     public async Task An_unknown_cell_or_path_is_reported_with_the_valid_range(string page, string sentence)
     {
         using var response = await _site.Client.GetAsync(Address(page));
@@ -52,13 +52,43 @@ public sealed partial class PathPagesTests : IAsyncLifetime
             var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml");
             var run = await ConsoleRun.RunAsync("run", file, "--runs", _site.Root, "--id", id, "--set", setting);
             run.Expect(ExitCode.Ok);
-            return await ReadLossesAsync($"runs/{id}/map?cell=1{query}");
+            return await ReadLossesAsync($"runs/{id}/replay?cell=1{query}");
         }
 
         var inCase = await GetLossesAsync("case", "uncertainties={pool.liquidity: [4M USD]}", "&case=1");
 
         Assert.Equal(await GetLossesAsync("stated", "pool.liquidity=4M USD", ""), inCase);
-        Assert.NotEqual(await ReadLossesAsync("runs/case/map?cell=1"), inCase);
+        Assert.NotEqual(await ReadLossesAsync("runs/case/replay?cell=1"), inCase);
+    }
+
+    [Fact]
+    public async Task The_page_opens_on_the_tightest_case_and_replays_the_combined_case()
+    {
+        const string Limits = "limits=[vaults.liquidated.mean < 900M USD, vaults.badDebt.mean < 400M USD]";
+        const string Cases = "uncertainties={pool.liquidity: [4M USD], price-jump.severity: [1.3]}";
+        var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml");
+        await ConsoleRun.RunAsync(
+            "run", file, "--runs", _site.Root, "--id", "limited", "--set", Limits, "--set", Cases,
+            "--set", "vaults.debt=20M USD");
+
+        var page = await _site.Client.GetStringAsync("runs/limited/replay");
+
+        Assert.Matches("<option value=\"[1-3]\" selected", page);
+        Assert.Contains("bad debt", await ReadLossesAsync("runs/limited/replay?case=3"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("vaults.liquidated.mean < 9B USD, vaults.badDebt.mean < 1M USD", "vaults.badDebt")]
+    [InlineData("vaults.liquidated.mean < 1k USD, vaults.badDebt.mean < 9B USD", "vaults.liquidated")]
+    public async Task Paths_are_ranked_by_the_tightest_limit(string limits, string measure)
+    {
+        var text = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml"));
+        var file = Path.Combine(_site.Root, "limited.yaml");
+        await File.WriteAllTextAsync(file, $"{text}limits: [{limits}]");
+
+        var trace = await ConsoleRun.RunAsync("trace", file, "--cell", "1", "--instance", "eth", "--ticks", "0..1");
+
+        Assert.Contains(trace.ErrorLines, line => line.Contains($"paths by {measure}:", StringComparison.Ordinal));
     }
 
     private async Task<string> ReadLossesAsync(string address) =>

@@ -146,7 +146,7 @@ public sealed class PluginCommandTests : IDisposable
         await using var site = await PageSite.StartAsync(UiCommand.OpenFolder(_runs.Path, catalog));
 
         Assert.Contains("Capital that absorbs", await site.Client.GetStringAsync("/reference/reserve-fund"));
-        Assert.Contains("reserve fund", await site.Client.GetStringAsync("/runs/first/map"));
+        Assert.Contains("reserve fund", await site.Client.GetStringAsync("/runs/first/replay"));
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public static class TraceCommand
         };
         var path = new Option<string>("--path")
         {
-            Description = "Path number, or worst or median according to the first objective",
+            Description = "Path number, or worst or median according to the tightest limit",
             HelpName = "n",
             DefaultValueFactory = _ => PathChoice.Worst,
         };
@@ -104,7 +104,7 @@ public static class TraceCommand
         using var folder = await run.OpenAsync(parsed, terminal, stop);
         var cell = CellName.Find(folder, name);
         var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
-        return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadFirstObjective(folder, cell));
+        return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadBaseCase(folder, cell));
     }
 
     private static int PrintTimeline(
@@ -186,10 +186,10 @@ public static class TraceCommand
         : throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant($"there is no cell {cell}; cells are 0 to {plan.Cells.Count - 1}"));
 
-    private static PathChoice ChoosePath(ScenarioPlan plan, long cell, string text, double[]? ranking)
+    private static PathChoice ChoosePath(ScenarioPlan plan, long cell, string text, double[][]? ranking)
     {
         CommonOptions.Require(text is not (PathChoice.Worst or PathChoice.Median) || PathChoice.CanRank(plan.Campaign),
-            $"the campaign has no objective by which to choose the {text} path; specify a path number");
+            $"the campaign has no limit or objective by which to choose the {text} path; specify a path number");
         RankedPath Find(PathRank rank) => RankedPath.Find(plan, cell, rank, ranking, int.MaxValue);
         return PathChoice.Select(plan.Campaign, cell, text, Find) ?? throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant(
@@ -257,5 +257,5 @@ public static class TraceCommand
     }
 
     /// <summary>A cell and, if the run stored them, the values by which its paths are ranked.</summary>
-    private sealed record TracedCell(ScenarioPlan Plan, long Number, double[]? Ranking);
+    private sealed record TracedCell(ScenarioPlan Plan, long Number, double[][]? Ranking);
 }

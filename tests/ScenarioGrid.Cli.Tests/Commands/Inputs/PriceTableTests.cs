@@ -121,7 +121,7 @@ public sealed class PriceTableTests : IDisposable
     {
         await using var site = await PageSite.StartAsync(source);
         await site.Client.GetStringAsync($"/runs/{id}/report");
-        await site.Client.GetStringAsync($"/runs/{id}/path");
+        await site.Client.GetStringAsync($"/runs/{id}/replay");
 
         using var folder = await source.OpenAsync(id, Caller.Local, default);
         Assert.Contains(Table.ReferencePrefix, folder.Campaign.Text, StringComparison.Ordinal);
