@@ -30,18 +30,26 @@ internal static class ExportCommand
             Description = "File to write (default: standard output)",
             HelpName = "file",
         };
+        var isLong = new Option<bool>("--long")
+        {
+            Description = "Write one row per cell, case and figure of the limits and objectives",
+        };
         var command = new Command("export", "Export all results as CSV, JSON or Parquet.\n\n"
             + "Writes one row per cell, with its settings and statistics in base units.\n\n"
             + "Example: scenariogrid export oracle-window-01 --format parquet --out cells.parquet"
             + ClusterOption.RunHelp);
         run.AddTo(command);
-        CommonOptions.AddTo(command, format, to);
+        CommonOptions.AddTo(command, format, to, isLong);
         command.SetAction(async (parsed, stop) =>
         {
+            CommonOptions.Require(!parsed.GetValue(isLong) || parsed.GetValue(format) != "parquet",
+                "--long writes csv, json or jsonl");
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
             var final = await RunCompletion.RunCancellableAsync(() => new FinalResults(folder), stop);
             var results = WithCancellation(final.Read(), stop);
             var file = parsed.GetValue(to) ?? "-";
+            Action<FinalResults, IEnumerable<CellResult>, string, TextWriter> write =
+                parsed.GetValue(isLong) ? WriteCases : WriteRows;
             if (parsed.GetValue(format) == "parquet")
             {
                 CommonOptions.Require(file != "-" || Console.IsOutputRedirected,
@@ -52,7 +60,7 @@ internal static class ExportCommand
             }
             else if (file == "-")
             {
-                WriteRows(final, results, parsed.GetValue(format)!, Console.Out);
+                write(final, results, parsed.GetValue(format)!, Console.Out);
             }
             else
             {
@@ -60,7 +68,7 @@ internal static class ExportCommand
                 {
                     using var text = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
                     text.NewLine = "\n";
-                    WriteRows(final, results, parsed.GetValue(format)!, text);
+                    write(final, results, parsed.GetValue(format)!, text);
                 });
             }
 
@@ -89,6 +97,16 @@ internal static class ExportCommand
 
         using var stdout = Console.OpenStandardOutput();
         table.WriteAsync(stdout, results).GetAwaiter().GetResult();
+    }
+
+    private static void WriteCases(FinalResults final, IEnumerable<CellResult> results, string format, TextWriter to)
+    {
+        var cases = new CaseRows(final.Campaign, final.Grid);
+        using var rows = new RowWriter(to, format, cases.Columns, new Terminal(noColor: true));
+        foreach (var row in results.SelectMany(cases.GetRows))
+        {
+            rows.Add(row);
+        }
     }
 
     private static void WriteRows(FinalResults final, IEnumerable<CellResult> results, string format, TextWriter to)

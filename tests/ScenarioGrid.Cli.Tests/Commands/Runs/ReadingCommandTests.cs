@@ -93,6 +93,28 @@ public class ReadingCommandTests(SmallRun run)
     }
 
     [Fact]
+    public async Task The_long_export_has_a_stress_case_with_the_figures_of_a_scenario_with_its_values()
+    {
+        using var folder = new TempFolder();
+        async Task<JsonElement> ExportAsync(string id, string setting, string inCase)
+        {
+            var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml");
+            await ConsoleRun.RunAsync("run", file, "--runs", folder.Path, "--id", id, "--set", setting);
+            var export = await ConsoleRun.RunAsync("export", id, "--runs", folder.Path, "--long", "--format", "jsonl");
+            var rows = export.Expect(ExitCode.Ok).OutLines.Select(line => JsonDocument.Parse(line).RootElement);
+            return rows.First(row => row.GetProperty("case").GetString() == inCase);
+        }
+
+        var stressed = await ExportAsync("case", "uncertainties={pool.liquidity: [4M USD]}", "pool.liquidity 4M USD");
+        var stated = await ExportAsync("stated", "pool.liquidity=4M USD", "base");
+
+        Assert.Equal(4e6, stressed.GetProperty("pool.liquidity").GetDouble());
+        Assert.Equal("vaults.badDebt.mean", stressed.GetProperty("measure").GetString());
+        string[] columns = ["cell", "vaults.liquidationThreshold", "value", "paths"];
+        Assert.All(columns, name => Assert.Equal($"{stated.GetProperty(name)}", $"{stressed.GetProperty(name)}"));
+    }
+
+    [Fact]
     public async Task The_CSV_report_without_its_assessment_equals_the_export()
     {
         var lines = await File.ReadAllLinesAsync(Path.Combine(run.Run, "cells.csv"));
