@@ -178,8 +178,9 @@ run_campaign() {
 # Opens the pages of both campaigns, all other pages, and every page, script and style that they refer to.
 open_every_page() {
   local path
-  local paths=(/ /login /try '/try?run=large' /try/completions.json /reference /cluster '/compare?a=large&b=small'
-    /runs/large{,/report,/explore,/configurations,/configurations/0,/configurations/measures/0,/replay})
+  local paths=(/ /login /what-if '/what-if?source=run/large' /what-if/completions.json /reference /cluster
+    '/compare?a=large&b=small'
+    /runs/large{,/report,/frontier,/configurations,/configurations/0,/configurations/measures/0,/replay})
   for path in "${paths[@]}"; do
     page ada "$path"
   done >"$work/pages"

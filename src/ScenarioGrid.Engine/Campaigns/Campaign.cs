@@ -332,13 +332,20 @@ public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values,
 
     /// <summary>The library crisis that contains this shock, or null.</summary>
     public CrisisOrigin? Crisis { get; init; }
+
+    /// <summary>The path of the entry in the campaign file, unless it belongs to a library crisis.</summary>
+    internal string Path { get; init; } = "";
 }
 
 /// <summary>A library crisis in the stress schedule. Its shocks and attacks are timed relative to it.</summary>
 /// <param name="Name">The name used in sweeps.</param>
 /// <param name="Crisis">The name in the library.</param>
 /// <param name="Time">The onset, severity and time scale.</param>
-public sealed record CrisisSpec(string Name, string Crisis, StressTime Time);
+public sealed record CrisisSpec(string Name, string Crisis, StressTime Time)
+{
+    /// <summary>The path of the entry in the campaign file.</summary>
+    internal string Path { get; init; } = "";
+}
 
 /// <summary>
 /// The correlation between the random draws that drive two markets, which are given by instance name.

@@ -129,6 +129,7 @@ internal sealed class StressBinder(
             Array.ForEach(members, member => CheckTarget(kind, slot, member, _crisis is null ? target : _crisis.Map));
             _shocks.Add(new ShockSpec(name, kind, numbers, targetName, time)
             {
+                Path = map.Path,
                 Targets = members,
                 WrittenParameters = KindReader.FindWritten(map, kind),
                 Crisis = FindCrisis(),
@@ -218,7 +219,7 @@ internal sealed class StressBinder(
         keys.CheckKnown(map, ["crisis", .. CommonKeys, .. StressTime.Fields, .. crisis.Roles.Select(r => r.Name)]);
         var time = ReadTime(map, parent);
         var name = AddToSchedule(map, crisis.Name, time);
-        _crises.Add(new CrisisSpec(name, crisis.Name, time));
+        _crises.Add(new CrisisSpec(name, crisis.Name, time) { Path = map.Path });
         var roleTargets = ReadRoles(map, crisis);
         if (roleTargets.Count == 0)
         {

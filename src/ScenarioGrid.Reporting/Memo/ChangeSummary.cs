@@ -6,7 +6,7 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>The exact figures of a proposal, as the memo, the command exposure and the form What if show them.
+/// <summary>The exact figures of a proposal, as the memo, the command exposure and the page What if show them.
 /// </summary>
 /// <param name="Title">The change in words, such as "rsETH supply cap from 480,000 to 530,000".</param>
 /// <param name="Sentences">The effects. The first is the main one, and has fewer than 20 words.</param>

@@ -9,7 +9,7 @@ using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The books and campaigns that the form What if finds among the editor's files.</summary>
+/// <summary>The books and campaigns that the page What if finds among the editor's files.</summary>
 /// <remarks>A book is a file with "assets" in its name, and those with "positions" and "modes" in its place.</remarks>
 /// <param name="folders">The only folders that may be read, in the order of search. The last has the examples.</param>
 /// <param name="catalog">The component kinds.</param>

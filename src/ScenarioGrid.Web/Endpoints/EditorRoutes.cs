@@ -25,7 +25,7 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>Routes of the campaign editor, which validates campaigns, offers code completion and starts runs.</summary>
+/// <summary>Routes of the campaign editor on the page What if: validation, code completion and input files.</summary>
 internal static class EditorRoutes
 {
     private const string FileName = "campaign";
@@ -34,52 +34,24 @@ internal static class EditorRoutes
     {
         var catalog = cache.Source.Catalog;
         var completions = new Lazy<string>(() => SerialiseCompletions(catalog));
-        app.MapGet("/try", async (HttpContext http, string? example, string? run) =>
-        {
-            var snapshot = run is null ? null : await cache.FindAsync(http, run);
-            if (run is not null && snapshot is null)
-            {
-                return PageRoutes.RunNotFound(http, run);
-            }
-
-            var text = snapshot is not null
-                ? await cache.GetOrComputeAsync(
-                    snapshot, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
-                : Encoding.UTF8.GetString(ExampleCampaigns.Read(ResolveExample(example)));
-            return Page(http, text, example: run is null ? ResolveExample(example) : "", error: "");
-        });
-        app.MapGet("/try/completions.json", (HttpContext http) =>
+        app.MapGet("/what-if/completions.json", (HttpContext http) =>
         {
             http.Response.Headers.CacheControl = "private, max-age=3600";
             return Results.Text(completions.Value, "application/json");
         });
-        app.MapPost("/try/check", async (HttpContext http, CancellationToken _) =>
+        app.MapPost("/what-if/check", async (HttpContext http, CancellationToken _) =>
         {
             var problems = new DiagnosticBag();
             var campaign = await BindAsync(cache, http, await CampaignRoutes.ReadBodyAsync(http), problems);
             return Results.Text(Describe(campaign, problems, FindFiles(http)), "application/json");
         });
-        app.MapPost("/try/time", async (HttpContext http, CancellationToken _) =>
+        app.MapPost("/what-if/time", async (HttpContext http, CancellationToken _) =>
         {
             // There is no estimate for a cluster, because the time depends on its other campaigns.
             var text = await CampaignRoutes.ReadBodyAsync(http);
             var campaign = cache.Source.IsCluster ? null : await BindAsync(cache, http, text, new DiagnosticBag());
             return Results.Text(campaign is null ? "" : EstimateRunTime(campaign));
         });
-        app.MapPost("/try", async (HttpContext http, CancellationToken cancellationToken) =>
-        {
-            var form = await http.Request.ReadFormAsync(cancellationToken);
-            var text = form["text"].ToString().ReplaceLineEndings("\n");
-            try
-            {
-                http.RequireSubmitter();
-                return await RedirectToRunAsync(http, text, StartAsync(cache, http, text));
-            }
-            catch (GridException e)
-            {
-                return Page(http, text, example: "", error: e.Message);
-            }
-        }).RequireRateLimiting(RequestLimits.Submit);
         if (app.ServiceProvider.GetService<EditorFiles>() is { } files)
         {
             MapFiles(app, files);
@@ -97,7 +69,7 @@ internal static class EditorRoutes
 
     private static void MapFiles(IEndpointRouteBuilder app, EditorFiles files)
     {
-        app.MapPut("/try/files/{name}", async (HttpContext http, string name) =>
+        app.MapPut("/what-if/files/{name}", async (HttpContext http, string name) =>
         {
             var length = http.Request.ContentLength
                 ?? throw new GridException(GridErrorCode.Invalid, "send the header Content-Length");
@@ -106,9 +78,9 @@ internal static class EditorRoutes
             await files.SaveAsync(name, length, http.Request.Body, http.RequestAborted);
             return Results.NoContent();
         });
-        app.MapPost("/try/starter", async (CancellationToken cancellationToken) =>
+        app.MapPost("/what-if/starter", async (CancellationToken cancellationToken) =>
             Results.Text(await files.CreateCampaignAsync(cancellationToken)));
-        app.MapDelete("/try/files/{name}", (string name) =>
+        app.MapDelete("/what-if/files/{name}", (string name) =>
         {
             files.Remove(name);
             return Results.NoContent();
@@ -148,7 +120,8 @@ internal static class EditorRoutes
     private static RegistrySource? FindInstances(HttpContext http) =>
         http.RequestServices.GetService<IRegistryService>() is { } registry ? new(registry, http.Caller()) : null;
 
-    private static async Task<SubmitResponse> StartAsync(RunCache cache, HttpContext http, string text)
+    /// <summary>Starts a text. It is bound here only if it can name files or registered instances.</summary>
+    internal static async Task<SubmitResponse> StartAsync(RunCache cache, HttpContext http, string text)
     {
         if (FindFiles(http) is null && InstanceReferences.Find(text).Count == 0)
         {
@@ -160,18 +133,6 @@ internal static class EditorRoutes
             ?? throw new GridException(GridErrorCode.Invalid, problems.Sorted()[0].ToString());
         return await cache.Source.StartAsync(campaign.Text, http.Caller(), campaign.Tables);
     }
-
-    private static IResult Page(HttpContext http, string text, string example, string error)
-    {
-        var canRun = http.Caller().Role >= Role.Submitter;
-        return http.Page<EditorPage, EditorView>(new EditorView(text, ExampleCampaigns.Names, example, error, canRun)
-        {
-            MaxFileBytes = FindFiles(http) is null ? null : EditorFiles.MaxFileBytes,
-        });
-    }
-
-    private static string ResolveExample(string? example) =>
-        ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.DefaultName;
 
     /// <summary>
     /// Returns the errors and warnings with their positions, the uploaded files, and the size and input data of a valid

@@ -10,8 +10,11 @@ public static partial class ExampleCampaigns
     private const string Suffix = ".yaml";
     private const string InputPrefix = "ScenarioGrid.ExampleInputs/";
 
-    /// <summary>The example that the editor opens by default.</summary>
-    public const string DefaultName = "liquidation-threshold";
+    /// <summary>The example that the page What if opens by default.</summary>
+    internal const string DefaultName = "cap-increase";
+
+    /// <summary>The example that it opens on a silo, which reads no files.</summary>
+    internal const string DefaultWithoutFiles = "liquidation-threshold";
 
     /// <summary>The names of the examples, sorted.</summary>
     public static IReadOnlyList<string> Names { get; } =

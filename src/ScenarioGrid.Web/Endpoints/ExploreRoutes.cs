@@ -8,7 +8,7 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>Routes of the explorer page and of the data that its script loads.</summary>
+/// <summary>Routes of the explorer, which is the tab Frontier of the page What if, and of its data.</summary>
 internal static class ExploreRoutes
 {
     private const string CacheKey = "explorer";
@@ -16,7 +16,7 @@ internal static class ExploreRoutes
 
     public static void MapExplore(this IEndpointRouteBuilder app, RunCache cache)
     {
-        app.MapRun(cache, PageUrls.Explorer, (http, run, revision) =>
+        app.MapRun(cache, PageUrls.Frontier, (http, run, revision) =>
         {
             var status = new RunStatusView(run.Summary, cache.NowUtc);
             var view = new ExplorerView(status, cache.GetDisplayedVersion(run, CacheKey), revision);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
@@ -26,24 +27,8 @@ internal static class WhatIfStream
 
     /// <summary>Maps the route. The caller adds the authorisation of its server.</summary>
     public static RouteHandlerBuilder MapWhatIfStream(this IEndpointRouteBuilder app, RunCache cache) =>
-        app.MapPost(Path, async (HttpContext http, IHostApplicationLifetime lifetime) =>
-        {
-            using var ended =
-                CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
-            try
-            {
-                await StreamAsync(cache, http, ended.Token);
-            }
-            catch (Exception e) when (e is GridException or CampaignException)
-            {
-                await WriteProblemAsync(http, e as GridException ?? new(GridErrorCode.Invalid, e.Message));
-            }
-            catch (OperationCanceledException) when (ended.IsCancellationRequested)
-            {
-                // The missing last event shows a client that is still connected that the answer is incomplete.
-                http.Abort();
-            }
-        });
+        app.MapPost(Path, (HttpContext http, CancellationToken _) =>
+            RespondAsync(cache, http, stop => StreamAsync(cache, http, stop)));
 
     /// <summary>Adds the authorisation, the timeout and the description that the route has on a silo.</summary>
     public static void ConfigureForSilo(this RouteHandlerBuilder route)
@@ -55,26 +40,63 @@ internal static class WhatIfStream
             .AcceptsJson<WhatIfRequest>();
     }
 
-    private static async Task StreamAsync(RunCache cache, HttpContext http, CancellationToken stop)
+    /// <summary>Writes a stream that counts against the token's limit, and reports its errors.</summary>
+    public static async Task RespondAsync(RunCache cache, HttpContext http, Func<CancellationToken, Task> write)
     {
-        var caller = http.Caller();
-        var token = http.GetTokenId()!;
-        var streams = http.RequestServices.GetService<StreamLimit>() ?? cache.Streams;
-        using var reservation = streams.Open(token)
-            ?? throw new GridException(GridErrorCode.RateLimited, "this token has too many open event streams");
-        var request = await JsonBody.ReadAsync<WhatIfRequest>(http);
-        var whatIf = await CreateAsync(cache, http, request);
+        var stopping = http.RequestServices.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, stopping);
+        try
+        {
+            var streams = http.RequestServices.GetService<StreamLimit>() ?? cache.Streams;
+            using var reservation = streams.Open(http.GetTokenId()!)
+                ?? throw new GridException(GridErrorCode.RateLimited, "this token has too many open event streams");
+            await write(ended.Token);
+        }
+        catch (Exception e) when (e is GridException or CampaignException)
+        {
+            await WriteProblemAsync(http, e as GridException ?? new(GridErrorCode.Invalid, e.Message));
+        }
+        catch (OperationCanceledException) when (ended.IsCancellationRequested)
+        {
+            // The missing last event shows a client that is still connected that the answer is incomplete.
+            http.Abort();
+        }
+    }
+
+    /// <summary>Records a what-if in the audit log, and yields its rows while the caller's token is valid.</summary>
+    public static async IAsyncEnumerable<WhatIfRow> RunAsync(
+        RunCache cache, HttpContext http, WhatIf whatIf, [EnumeratorCancellation] CancellationToken stop)
+    {
         var audit = http.RequestServices.GetService<AuditLog>();
         await (audit?.LogChangeAsync(http, "what-if", whatIf.Campaign.Name, Task.CompletedTask) ?? Task.CompletedTask);
 
         var access = http.RequestServices.GetService<AcceptedTokens>();
-        await foreach (var row in whatIf.RunAsync(cache.Source.CreateSimulator(caller), stop))
+        await foreach (var row in whatIf.RunAsync(cache.Source.CreateSimulator(http.Caller()), stop))
         {
-            if (access?.StillAccepts(caller, token) == false)
-            {
-                throw new GridException(GridErrorCode.Unauthenticated, "the token has expired or was revoked");
-            }
+            yield return access?.StillAccepts(http.Caller(), http.GetTokenId()!) != false
+                ? row
+                : throw new GridException(GridErrorCode.Unauthenticated, "the token has expired or was revoked");
+        }
+    }
 
+    /// <summary>Writes an event whose data is a document in JSON.</summary>
+    public static async Task WriteEventAsync(HttpContext http, string name, object document)
+    {
+        if (!http.Response.HasStarted)
+        {
+            http.Response.ContentType = "text/event-stream";
+        }
+
+        var data = JsonSerializer.Serialize(document, ApiDocuments.Options);
+        await http.Response.WriteAsync($"event: {name}\ndata: {data}\n\n", http.RequestAborted);
+    }
+
+    private static async Task StreamAsync(RunCache cache, HttpContext http, CancellationToken stop)
+    {
+        var request = await JsonBody.ReadAsync<WhatIfRequest>(http);
+        var whatIf = await CreateAsync(cache, http, request);
+        await foreach (var row in RunAsync(cache, http, whatIf, stop))
+        {
             await WriteEventAsync(http, "row", WhatIfRowDocument.From(request, row));
         }
 
@@ -107,16 +129,5 @@ internal static class WhatIfStream
         return http.Response.HasStarted
             ? WriteEventAsync(http, "problem", problem)
             : HttpProblem.WriteAsync(http, problem);
-    }
-
-    private static async Task WriteEventAsync(HttpContext http, string name, object document)
-    {
-        if (!http.Response.HasStarted)
-        {
-            http.Response.ContentType = "text/event-stream";
-        }
-
-        var data = JsonSerializer.Serialize(document, ApiDocuments.Options);
-        await http.Response.WriteAsync($"event: {name}\ndata: {data}\n\n", http.RequestAborted);
     }
 }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Web.Pages;
 internal static class PageFiles
 {
     private static readonly string[] StyleSheets =
-        ["codemirror.css", "page.css", "path.css", "explore.css", "reference.css", "monitors.css"];
+        ["codemirror.css", "page.css", "what-if.css", "path.css", "explore.css", "reference.css", "monitors.css"];
 
     private static readonly string[] Scripts =
     [

@@ -25,7 +25,7 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
 
     /// <summary>Returns the frame of a page of a run.</summary>
     /// <param name="run">The id of the run.</param>
-    /// <param name="page">The URL of the page, relative to the run.</param>
+    /// <param name="page">The URL of the page, relative to the run, or that of the page What if.</param>
     internal static PageFrame ForRun(string run, string page)
     {
         LinkView Tab(string text, string url) => new(text, PageUrls.ForRun(run) + url, url == page);
@@ -35,9 +35,8 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
             Tabs =
             [
                 Tab("Report", ""),
-                Tab("Explore", PageUrls.Explorer),
+                new LinkView("What if", PageUrls.ForWhatIf(WhatIfChoice.RunPrefix + run), page == PageUrls.WhatIf),
                 Tab("Replay", PageUrls.Replay),
-                new LinkView("What if", $"{PageUrls.WhatIf}?run={Uri.EscapeDataString(run)}"),
             ],
         };
     }

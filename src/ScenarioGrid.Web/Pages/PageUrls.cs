@@ -4,7 +4,6 @@ namespace ScenarioGrid.Web.Pages;
 internal static class PageUrls
 {
     public const string Home = "/";
-    public const string Editor = "/try";
     public const string WhatIf = "/what-if";
     public const string Reference = "/reference";
     public const string Cluster = "/cluster";
@@ -13,7 +12,7 @@ internal static class PageUrls
     public const string Instances = "/instances";
 
     /// <summary>The explorer, relative to a run.</summary>
-    public const string Explorer = "/explore";
+    public const string Frontier = "/frontier";
 
     /// <summary>The data of the explorer, relative to a run.</summary>
     public const string Configurations = "/configurations";
@@ -23,7 +22,7 @@ internal static class PageUrls
 
     public static string ForRun(string id) => $"/runs/{Uri.EscapeDataString(id)}";
 
-    public static string ForEditor(string run) => $"{Editor}?run={Uri.EscapeDataString(run)}";
+    public static string ForWhatIf(string source) => $"{WhatIf}?source={Uri.EscapeDataString(source)}";
 
     public static string ForMonitor(string name) => $"{Monitors}/{Uri.EscapeDataString(name)}";
 

@@ -20,7 +20,7 @@ public sealed partial class ReferenceEntryView : IPageView
     {
         _index = index;
         _entry = entry;
-        Examples = LinkAll(examples, name => $"{PageUrls.Editor}?example={Uri.EscapeDataString(name)}");
+        Examples = LinkAll(examples, name => PageUrls.ForWhatIf(WhatIfChoice.ExamplePrefix + name));
 
         // Rows are link targets. If a name occurs in several tables, the first row gets the id.
         var usedIds = new HashSet<string>(StringComparer.Ordinal);

@@ -1,50 +1,71 @@
+using System.Security.Cryptography;
+using System.Text;
 using Microsoft.Extensions.Primitives;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>The fields of the form What if. A field that is not filled in is empty.</summary>
-/// <param name="Book">The name of a file, or the id of a run after <see cref="RunPrefix"/>.</param>
+/// <summary>The fields of the page What if. A field that is not filled in is empty.</summary>
+/// <param name="Source">A file, a run after <see cref="RunPrefix"/>, or an example after <see cref="ExamplePrefix"/>.
+/// </param>
 /// <param name="Lender">The name of a lender in the campaign.</param>
-/// <param name="Subject">An asset, or a mode as "modes.NAME".</param>
+/// <param name="Subject">An asset of its book, or a mode as "modes.NAME".</param>
 /// <param name="Term">The term, as it follows the subject in a change.</param>
-/// <param name="Value">The proposed value.</param>
-public sealed record WhatIfChoice(string Book, string Lender, string Subject, string Term, string Value)
+/// <param name="Value">The proposed value of the term.</param>
+public sealed record WhatIfChoice(string Source, string Lender, string Subject, string Term, string Value)
 {
     internal const string RunPrefix = "run/";
+    internal const string ExamplePrefix = "example/";
+    internal const string InputPrefix = "set.";
 
     private const int MaxChanges = 32;
     private const int MaxFieldLength = 300;
 
+    /// <summary>The name of the open tab.</summary>
+    public string Tab { get; private init; } = "";
+
+    /// <summary>The text of the campaign if the user has edited it, and otherwise null.</summary>
+    public string? EditedText { get; private init; }
+
+    /// <summary>The new values of the campaign's inputs by name.</summary>
+    public IReadOnlyDictionary<string, string> Inputs { get; private init; } = new Dictionary<string, string>();
+
     /// <summary>The protocol whose rules apply to a book without a campaign.</summary>
     public LendingProtocol Protocol { get; private init; }
 
-    /// <summary>The other changes of the proposal, each as ASSET.TERM=VALUE.</summary>
+    /// <summary>The other changes to the book, each as ASSET.TERM=VALUE.</summary>
     public IReadOnlyList<string> Changes { get; private init; } = [];
 
     /// <summary>Further changes as text, separated by semicolons. They can create an asset or a mode.</summary>
     public string More { get; private init; } = "";
 
-    /// <summary>The accepted failure losses as ASSET=AMOUNT, separated by semicolons.</summary>
-    public string Accept { get; private init; } = "";
-
-    /// <summary>The oracles as FACTOR=TYPE, separated by semicolons.</summary>
-    public string Oracles { get; private init; } = "";
-
-    /// <summary>The limit on the VaR 95 of bad debt.</summary>
-    public string MaxBadDebt { get; private init; } = "";
-
     /// <summary>The id of the chosen run, or null.</summary>
-    public string? Run => Book.StartsWith(RunPrefix, StringComparison.Ordinal) ? Book[RunPrefix.Length..] : null;
+    public string? Run => Source.StartsWith(RunPrefix, StringComparison.Ordinal) ? Source[RunPrefix.Length..] : null;
+
+    /// <summary>All changes to the book, each as ASSET.TERM=VALUE.</summary>
+    internal string[] BookChanges
+    {
+        get
+        {
+            string[] typed = Value.Length > 0 ? [$"{Subject}.{Term}={Value}"] : [];
+            var more = More.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+            return [.. Changes, .. typed, .. more];
+        }
+    }
+
+    /// <summary>Returns the hash by which a later request shows that a text was not edited.</summary>
+    internal static string ComputeHash(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ReplaceLineEndings("\n"))));
 
     /// <summary>Reads the fields of a query or a form.</summary>
     /// <exception cref="GridException">There are too many values, or one is too long.</exception>
-    internal static WhatIfChoice Read(Func<string, StringValues> getField)
+    internal static WhatIfChoice Read(IEnumerable<KeyValuePair<string, StringValues>> request)
     {
+        var fields = request.ToDictionary();
         string[] ReadAll(string name)
         {
-            string[] values = [.. getField(name).OfType<string>().Select(value => value.Trim())];
+            string[] values = [.. fields.GetValueOrDefault(name).OfType<string>().Select(value => value.Trim())];
             return values.Length <= MaxChanges && Array.TrueForAll(values, value => value.Length <= MaxFieldLength)
                 ? values
                 : throw new GridException(
@@ -53,26 +74,19 @@ public sealed record WhatIfChoice(string Book, string Lender, string Subject, st
 
         string Get(string name) => ReadAll(name).FirstOrDefault("");
         var protocol = Array.Find(Enum.GetValues<LendingProtocol>(), known => known.ToString() == Get("protocol"));
+        var text = ((string?)fields.GetValueOrDefault("text"))?.ReplaceLineEndings("\n");
+        var inputs = fields.Keys.Where(name => name.StartsWith(InputPrefix, StringComparison.Ordinal));
 
         // A switch is chosen from a list, and any other value is typed.
-        var given = Get("value").Length > 0 ? Get("value") : Get("state");
-
-        // The button "Add another change" moves the change in the fields to the list.
-        var isAdded = Get("add").Length > 0 && given.Length > 0;
-        var value = isAdded ? "" : given;
-        string[] moved = isAdded ? [$"{Get("subject")}.{Get("term")}={given}"] : [];
-        return new WhatIfChoice(Get("book"), Get("lender"), Get("subject"), Get("term"), value)
+        var value = Get("value").Length > 0 ? Get("value") : Get("state");
+        return new WhatIfChoice(Get("source"), Get("lender"), Get("subject"), Get("term"), value)
         {
+            Tab = Get("tab"),
+            EditedText = text is null || ComputeHash(text) == Get("opened") ? null : text,
+            Inputs = inputs.ToDictionary(name => name[InputPrefix.Length..], Get),
             Protocol = protocol,
-            Changes = [.. ReadAll("change"), .. moved],
+            Changes = ReadAll("change"),
             More = Get("more"),
-            Accept = Get("accept"),
-            Oracles = Get("oracles"),
-            MaxBadDebt = Get("maxBadDebt"),
         };
     }
-
-    /// <summary>Returns the entries of a field that lists several.</summary>
-    internal static string[] Split(string field) =>
-        field.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 }

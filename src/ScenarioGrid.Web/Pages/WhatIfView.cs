@@ -1,203 +1,116 @@
-using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.DataFormats;
-using ScenarioGrid.Engine.Positions;
-using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Starters.Lending;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Reporting.Html.Components;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>View model of the form that assesses a change to a lender's book.</summary>
+/// <summary>View model of the page What if, on which a campaign is changed, estimated and started.</summary>
 /// <param name="Choice">The fields.</param>
-/// <param name="Books">The files and runs that can be chosen.</param>
-/// <param name="CanRun">Whether the user may start campaigns.</param>
-public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value, string Text)> Books, bool CanRun)
+/// <param name="Sources">The files, runs and examples that can be opened.</param>
+/// <param name="CanRun">Whether the user may simulate.</param>
+public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value, string Text)> Sources, bool CanRun)
     : IPageView
 {
-    private static readonly (string, string)[] Protocols =
-    [
-        (nameof(LendingProtocol.AaveV3), "Aave v3"), (nameof(LendingProtocol.Morpho), "Morpho Blue"),
-        (nameof(LendingProtocol.Compound), "Compound"), (nameof(LendingProtocol.Maker), "Maker"),
-    ];
+    internal const string InputsTab = "inputs";
+    internal const string BookTab = "book";
+    internal const string YamlTab = "yaml";
+    internal const string FrontierTab = "frontier";
 
-    /// <summary>The sample lender's policy, as in the tutorial. It applies unless the user types another.</summary>
-    private static readonly LendingPolicy SamplePolicy =
-        new() { MaxBadDebt = 3e6, Accepted = new Dictionary<string, double> { ["wstETH"] = 140e6 } };
+    private const string Title = "What if";
 
-    public PageFrame Frame => new("What if", PageUrls.WhatIf, "what-if") { Scripts = ["what-if.js"] };
+    /// <summary>The largest number of fields of a group that are not folded.</summary>
+    private const int MaxShownFields = 6;
 
-    /// <summary>The reason why the book or the change was rejected, or null.</summary>
+    public PageFrame Frame =>
+        (Choice.Run is { } run ? PageFrame.ForRun(run, PageUrls.WhatIf) : new(Title, PageUrls.WhatIf)) with
+        {
+            BodyClass = Choice.Run is null ? "what-if" : "run what-if",
+            Scripts = ["codemirror.js", "editor.js", "what-if.js"],
+        };
+
+    /// <summary>The text of the campaign, to which the changes on the other tabs apply.</summary>
+    public string Text { get; init; } = "";
+
+    /// <summary>The hash of the text if it is that of the source.</summary>
+    public string OpenedHash => Choice.EditedText is null ? WhatIfChoice.ComputeHash(Text) : "";
+
+    /// <summary>The tab of the lender's book, or null if there is no book.</summary>
+    public BookChangeView? Book { get; init; }
+
+    /// <summary>The inputs of the campaign with their values before the user's changes.</summary>
+    public IReadOnlyList<WhatIfInput> Inputs { get; init; } = [];
+
+    /// <summary>The campaign with all changes, or null after an error.</summary>
+    public Campaign? Campaign { get; init; }
+
+    /// <summary>The reason why the campaign or a change was rejected, or null.</summary>
     public string? Error { get; init; }
 
-    /// <summary>The chosen book, or null if it cannot be read.</summary>
-    public PositionBook? Book { get; private init; }
+    /// <summary>The maximum size of an uploaded input file, or null if the server accepts none.</summary>
+    public long? MaxFileBytes { get; init; }
 
-    /// <summary>The files of a book that has positions but no campaign, or null.</summary>
-    public StarterFiles? Files { get; init; }
-
-    /// <summary>True if the files are those of the sample lender.</summary>
-    public bool IsSample { get; init; }
-
-    /// <summary>The lender, if the book belongs to a campaign.</summary>
-    public CampaignLender? Lender { get; private init; }
-
-    /// <summary>The changes, or null if there are none or one is invalid.</summary>
-    public BookComparison? Proposal { get; private init; }
-
-    /// <summary>The value of the chosen term today, in a form that can be typed.</summary>
-    public string CurrentValue { get; private init; } = "";
-
-    /// <summary>The only value that can be proposed if the chosen term is a switch, and otherwise null.</summary>
-    public string? OtherState { get; private init; }
-
-    public bool CanSimulate => CanRun && HasAccounts && Proposal is not null && Obstacle is null;
-
-    public bool HasAccounts => Lender is not null || Files is not null;
-
-    public ChangeSummary? Summary => Proposal is null ? null : ChangeSummary.Create(Proposal);
-
-    public IReadOnlyList<MemoTable> Reserves => Book is null ? [] : ReserveTables.Create(Book);
-
-    public string EditorUrl => Choice.Run is { } run ? PageUrls.ForEditor(run) : PageUrls.Editor;
-
-    public string SimulationNote => (Lender, Files) switch
+    /// <summary>The open tab. By default, it is the first one on which the source can be changed.</summary>
+    public string Tab => Choice.Tab switch
     {
-        _ when Proposal is null => "",
-        _ when HasAccounts && Obstacle is { } obstacle => $"This change cannot be simulated: {obstacle}.",
-        ({ } lender, _) => $"The simulation keeps the scenario and the limits of {lender.Campaign.Name}, and limits "
-            + "the affected loans and collaterals if it does not.",
-        (_, not null) when IsSample => "The simulation is a draft, with assumed markets and price moves. By default, "
-            + "the sample lender limits bad debt to 3M USD and accepts wstETH=140M.",
-        (_, not null) => "The simulation is a draft, with assumed markets, price moves and limits.",
-        _ => "A simulation also needs a file of positions.",
+        InputsTab or BookTab or YamlTab => Choice.Tab,
+        _ when Book is { Lender: null } => BookTab,
+        _ => Inputs.Count > 0 ? InputsTab : YamlTab,
     };
 
-    /// <summary>The lists of the form. One without options is hidden.</summary>
-    public IEnumerable<SelectField> Fields
+    public IEnumerable<LinkView> Tabs => CreateTabs(Choice.Source, Choice.Run, Tab);
+
+    public SelectField SourceField => new("source", "Campaign", Choice.Source, Sources);
+
+    public string ResetUrl => PageUrls.ForWhatIf(Choice.Source);
+
+    public IEnumerable<InputSection> Sections => Inputs.GroupBy(input => input.Group).Select(CreateSection);
+
+    /// <summary>Returns the links to the tabs. Only a run has a frontier.</summary>
+    internal static IEnumerable<LinkView> CreateTabs(string source, string? run, string open)
     {
-        get
+        LinkView Link(string text, string tab) => new(text, $"{PageUrls.ForWhatIf(source)}&tab={tab}", tab == open);
+        yield return Link("Inputs", InputsTab);
+        yield return Link("Book", BookTab);
+        yield return Link("YAML", YamlTab);
+        if (run is not null)
         {
-            var lenders = Lenders.Select(lender => (lender.Instance.Name, lender.Instance.Name));
-            var subjects = Settings.Select(setting => (GetSubject(setting), TermText.GetOwner(setting))).Distinct();
-            var terms = Settings.Where(setting => GetSubject(setting) == Choice.Subject)
-                .Select(setting => (GetTerm(setting), TermText.GetName(setting)));
-            yield return new("book", "Book", Choice.Book, Books);
-            yield return new("protocol", "Rules", Choice.Protocol.ToString(), Files is null ? [] : Protocols);
-            yield return new("lender", "Lender", Choice.Lender, Lenders.Count > 1 ? [.. lenders] : []);
-            yield return new("subject", "Asset or mode", Choice.Subject, [.. subjects]);
-            yield return new("term", "Term", Choice.Term, [.. terms]);
+            yield return new LinkView("Frontier", PageUrls.ForRun(run) + PageUrls.Frontier, open == FrontierTab);
         }
     }
 
-    private string? Obstacle => Lender is not null && Proposal is { Additions.Count: > 0 }
-        ? CampaignLender.FindAddition(Proposal)
-        : new StarterQuestion(Proposal: Proposal).FindObstacle();
-
-    private IReadOnlyList<CampaignLender> Lenders { get; init; } = [];
-
-    private IReadOnlyList<BookSetting> Settings { get; init; } = [];
-
-    /// <summary>Returns the proposal with the oracles and the amounts in the fields.</summary>
-    /// <exception cref="FormatException">A field is invalid.</exception>
-    internal StarterQuestion CreateQuestion(BookComparison proposal)
+    private static string GetTitle(InputGroup group) => group switch
     {
-        var question = new StarterQuestion(Choice.Protocol, proposal);
-        var defaults = IsSample ? SamplePolicy : new LendingPolicy();
-        var proposed = question.ApplyRules(proposal.Proposed.Book);
-        var accepted = LendingPolicy.ParseAccepted(WhatIfChoice.Split(Choice.Accept), proposed);
-        var subjects = Lender is null ? question.FindOracleSubjects(proposal.Current.Book) : [];
-        var limit = Choice.MaxBadDebt;
-        return question with
-        {
-            Oracles = ParseOracles(subjects),
-            Policy = new LendingPolicy
-            {
-                Accepted = accepted.UnionBy(defaults.Accepted, entry => entry.Key).ToDictionary(),
-                MaxBadDebt = limit.Length == 0 ? defaults.MaxBadDebt : LendingPolicy.ParseDollars(limit),
-            },
-        };
-    }
+        InputGroup.Terms => "Terms",
+        InputGroup.Stress => "Shocks and attacks",
+        InputGroup.Markets => "Liquidity and markets",
+        InputGroup.Oracles => "Oracles",
+        InputGroup.Limits => "Limits",
+        _ => "Other parameters",
+    };
 
-    /// <summary>Returns the form for the chosen lender of a campaign, or else for its first.</summary>
-    internal WhatIfView WithLenders(IReadOnlyList<CampaignLender> lenders) =>
-        lenders.OrderBy(lender => lender.Instance.Name != Choice.Lender).FirstOrDefault() is { } chosen
-            ? WithBook(chosen.Book) with { Lenders = lenders, Lender = chosen }
-            : this with { Error = "No lender of this campaign has a file of positions. Change it in the editor." };
-
-    /// <summary>Returns the form for a book, with the changes applied to it.</summary>
-    internal WhatIfView WithBook(PositionBook book)
+    private InputSection CreateSection(IGrouping<InputGroup, WhatIfInput> group)
     {
-        var settings = BookSetting.List(book)
-            .Where(setting => setting.IsCap || setting.Mode is not null || setting.GetValue(book) < Quantity.None)
-            .ToList();
-        var chosen = settings.MinBy(s => (GetSubject(s) != Choice.Subject, GetTerm(s) != Choice.Term))!;
-        var choice = Choice with { Subject = GetSubject(chosen), Term = GetTerm(chosen) };
-
-        // A value that was typed for another term must not be applied to this one.
-        choice = choice == Choice ? choice : choice with { Value = "" };
-        var view = this with { Book = book, Choice = choice, Settings = settings, CurrentValue = Format(chosen, book) };
-        if (chosen.GetUnit(book) is null)
-        {
-            view = view with { OtherState = TermText.FormatValue(chosen, 1 - chosen.GetValue(book)) };
-        }
-
-        string[] typed = choice.Value.Length > 0 ? [$"{choice.Subject}.{choice.Term}={choice.Value}"] : [];
-        string[] changes = [.. choice.Changes, .. typed, .. WhatIfChoice.Split(choice.More)];
-        try
-        {
-            return changes.Length > 0 ? view with { Proposal = ChangeParser.Parse(book, changes) } : view;
-        }
-        catch (FormatException e)
-        {
-            return view with { Error = e.Message };
-        }
-    }
-
-    private Dictionary<string, AssetOracle> ParseOracles(IReadOnlyList<string> subjects)
-    {
-        var oracles = new Dictionary<string, AssetOracle>();
-        foreach (var entry in WhatIfChoice.Split(Choice.Oracles))
-        {
-            var parts = entry.Split('=', 2, StringSplitOptions.TrimEntries);
-            var subject = subjects.FirstOrDefault(name => name.Equals(parts[0], StringComparison.OrdinalIgnoreCase));
-            if (subject is null || OracleText.Parse(parts[^1]) is not { } oracle || !oracles.TryAdd(subject, oracle))
-            {
-                throw new FormatException(subjects.Count == 0
-                    ? "a campaign states its own oracles; change them in the editor"
-                    : $"write each oracle once, as NAME=TYPE. The names are {string.Join(", ", subjects)}, and the "
-                        + $"type is {OracleText.Choices}");
-            }
-        }
-
-        return oracles;
-    }
-
-    private static string GetSubject(BookSetting setting) =>
-        setting.Mode is { } mode ? $"modes.{mode}" : setting.Asset!;
-
-    private static string GetTerm(BookSetting setting) =>
-        setting is { Mode: not null, Asset: { } asset } ? $"{setting.TermName}.{asset}" : setting.TermName;
-
-    private static string Format(BookSetting setting, PositionBook book)
-    {
-        var value = setting.GetValue(book);
-        if (setting.IsCap && value == 0)
-        {
-            return StatedTerm.Closed;
-        }
-
-        var isTokens = setting is { IsCap: true, Mode: null } && value < Quantity.None;
-        return TermText.FormatValue(setting, value) + (isTokens ? $" {setting.Asset}" : "");
+        var fields = group.Select(input => new InputField(input, Choice.Inputs.GetValueOrDefault(input.Name))).ToList();
+        var shown = Math.Min(MaxShownFields, group.Count(input => input.IsMain));
+        return new InputSection(GetTitle(group.Key), fields[..shown], fields[shown..]);
     }
 }
 
-/// <summary>A drop-down list of a form.</summary>
-/// <param name="Name">The name of the field.</param>
-/// <param name="Label">The label.</param>
-/// <param name="Selected">The chosen value.</param>
-/// <param name="Options">The values with their texts.</param>
-public sealed record SelectField(
-    string Name, string Label, string Selected, IReadOnlyList<(string Value, string Text)> Options);
+/// <summary>The fields of one group of inputs.</summary>
+/// <param name="Title">The heading.</param>
+/// <param name="Shown">The fields that are always visible.</param>
+/// <param name="Folded">The others.</param>
+public sealed record InputSection(string Title, IReadOnlyList<InputField> Shown, IReadOnlyList<InputField> Folded);
+
+/// <summary>The field of an input.</summary>
+/// <param name="Input">The input.</param>
+/// <param name="Typed">The user's value, or null.</param>
+public sealed record InputField(WhatIfInput Input, string? Typed)
+{
+    public string Id => WhatIfChoice.InputPrefix + Input.Name;
+
+    public string Value => Typed ?? Input.Value;
+
+    /// <summary>The name in the form. An unchanged field has none, so that it never overrides an edited text.</summary>
+    public string? Name => Value == Input.Value ? null : Id;
+}

@@ -1,11 +1,10 @@
-// The campaign editor. It completes names from the schema, marks errors at their lines, and creates links that contain
-// the text.
+// The campaign editor of the page What if. It completes names from the schema, marks errors at their lines, and creates
+// links that contain the text.
 (() => {
   'use strict';
   const area = document.querySelector('textarea');
-  const [facts, list, share, files, inputs] = ['facts', 'problems', 'share', 'files', 'inputs']
+  const [tab, facts, list, share, files, inputs] = ['yaml-tab', 'facts', 'problems', 'share', 'files', 'inputs']
     .map(id => document.getElementById(id));
-  const serverError = facts.textContent;
 
   // --- Text in a URL ---
 
@@ -129,7 +128,7 @@
   };
 
   const hint = async editor => {
-    completions ??= await (await fetch('/try/completions.json')).json();
+    completions ??= await (await fetch('/what-if/completions.json')).json();
     const at = editor.getCursor();
     const { typed, found } = findCompletions(editor, at);
     const query = typed.toLowerCase();
@@ -159,11 +158,17 @@
       'Ctrl-Space': 'autocomplete',
       Tab: e => e.somethingSelected() ? e.indentSelection('add') : e.replaceSelection('  '),
       // Tab inserts spaces, so Escape moves the focus out of the editor.
-      Esc: () => document.querySelector('.actions button').focus(),
+      Esc: () => share.focus(),
     },
     hintOptions: { hint, completeSingle: false },
   });
   editor.getInputField().setAttribute('aria-label', area.getAttribute('aria-label') + '. Press Escape to leave the editor.');
+
+  // Lets the page update its estimates.
+  const notifyPage = () => {
+    editor.save();
+    area.dispatchEvent(new Event('input', { bubbles: true }));
+  };
 
   const create = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
 
@@ -194,7 +199,7 @@
   // Sends a change to an uploaded file, and returns the error message, if any.
   const changeFile = async (method, name, body) => {
     try {
-      const response = await fetch('/try/files/' + encodeURIComponent(name), { method, body });
+      const response = await fetch('/what-if/files/' + encodeURIComponent(name), { method, body });
       return response.ok ? '' : await response.text();
     } catch {
       return `${name} could not be sent to the server.`;
@@ -205,6 +210,7 @@
     const remove = Object.assign(create('button', 'Remove'), { type: 'button', ariaLabel: `Remove ${name}` });
     remove.addEventListener('click', async () => {
       files.querySelector('p').textContent = await changeFile('DELETE', name);
+      notifyPage();
       await check();
     });
     const item = create('li', name + ' ');
@@ -228,13 +234,14 @@
     }
     picker.value = ''; // Choosing the same file again must replace it.
     files.querySelector('p').textContent = errors.filter(Boolean).join(' ');
+    notifyPage();
     await check();
   };
 
   const writeCampaign = async () => {
     const error = files.querySelector('p');
     try {
-      const response = await fetch('/try/starter', { method: 'POST' });
+      const response = await fetch('/what-if/starter', { method: 'POST' });
       const text = await response.text();
       error.textContent = response.ok ? '' : text;
       if (response.ok) editor.setValue(text);
@@ -256,7 +263,7 @@
   const check = async () => {
     const request = ++latestRequest;
     clearTimeout(estimateTimer);
-    const response = await fetch('/try/check', { method: 'POST', body: editor.getValue() });
+    const response = await fetch('/what-if/check', { method: 'POST', body: editor.getValue() });
     const found = response.ok ? await response.json() : { problems: [{ line: 1, column: 1, text: await response.text() }] };
     if (request !== latestRequest) return;
     if (found.files) showFiles(found.files);
@@ -270,16 +277,15 @@
     facts.textContent = found.facts || (count === 1 ? 'The campaign has one error.'
       : `The campaign has ${count} errors.`);
     if (found.facts) estimateTimer = setTimeout(async () => {
-      const response = await fetch('/try/time', { method: 'POST', body: editor.getValue() });
+      const response = await fetch('/what-if/time', { method: 'POST', body: editor.getValue() });
       if (response.ok && request === latestRequest) facts.textContent = `${found.facts} ${await response.text()}`;
     }, 1200);
-    const run = document.querySelector('.main');
-    if (run) run.disabled = count > 0;
     document.documentElement.dataset.checked = String(request);
   };
 
   let checkTimer;
   editor.on('change', (_, change) => {
+    notifyPage();
     clearTimeout(checkTimer);
     checkTimer = setTimeout(check, 300);
     if (change.origin === '+input' && /^[\w.]$/.test(change.text.join(''))) editor.showHint();
@@ -287,15 +293,13 @@
 
   share.hidden = false;
   share.addEventListener('click', async () => {
-    history.replaceState(null, '', '/try#' + await pack(editor.getValue()));
+    history.replaceState(null, '', '/what-if?tab=yaml#' + await pack(editor.getValue()));
     await navigator.clipboard?.writeText(location.href).catch(() => {});
     share.textContent = 'The URL of this page now contains the text';
   });
 
-  const start = async () => {
-    if (location.hash.length > 1) editor.setValue(await unpack(location.hash.slice(1)).catch(() => area.value));
-    await check();
-    if (serverError) facts.textContent = serverError;
-  };
-  start();
+  // The editor cannot measure its lines while its tab is hidden.
+  tab.addEventListener('tabshown', () => { editor.refresh(); check(); });
+  if (location.hash.length > 1) unpack(location.hash.slice(1)).then(text => editor.setValue(text), check);
+  else if (!tab.hidden) check();
 })();

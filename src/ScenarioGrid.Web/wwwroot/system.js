@@ -153,7 +153,7 @@
 
   // --- Time ---
 
-  const beforeEvents = data.events.length > 0 ? `Next: ${data.events[0].text}` : 'This path has no shock, outage or loss.';
+  const beforeEvents = data.events.length > 0 ? `Next: ${data.events[0].text}` : 'This path has no events.';
   const show = () => {
     const at = Number(slider.value);
     const [now, before] = [data.seconds[at], at > 0 ? data.seconds[at - 1] : 0];

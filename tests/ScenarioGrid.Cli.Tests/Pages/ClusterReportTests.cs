@@ -79,7 +79,7 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
 
         Assert.Equal(HttpStatusCode.Conflict, report.StatusCode);
         Assert.Contains($"scenariogrid show {Id}", await report.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/try?run={Id}")).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/what-if?source=run/{Id}")).StatusCode);
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class EditorFilesTests : IDisposable
         await UploadAsync(site, "positions.csv", BookCampaign.Positions);
         Assert.Contains("200M USD", await CheckAsync(site, BookCampaign.Text), StringComparison.Ordinal);
 
-        (await site.Client.DeleteAsync("/try/files/positions.csv")).EnsureSuccessStatusCode();
+        (await site.Client.DeleteAsync("/what-if/files/positions.csv")).EnsureSuccessStatusCode();
         Assert.Contains("205M USD", await CheckAsync(site, BookCampaign.Text), StringComparison.Ordinal);
     }
 
@@ -110,7 +110,7 @@ public sealed class EditorFilesTests : IDisposable
         await using var site = await PageSite.StartAsync(runs, _folder.Path);
 
         using var form = new FormUrlEncodedContent([new("text", BookCampaign.Text)]);
-        (await site.Client.PostAsync("/try", form)).EnsureSuccessStatusCode();
+        (await site.Client.PostAsync("/what-if", form)).EnsureSuccessStatusCode();
 
         var status = Assert.Single(await grid.Service.ListAsync(Caller.Local));
         using var run = await runs.OpenAsync(status.Campaign, Caller.Local, default);
@@ -136,11 +136,11 @@ public sealed class EditorFilesTests : IDisposable
     {
         await using var site = await PageSite.StartAsync();
         await UploadAsync(site, "positions.csv", BookCampaign.Positions);
-        using var missing = await site.Client.PostAsync("/try/starter", null);
+        using var missing = await site.Client.PostAsync("/what-if/starter", null);
         await UploadAsync(site, "assets.csv", "asset\nWETH");
-        using var invalid = await site.Client.PostAsync("/try/starter", null);
+        using var invalid = await site.Client.PostAsync("/what-if/starter", null);
         await UploadAsync(site, "assets.csv", await File.ReadAllTextAsync(_folder["assets.csv"]));
-        using var written = await site.Client.PostAsync("/try/starter", null);
+        using var written = await site.Client.PostAsync("/what-if/starter", null);
 
         Assert.Contains("'asset'", await missing.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         Assert.StartsWith("assets.csv:1:", await invalid.Content.ReadAsStringAsync(), StringComparison.Ordinal);
@@ -151,13 +151,13 @@ public sealed class EditorFilesTests : IDisposable
     private static async Task UploadAsync(PageSite site, string name, string text)
     {
         using var content = new StringContent(text);
-        (await site.Client.PutAsync($"/try/files/{Uri.EscapeDataString(name)}", content)).EnsureSuccessStatusCode();
+        (await site.Client.PutAsync($"/what-if/files/{Uri.EscapeDataString(name)}", content)).EnsureSuccessStatusCode();
     }
 
     private static async Task<string> CheckAsync(PageSite site, string text)
     {
         using var content = new StringContent(text);
-        using var response = await site.Client.PostAsync("/try/check", content);
+        using var response = await site.Client.PostAsync("/what-if/check", content);
         return await response.Content.ReadAsStringAsync();
     }
 }

@@ -16,23 +16,23 @@ public class EditorPageTests
     public async Task A_campaign_is_corrected_and_run(int width, ColorScheme scheme)
     {
         await using var site = await PageSite.StartAsync();
-        var page = await site.OpenAsync("try?example=oracle-window", width, scheme);
-        var runButton = page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true });
+        var page = await site.OpenAsync("what-if?source=example/oracle-window&tab=yaml", width, scheme);
+        var runButton = page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" });
         await Expect(page.Locator("#facts")).ToContainTextAsync("configurations");
         await ReplaceAsync(page, "^paths: .*$", "paths: 8");
 
-        // An unknown kind is marked at its line and disables the run button.
+        // An unknown kind is marked at its line, and beside the run button.
         var line = await ReplaceAsync(page, "kind: twap-oracle", "kind: twapp");
         await Expect(page.Locator("#problems li").First).ToContainTextAsync(new Regex($"^Line {line}: .*'twapp'"));
-        await Expect(runButton).ToBeDisabledAsync();
-        await site.AssertHealthyAsync(page, $"try-wrong-{width}-{scheme}");
+        await Expect(page.Locator("#error")).ToContainTextAsync("twapp");
+        await site.AssertHealthyAsync(page, $"editor-wrong-{width}-{scheme}");
 
         // Completion offers the names of kinds.
         await page.Keyboard.PressAsync("Backspace");
         await page.Keyboard.PressAsync("Control+Space");
         var completion = page.Locator(".CodeMirror-hint").First;
         await Expect(completion).ToHaveTextAsync("twap-oracle");
-        await site.AssertHealthyAsync(page, $"try-hint-{width}-{scheme}");
+        await site.AssertHealthyAsync(page, $"editor-hint-{width}-{scheme}");
         await completion.ClickAsync();
 
         await runButton.ClickAsync();
@@ -47,7 +47,7 @@ public class EditorPageTests
         BookCampaign.Write(folder);
         await File.AppendAllTextAsync(folder["positions.csv"], "late,<img>,1,0\n");
         await using var site = await PageSite.StartAsync();
-        var page = await site.OpenAsync("try", width: 420);
+        var page = await site.OpenAsync("what-if?tab=yaml", width: 420);
         var problems = page.Locator("#problems");
         var picker = page.GetByLabel("Input files");
 
@@ -63,10 +63,10 @@ public class EditorPageTests
         await Expect(page.Locator("#inputs")).ToContainTextAsync("200M USD");
         await page.GetByText("Write a campaign for my book").ClickAsync();
         await Expect(page.Locator("#facts")).ToContainTextAsync("3 configurations \u00d7 256 paths");
-        await site.AssertHealthyAsync(page, "try-files");
+        await site.AssertHealthyAsync(page, "editor-files");
 
         await ReplaceAsync(page, "[^]*", BookCampaign.Text);
-        await page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" }).ClickAsync();
         await page.WaitForURLAsync("**/runs/book-01");
         await Expect(page.FrameLocator("iframe").Locator("#input-data"))
             .ToContainTextAsync("200M USD", new() { Timeout = 60_000 });

@@ -42,7 +42,7 @@ public class ExploreTests(SmallRun small)
     {
         await using var site = await PageSite.StartAsync();
         SyntheticRun.Write(site.Root, "many", Levels, limit: 36);
-        var page = await OpenExplorerAsync(site, "runs/many/explore", width, scheme);
+        var page = await OpenExplorerAsync(site, "runs/many/frontier", width, scheme);
         var best = page.Locator("#best h2");
         await Expect(best).ToContainTextAsync(" is recommended");
 
@@ -88,7 +88,7 @@ public class ExploreTests(SmallRun small)
         using var run = RunFolder.Create(
             site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         run.Add([.. source.Results.Take(2)]);
-        var page = await OpenExplorerAsync(site, "runs/live/explore");
+        var page = await OpenExplorerAsync(site, "runs/live/frontier");
         var rows = page.Locator("#list tbody tr");
         var showButton = page.Locator("#new-results button");
 
@@ -111,7 +111,7 @@ public class ExploreTests(SmallRun small)
     {
         await using var site = await PageSite.StartAsync();
         SyntheticRun.Write(site.Root, "many", Levels, limit: 80);
-        var page = await OpenExplorerAsync(site, "runs/many/explore");
+        var page = await OpenExplorerAsync(site, "runs/many/frontier");
 
         var medianRatio = await page.EvaluateAsync<double>($$"""
             () => {

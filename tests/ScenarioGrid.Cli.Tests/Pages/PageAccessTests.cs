@@ -22,7 +22,7 @@ public sealed class PageAccessTests : IAsyncLifetime
     [InlineData("GET", "/?secret=")]
     [InlineData("GET", "/cluster?secret=guess")]
     [InlineData("GET", "/events?after=0")]
-    [InlineData("POST", "/try")]
+    [InlineData("POST", "/what-if")]
     [InlineData("POST", "/runs/small-01/cancel")]
     public async Task A_request_without_the_secret_never_reaches_the_cluster(string method, string path)
     {

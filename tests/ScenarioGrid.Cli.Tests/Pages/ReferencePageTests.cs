@@ -40,10 +40,10 @@ public sealed partial class ReferencePageTests : IAsyncLifetime
         // A kind that fits its slot, a kind that can use it, and an example.
         Assert.Contains("href=\"/reference/constant-product-venue\"", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/reference/cdp-lending\"", page, StringComparison.Ordinal);
-        Assert.Contains("href=\"/try?example=oracle-window\"", page, StringComparison.Ordinal);
+        Assert.Contains("href=\"/what-if?source=example%2Foracle-window\"", page, StringComparison.Ordinal);
         Assert.Contains("twap: {kind: twap-oracle, venue: pool", page, StringComparison.Ordinal);
         Assert.Contains("<tr id=\"window\">", page, StringComparison.Ordinal);
-        Assert.Contains("/try?example=oracle-window", await _site.Client.GetStringAsync("/reference/es99"),
+        Assert.Contains("/what-if?source=example%2Foracle-window", await _site.Client.GetStringAsync("/reference/es99"),
             StringComparison.Ordinal);
         Assert.Contains("href=\"/reference/gas-demand\"", await _site.Client.GetStringAsync(
             "/reference/black-thursday-2020"), StringComparison.Ordinal);

@@ -30,7 +30,7 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
         Assert.Contains("0 of 2 runs", await client.GetStringAsync("/?state=running"), StringComparison.Ordinal);
         Assert.Contains("id=\"verdict\"", await client.GetStringAsync("/runs/first/report"), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/runs/third")).StatusCode);
-        Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/try?run=third")).StatusCode);
+        Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/what-if?source=run/third")).StatusCode);
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
     {
         using var form = new StringContent("text=%00", null, "application/x-www-form-urlencoded");
 
-        Assert.Equal(HttpStatusCode.BadRequest, (await _site.Client.PostAsync("/try", form)).StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, (await _site.Client.PostAsync("/what-if", form)).StatusCode);
     }
 
     [Fact]

@@ -8,7 +8,7 @@ public sealed partial class WhatIfTests
 {
     [SkippableFact]
     [Trait("Length", "Long")]
-    public async Task A_change_shows_its_figures_and_is_simulated_with_one_button()
+    public async Task A_change_to_a_book_shows_its_exact_figures()
     {
         ReserveBook.Write(_folder);
         Directory.CreateDirectory(_folder["data"]);
@@ -17,12 +17,10 @@ public sealed partial class WhatIfTests
             File.Move(_folder[name], _folder[$"data/{name}"]);
         }
 
-        BookCampaign.Write(_folder);
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
         var page = await site.OpenAsync("what-if");
         var value = page.Locator("#value");
 
-        await page.Locator("#book").SelectOptionAsync("data/assets.csv");
         await page.Locator("#subject").SelectOptionAsync("rsETH");
         await Expect(page.Locator("#current")).ToHaveTextAsync("1100 rsETH");
         await value.FillAsync("<img>");
@@ -33,23 +31,41 @@ public sealed partial class WhatIfTests
         await Expect(page.GetByLabel("rsETH.supplyCap=1200")).ToBeCheckedAsync();
         await page.Locator("#term").SelectOptionAsync("frozen");
         await page.Locator("#state").SelectOptionAsync("true");
-        await Expect(page.Locator("#figures:not([aria-busy])")).ToContainTextAsync("rsETH frozen");
+        await Expect(page.Locator("#figures")).ToContainTextAsync("rsETH frozen");
         await Expect(value).ToBeHiddenAsync();
         await page.Locator("#term").SelectOptionAsync("supplyCap");
         await Expect(value).ToBeVisibleAsync();
-        await site.AssertHealthyAsync(page, "what-if");
+        await site.AssertHealthyAsync(page, "what-if-book");
+    }
 
-        await page.GetByLabel("rsETH.supplyCap=1200").ClickAsync();
-        await page.Locator("#book").SelectOptionAsync("campaign.yaml");
-        await Expect(page.Locator("#current")).ToHaveTextAsync("none");
-        await page.Locator("#term").SelectOptionAsync("liquidationBonus");
-        await value.FillAsync("6 %");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Simulate" }).ClickAsync();
-        await page.WaitForURLAsync("**/runs/book-01");
-        await Expect(page.FrameLocator("iframe").Locator("#input-data"))
-            .ToContainTextAsync("200M USD", new() { Timeout = 120_000 });
+    [SkippableTheory]
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task A_changed_input_updates_the_estimates_and_is_run_with_one_button(int width, ColorScheme scheme)
+    {
+        await File.WriteAllTextAsync(_folder["campaign.yaml"], Crash);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        var page = await site.OpenAsync("what-if", width, scheme);
+        var size = page.Locator("[id='set.price-jump.size']");
+        var position = page.Locator("#estimates:not([aria-busy]) .position").First;
+        await Expect(position).ToHaveTextAsync("\u2717 beyond");
 
+        await size.FillAsync("-700 %");
+        await Expect(page.Locator("#error")).ToContainTextAsync("size");
+        await Expect(page.Locator("#estimates")).ToBeEmptyAsync();
+        await size.FillAsync("-1 %");
+        await size.PressAsync("Enter");
+        await Expect(position).ToHaveTextAsync("\u2713 within");
+        await Expect(size).ToBeFocusedAsync();
+        await site.AssertHealthyAsync(page, $"what-if-{width}-{scheme}");
+
+        await page.ReloadAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" }).ClickAsync();
+        await page.WaitForURLAsync("**/runs/crash-01");
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
-        await Expect(page.Locator("#book")).ToHaveValueAsync("run/book-01");
+        await Expect(size).ToHaveAttributeAsync("data-stated", "-1 %");
+        await page.GetByLabel("Tabs").GetByText("Frontier").ClickAsync();
+        await page.WaitForURLAsync("**/runs/crash-01/frontier*");
     }
 }

@@ -1,53 +1,137 @@
 using System.Net;
+using System.Text;
 using ScenarioGrid.Cli.Tests.Commands;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The form that assesses a change to a book.</summary>
+/// <summary>The page on which a campaign or a book is changed, estimated and started.</summary>
 public sealed partial class WhatIfTests : IDisposable
 {
+    private static readonly string Crash =
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml"))
+        + "limits: [vaults.badDebt.mean < 5M USD]";
+
     private readonly TempFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    public void A_changed_term_becomes_the_proposal_and_other_inputs_change_the_scenario()
+    {
+        var campaign = new WhatIfInputs(Bind(Crash)).Apply(new Dictionary<string, string>
+        {
+            ["vaults.liquidationThreshold"] = "75 %",
+            ["price-jump.size"] = "-20 %",
+            ["pool.liquidity"] = "10M USD",
+            ["feed.kind"] = "twap-oracle",
+            ["vaults.badDebt.mean <"] = "1M USD",
+            ["scenario.horizon"] = "9d",
+        });
+
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed);
+        Assert.Equal([0.75], cells.Settings(campaign.Proposal!.Value));
+        Assert.Equal([0.8], cells.Settings(campaign.Current!.Value));
+        Assert.Equal(1e6, Assert.Single(campaign.Limits).Limit);
+        Assert.Equal(Bind(Crash).Grid.Horizon, campaign.Grid.Horizon);
+        var values = new WhatIfInputs(campaign).All.ToDictionary(input => input.Name, input => input.Value);
+        Assert.Equal("-20 %", values["price-jump.size"]);
+        Assert.Equal("10M USD", values["pool.liquidity"]);
+        Assert.Equal("twap-oracle", values["feed.kind"]);
+    }
+
+    [Theory]
     [Trait("Length", "Long")]
-    public async Task A_simulation_starts_from_the_files_of_a_book_and_again_from_its_run()
+    [InlineData("bridge")]
+    [InlineData("options")]
+    [InlineData("perps")]
+    [InlineData("coupled-crisis")]
+    public void The_main_inputs_of_an_example_accept_the_values_that_they_show(string example)
+    {
+        var inputs = new WhatIfInputs(Bind(Encoding.UTF8.GetString(ExampleCampaigns.Read(example))));
+
+        // The space makes a value count as changed.
+        var main = inputs.All.Where(input => input.IsMain && input.Group != InputGroup.Oracles).ToList();
+        var values = main.ToDictionary(input => input.Name, input => input.Value + " ");
+        var changed = new WhatIfInputs(inputs.Apply(values));
+
+        Assert.Contains(main, input => input.Group == InputGroup.Stress);
+        Assert.Subset(changed.All.Select(input => input.Name).ToHashSet(), main.Select(i => i.Name).ToHashSet());
+    }
+
+    [Theory]
+    [InlineData(5_540, 0, 371_000, "0 USD", "0 to 400k USD")]
+    [InlineData(1_043_000, 271_000, 1_561_000, "1M USD", "200k to 1.6M USD")]
+    [InlineData(1_043_000, 271_000, 1_961_000, "1.04M USD", "270k to 1.97M USD")]
+    public void An_interval_is_rounded_outwards_but_not_onto_its_limit(
+        double value, double low, double high, string shown, string interval)
+    {
+        var limit = new LimitSpec(0, "p99", Comparison.Less, 2e6, "");
+
+        var view = new LiveEstimate("", Usd.Info, new Estimate(value, low, high, 1, 100), limit);
+
+        Assert.Equal((shown, interval), (view.Value, view.Interval));
+    }
+
+    [Theory]
+    [InlineData("-20 %", "event: page.*event: estimates.*event: end")]
+    [InlineData("-700 %", "event: page[^\\n]*\\n[^\\n]*-700[^\\n]*\\n\\nevent: end")]
+    public async Task Only_valid_values_are_simulated(string size, string events)
+    {
+        await using var site = await PageSite.StartAsync();
+        using var form = new FormUrlEncodedContent([new("text", Crash), new("set.price-jump.size", size)]);
+
+        using var response = await site.Client.PostAsync("/what-if/live", form);
+
+        Assert.Matches($"(?s)^{events}", await response.Content.ReadAsStringAsync());
+        Assert.Empty(Directory.GetDirectories(site.Root));
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_run_starts_from_the_files_of_a_book_and_again_from_its_run()
     {
         ReserveBook.Write(_folder);
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
-        async Task<string> SimulateAsync(string book, string change)
+        async Task<string> RunAsync(string source, string change)
         {
-            using var form = new FormUrlEncodedContent([new("book", book), new("change", change)]);
+            using var form = new FormUrlEncodedContent([new("source", source), new("change", change)]);
             using var response = await site.Client.PostAsync("/what-if", form);
             return response.RequestMessage!.RequestUri!.AbsolutePath;
         }
 
-        Assert.Equal("/what-if", await SimulateAsync("assets.csv", "NEW.supplyCap=none"));
-        Assert.Equal("/runs/my-lender-01", await SimulateAsync("assets.csv", "NEW.supplyCap=1000"));
-        Assert.Equal("/runs/my-lender-02", await SimulateAsync("run/my-lender-01", "NEW.threshold=80%"));
+        Assert.Equal("/what-if", await RunAsync("assets.csv", "NEW.supplyCap=none"));
+        Assert.Equal("/runs/my-lender-01", await RunAsync("assets.csv", "NEW.supplyCap=1000"));
+        Assert.Equal("/runs/my-lender-02", await RunAsync("run/my-lender-01", "NEW.threshold=80%"));
     }
 
     [Fact]
-    public async Task The_form_opens_on_a_usable_book_and_offers_only_what_can_be_done()
+    public async Task The_page_opens_on_the_users_book_and_reports_what_cannot_be_done()
     {
         ReserveBook.Write(_folder);
-        await File.WriteAllTextAsync(_folder["campaign.yaml"], "name: no-book");
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
         Task<string> GetAsync(string query) => site.Client.GetStringAsync($"/what-if?subject=rsETH&{query}");
 
-        Assert.Matches("(?s)>Simulate<.*rsETH frozen", await GetAsync("term=frozen&state=true"));
-        Assert.Matches("(?s)change both.*\"1\">Add another change", await GetAsync("term=ltv&value=0.99"));
-        Assert.DoesNotMatch(">Simulate<", await GetAsync("term=supplyCap&value=none"));
+        Assert.Matches("(?s)rsETH frozen.*\"alert\" data-live></p>", await GetAsync("term=frozen&state=true"));
+        Assert.Matches("change both", await GetAsync("term=ltv&value=0.99"));
+        Assert.Matches("cannot be simulated", await GetAsync("term=supplyCap&value=none"));
     }
 
     [Fact]
     public async Task The_sample_book_has_the_policy_of_the_tutorial()
     {
-        const string Query = "/what-if?book=data/sample-assets.csv&subject=wstETH&term=supplyCap&value=65000";
+        const string Query = "/what-if?source=data/sample-assets.csv&subject=wstETH&term=supplyCap&value=65000";
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
 
-        Assert.Contains("accepts wstETH=140M", await site.Client.GetStringAsync(Query), StringComparison.Ordinal);
+        Assert.Contains("data-stated=\"140M USD\"", await site.Client.GetStringAsync(Query), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -60,7 +144,7 @@ public sealed partial class WhatIfTests : IDisposable
 
         var page = await site.Client.GetStringAsync($"/what-if?subject=NEW&term=supplyCap&more={Terms};{Members}");
 
-        Assert.Matches("(?s)>closed</output>.*>Simulate<.*New mode m", page);
+        Assert.Matches("(?s)>closed</output>.*New mode m.*\"alert\" data-live></p>", page);
     }
 
     [SkippableFact]
@@ -75,11 +159,19 @@ public sealed partial class WhatIfTests : IDisposable
 
         foreach (var name in new[] { "own-assets.csv", "assets.csv", "../assets.csv", _folder["assets.csv"] })
         {
-            var page = await site.Client.GetStringAsync($"/what-if?book={Uri.EscapeDataString(name)}");
+            using var response = await site.Client.GetAsync($"/what-if?source={Uri.EscapeDataString(name)}");
+            var page = await response.Content.ReadAsStringAsync();
             Assert.Equal(name == "own-assets.csv", page.Contains("rsETH", StringComparison.Ordinal));
         }
 
         var tooLong = await site.Client.GetAsync($"/what-if?value={new string('1', 1000)}");
         Assert.InRange(tooLong.StatusCode, HttpStatusCode.BadRequest, HttpStatusCode.UnprocessableEntity);
+    }
+
+    private static Campaign Bind(string text)
+    {
+        var problems = new DiagnosticBag();
+        return CampaignFile.Read("campaign", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems)
+            ?? throw new CampaignException(problems);
     }
 }

@@ -125,7 +125,7 @@ public sealed class PriceTableTests : IDisposable
 
         using var folder = await source.OpenAsync(id, Caller.Local, default);
         Assert.Contains(Table.ReferencePrefix, folder.Campaign.Text, StringComparison.Ordinal);
-        using var check = await site.Client.PostAsync("/try/check", new StringContent(folder.Campaign.Text));
+        using var check = await site.Client.PostAsync("/what-if/check", new StringContent(folder.Campaign.Text));
         Assert.Contains("\"problems\":[]", await check.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         Assert.True((await source.StartAsync(folder.Campaign.Text, Caller.Local)).IsNew);
     }

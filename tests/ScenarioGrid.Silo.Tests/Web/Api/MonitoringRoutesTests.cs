@@ -86,7 +86,7 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         await services.Silo.Registry.PushSnapshotAsync("edited", CreateSnapshot("40M"), new("alice", Role.Submitter));
         using var client = server.CreateClient(Role.Submitter);
 
-        using var response = await client.PostAsync("/try/check", new StringContent(CreateCampaign("edited")));
+        using var response = await client.PostAsync("/what-if/check", new StringContent(CreateCampaign("edited")));
 
         Assert.Contains("\"problems\":[]", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }

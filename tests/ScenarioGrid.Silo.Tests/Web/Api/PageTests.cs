@@ -30,7 +30,7 @@ public sealed class PageTests : IAsyncLifetime
     [Fact]
     public async Task The_login_redirects_to_the_requested_page()
     {
-        const string Link = "/runs/mine/explore?x=pool.fee&cell=3";
+        const string Link = "/runs/mine/frontier?x=pool.fee&cell=3";
         using var reader = Browser();
         var login = (await reader.GetAsync(Link)).Headers.Location!.OriginalString;
 
@@ -62,10 +62,11 @@ public sealed class PageTests : IAsyncLifetime
         await LogIn(viewer, _server.Tokens[Role.Viewer]);
 
         Assert.Contains("href=\"/runs/mine\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
-        Assert.DoesNotContain(">Run</button>", await viewer.GetStringAsync("/try"), StringComparison.Ordinal);
+        Assert.DoesNotContain(">Run all", await viewer.GetStringAsync("/what-if"), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, (await Post(viewer, "/runs/mine/cancel")).StatusCode);
-        Assert.Contains("has read-only access", await Text(await Post(viewer, "/try", ("text", "a: b"))),
+        Assert.Contains("has read-only access", await Text(await Post(viewer, "/what-if", ("text", "a: b"))),
             StringComparison.Ordinal);
+        Assert.Matches("(?s)^event: page.*event: problem.*read-only", await Text(await Post(viewer, "/what-if/live")));
         Assert.Empty(_server.Service.Changes);
         Assert.Empty(_server.Service.Submissions);
     }
@@ -76,7 +77,7 @@ public sealed class PageTests : IAsyncLifetime
         using var submitter = Browser();
         await LogIn(submitter, _server.Tokens[Role.Submitter]);
 
-        var started = await Post(submitter, "/try", ("text", "campaign: x\r\n"));
+        var started = await Post(submitter, "/what-if", ("text", "campaign: x\r\n"));
         Assert.Equal("/runs/new", started.Headers.Location!.ToString());
         Assert.Equal("campaign: x\n", Assert.Single(_server.Service.Submissions).Submission.Text);
         Assert.Equal("/runs/mine", (await Post(submitter, "/runs/mine/cancel")).Headers.Location!.ToString());

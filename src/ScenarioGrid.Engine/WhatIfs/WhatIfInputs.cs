@@ -1,0 +1,206 @@
+using System.Reflection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ParameterInfo = ScenarioGrid.Kernel.Components.ParameterInfo;
+
+namespace ScenarioGrid.Engine.WhatIfs;
+
+/// <summary>The values of a campaign that a form offers to change. They follow from what the kinds declare.</summary>
+/// <remarks>
+/// The values are those of the proposal, or else of the current configuration. A changed decision joins the proposal,
+/// so that a run judges it against the current configuration. Any other change applies to every configuration.
+/// </remarks>
+public sealed class WhatIfInputs
+{
+    /// <summary>The largest number of inputs in a group. The campaign file can change the others.</summary>
+    public const int MaxPerGroup = 60;
+
+    private static readonly string[] SwitchValues = ["false", "true"];
+
+    private readonly Campaign _campaign;
+
+    /// <summary>The campaign with all its cells and with a current configuration.</summary>
+    private readonly Campaign _complete;
+
+    /// <summary>Finds the inputs of a campaign.</summary>
+    /// <exception cref="CampaignException">The campaign cannot have a current configuration.</exception>
+    public WhatIfInputs(Campaign campaign)
+    {
+        _campaign = campaign;
+        var whole = campaign.WithAllCells();
+        _complete = whole.Current is null ? whole.WithOverrides(["current={}"]) : whole;
+
+        var plan = new ScenarioPlan(_complete);
+        var settings = plan.Cells.Settings(_complete.Proposal ?? _complete.Current!.Value);
+        var axes = _complete.Sweep.Axes.Zip(settings, FromAxis);
+        var shocks = _complete.Shocks.Where(shock => shock.Crisis is null).SelectMany(FromShock);
+        var parameters = _complete.Instances.Where(instance => instance.Crisis is null).SelectMany(FromInstance);
+        var scenario = shocks.Concat(_complete.Crises.Select(FromCrisis)).Concat(parameters)
+            .Where(input => !IsVaried(input.Name));
+        var limits = _complete.Limits.Select(FromLimit);
+        var all = axes.Concat(scenario).Concat(OracleChoices.List(_complete)).Concat(limits);
+        var groups = all.DistinctBy(input => input.Name).GroupBy(input => input.Group).OrderBy(group => group.Key);
+        All = [.. groups.SelectMany(group => group.OrderBy(input => !input.IsMain).Take(MaxPerGroup))];
+    }
+
+    /// <summary>The inputs by group, with the main ones of each group first.</summary>
+    public IReadOnlyList<WhatIfInput> All { get; }
+
+    /// <summary>Returns the campaign with new values. Empty values and names that are no inputs are ignored.</summary>
+    /// <param name="values">The values by <see cref="WhatIfInput.Name"/>.</param>
+    /// <exception cref="CampaignException">A value is invalid.</exception>
+    public Campaign Apply(IReadOnlyDictionary<string, string> values)
+    {
+        bool IsChanged(WhatIfInput input) =>
+            values.GetValueOrDefault(input.Name) is { Length: > 0 } value && value != input.Value;
+        var changed = All.Where(IsChanged).ToList();
+        if (changed.Count == 0)
+        {
+            return _campaign;
+        }
+
+        var changes = changed.ToDictionary(input => input.Name, input => values[input.Name]);
+        var overrides = changed.SelectMany(input => input.GetOverrides(changes[input.Name])).ToList();
+        var proposed = changed.Where(input => input.IsProposed).Select(input => $"{input.Name}={changes[input.Name]}");
+        if (proposed.Any())
+        {
+            overrides.InsertRange(0, Propose(proposed));
+        }
+
+        if (changed.Exists(input => input.Group == InputGroup.Limits))
+        {
+            overrides.Add(FormatLimits(changes));
+        }
+
+        var changesAxis = changed.Exists(input => IsVaried(input.Name));
+        return (changesAxis ? _complete : _campaign.WithAllCells()).WithOverrides(overrides);
+    }
+
+    private static string GetCondition(LimitSpec limit) =>
+        limit.Text[..(limit.Text.IndexOf(limit.Symbol, StringComparison.Ordinal) + limit.Symbol.Length)];
+
+    /// <summary>Returns the main parameters of a kind, followed by the others that the campaign sets.</summary>
+    private static IEnumerable<int> ListParameters(ComponentKind kind, IEnumerable<string> written)
+    {
+        var main = kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names ?? [];
+        return main.Union(written).Select(kind.IndexOf).Where(index => index >= 0)
+            .Where(index => kind.Parameters[index] is { ExclusionReason: null, IsNumericalSetting: false });
+    }
+
+    private static IReadOnlyList<string> GetChoices(ParameterInfo parameter) =>
+        parameter.IsSwitch ? SwitchValues : parameter.Choices ?? [];
+
+    private static InputGroup GetGroup(ComponentKind kind, ParameterInfo parameter) => kind switch
+    {
+        { IsAttack: true } => InputGroup.Stress,
+        { Family: Family.Markets or Family.Venues } => InputGroup.Markets,
+        _ => parameter.RiskTerm is null ? InputGroup.Other : InputGroup.Terms,
+    };
+
+    private bool IsVaried(string name) => _complete.Sweep.Axes.Any(axis => axis.Sets(name)
+        || axis.Name == name
+        || (axis.Target == AxisTarget.SlotParameter && name.EndsWith($".{axis.Field}", StringComparison.Ordinal)));
+
+    private WhatIfInput FromAxis(Axis axis, double value)
+    {
+        var text = axis.FormatValue(value);
+        var choices = axis.Setting is { } parameter ? GetChoices(parameter) : [];
+        if (axis.Target == AxisTarget.Slot)
+        {
+            choices = [.. (axis.LevelLabels ?? []).Union(axis.ExtraLabels.Values)];
+        }
+
+        var input = new WhatIfInput(InputGroup.Terms, axis.Name, axis.Label, text)
+        {
+            Choices = choices.Count == 0 ? [] : [.. choices.Union([text])],
+            IsProposed = _complete.VariesOnlyDecisions || _complete.Proposal is not null,
+        };
+
+        // A campaign that compares circumstances has no proposal, so the value replaces the levels.
+        IEnumerable<string> Pin(string level) => axis.IsSwept
+            ? [$"current.{axis.Name}={level}", $"sweep.{axis.Name}=[{level}]"]
+            : [$"current.{axis.Name}={level}"];
+        return input.IsProposed ? input : input with { GetOverrides = Pin };
+    }
+
+    private IEnumerable<WhatIfInput> FromShock(ShockSpec shock)
+    {
+        foreach (var (rank, index) in ListParameters(shock.Kind, shock.WrittenParameters).Index())
+        {
+            var input = FromParameter(shock.Name, shock.Path, shock.Kind.Parameters[index], shock.Values[index]);
+            yield return input with { IsMain = rank == 0 };
+        }
+    }
+
+    private WhatIfInput FromCrisis(CrisisSpec crisis) => FromParameter(
+        crisis.Name, crisis.Path, StressBinder.GetFieldParameter(StressTime.SeverityField), crisis.Time.Severity);
+
+    private IEnumerable<WhatIfInput> FromInstance(InstanceSpec instance)
+    {
+        var kind = instance.Kind;
+        var path = kind.IsAttack ? instance.OverrideName : ScenarioTree.InstancePrefix + instance.Name;
+        foreach (var (rank, index) in ListParameters(kind, instance.WrittenParameters).Index())
+        {
+            var parameter = kind.Parameters[index];
+            var group = GetGroup(kind, parameter);
+            var input = FromParameter(instance.Name, path, parameter, instance.Values[index]) with
+            {
+                Group = group,
+                IsMain = group switch
+                {
+                    InputGroup.Terms => _complete.Sweep.Axes.Count == 0,
+                    InputGroup.Stress => rank == 0,
+                    InputGroup.Markets => rank == 0 && kind.Family == Family.Venues,
+                    _ => false,
+                },
+            };
+            var isUncertain = _complete.StressCases.Axes.Any(axis => axis.Sets(input.Name));
+            var isDecision = group == InputGroup.Terms && !isUncertain && _complete.VariesOnlyDecisions;
+            yield return isDecision ? input with { IsProposed = true, GetOverrides = _ => [] } : input;
+        }
+    }
+
+    private WhatIfInput FromParameter(string owner, string path, ParameterInfo parameter, double value)
+    {
+        var choices = GetChoices(parameter);
+        var text = choices.Count > 0 ? choices[(int)value] : QuantityFormat.Setting(value, parameter.Unit, new("", 1));
+        var label = SettingLabels.Get(_complete, [owner], parameter.Name, parameter);
+        return new WhatIfInput(InputGroup.Stress, $"{owner}.{parameter.Name}", label, text)
+        {
+            Choices = choices,
+            GetOverrides = changed => [$"{path}.{parameter.Name}={changed}"],
+        };
+    }
+
+    private WhatIfInput FromLimit(LimitSpec limit)
+    {
+        var condition = GetCondition(limit);
+        var figure = MeasureLabels.Get(_complete, limit.Measure, limit.Statistic);
+        var label = $"{char.ToUpperInvariant(figure[0])}{figure[1..]} {limit.Symbol}";
+        return new WhatIfInput(InputGroup.Limits, condition, label, limit.Text[condition.Length..].Trim());
+    }
+
+    /// <summary>Returns the overrides that add settings to the proposal, and create it if there is none.</summary>
+    private IEnumerable<string> Propose(IEnumerable<string> settings)
+    {
+        var named = _complete.ListNamedSettings();
+        if (named.Keys.FirstOrDefault(Preset.IsProposalName) is { } name)
+        {
+            return settings.Select(setting => $"presets.{name}.{setting}");
+        }
+
+        string[] section = _complete.Sweep.Presets.Count == 0 ? ["presets={}"] : [];
+        var all = named[""].Select(entry => $"{entry.Key}={entry.Value}").Concat(settings);
+        return [.. section, "presets.proposal={}", .. all.Select(setting => $"presets.proposal.{setting}")];
+    }
+
+    private string FormatLimits(Dictionary<string, string> changes)
+    {
+        string Format(LimitSpec limit) =>
+            changes.TryGetValue(GetCondition(limit), out var bound) ? $"{GetCondition(limit)} {bound}" : limit.Text;
+        static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+        return $"limits=[{string.Join(", ", _complete.Limits.Select(Format).Select(Quote))}]";
+    }
+}
