@@ -9,8 +9,8 @@ namespace ScenarioGrid.Engine.WhatIfs;
 
 /// <summary>The kinds that can replace the price oracles of a campaign.</summary>
 /// <remarks>
-/// A kind is offered if the scenario has an instance for each of its slots, apart from optional lists. The replacement
-/// has its default parameters. If its main parameter is a price, that is the spot price of the market.
+/// A kind is offered if the scenario has an instance for each of its required slots, and for its underlying if it has
+/// one. The replacement has its default parameters. If its main parameter is a price, that is the market's spot price.
 /// </remarks>
 internal static class OracleChoices
 {
@@ -48,7 +48,10 @@ internal static class OracleChoices
         kind.Family == Family.Oracles && kind.FindPort(Ports.Price) is not null;
 
     private static bool CanFill(ComponentKind kind, Dictionary<string, string?> slots) => kind.Slots.All(
-        slot => slot.IsList ? !slot.Required : slots.GetValueOrDefault(slot.Name) is not null);
+        slot => IsFilled(slot, slots) || slot is { Required: false, Name: not Slots.Underlying });
+
+    private static bool IsFilled(SlotInfo slot, Dictionary<string, string?> slots) =>
+        !slot.IsList && slots.GetValueOrDefault(slot.Name) is not null;
 
     private static string? GetSlot(InstanceSpec? instance, string slot) =>
         instance?.Slots.GetValueOrDefault(slot) is [var first, ..] ? first : null;
@@ -66,7 +69,7 @@ internal static class OracleChoices
             other => name is not null && other.Kind.Family == family && GetSlot(other, Slots.Market) == name)?.Name;
         var readers = campaign.Instances.Where(other => other.Slots.Values.Any(names => names.Contains(oracle.Name)));
         var chains = readers.Prepend(oracle).Select(instance => GetSlot(instance, Slots.Chain));
-        return new()
+        return new(oracle.Slots.Keys.ToDictionary(slot => slot, slot => GetSlot(oracle, slot)))
         {
             [Slots.Market] = market.Name,
             [Slots.Chain] = chains.OfType<string>().FirstOrDefault(),
@@ -77,7 +80,8 @@ internal static class OracleChoices
 
     private static string Declare(ComponentKind kind, Dictionary<string, string?> slots, InstanceSpec market)
     {
-        var entries = kind.Slots.Where(slot => !slot.IsList).Select(slot => $"{slot.Name}: {slots[slot.Name]}");
+        var entries = kind.Slots.Where(slot => IsFilled(slot, slots))
+            .Select(slot => $"{slot.Name}: {slots[slot.Name]}");
         var spot = market.Kind.IndexOf(Parameters.Spot);
         if (kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names is [var main, ..]
             && kind.Parameters[kind.IndexOf(main)].Unit == UsdPerToken.Info && spot >= 0)

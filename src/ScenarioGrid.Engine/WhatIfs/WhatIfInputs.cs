@@ -81,13 +81,19 @@ public sealed class WhatIfInputs
     private static string GetCondition(LimitSpec limit) =>
         limit.Text[..(limit.Text.IndexOf(limit.Symbol, StringComparison.Ordinal) + limit.Symbol.Length)];
 
-    /// <summary>Returns the main parameters of a kind, followed by the others that the campaign sets.</summary>
-    private static IEnumerable<int> ListParameters(ComponentKind kind, IEnumerable<string> written)
+    /// <summary>Returns the main parameters that have an effect, followed by the others that the campaign sets.
+    /// </summary>
+    private static IEnumerable<int> ListParameters(ComponentKind kind, double[] values, IEnumerable<string> written)
     {
         var main = kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names ?? [];
-        return main.Union(written).Select(kind.IndexOf).Where(index => index >= 0)
+        var unused = kind.GetInactive(values).Concat(kind.GetOverridden(values)).Select(entry => entry.Parameter);
+        return main.Union(written).Except(unused).Select(kind.IndexOf).Where(index => index >= 0)
             .Where(index => kind.Parameters[index] is { ExclusionReason: null, IsNumericalSetting: false });
     }
+
+    /// <summary>Formats a quantity so that it can be typed. A campaign file writes the unit 1/s as /s.</summary>
+    private static string Format(ParameterInfo parameter, double value) =>
+        QuantityFormat.Setting(value, parameter.Unit, new("", 1)).Replace(" 1/", " /", StringComparison.Ordinal);
 
     private static IReadOnlyList<string> GetChoices(ParameterInfo parameter) =>
         parameter.IsSwitch ? SwitchValues : parameter.Choices ?? [];
@@ -127,7 +133,7 @@ public sealed class WhatIfInputs
 
     private IEnumerable<WhatIfInput> FromShock(ShockSpec shock)
     {
-        foreach (var (rank, index) in ListParameters(shock.Kind, shock.WrittenParameters).Index())
+        foreach (var (rank, index) in ListParameters(shock.Kind, shock.Values, shock.WrittenParameters).Index())
         {
             var input = FromParameter(shock.Name, shock.Path, shock.Kind.Parameters[index], shock.Values[index]);
             yield return input with { IsMain = rank == 0 };
@@ -141,7 +147,7 @@ public sealed class WhatIfInputs
     {
         var kind = instance.Kind;
         var path = kind.IsAttack ? instance.OverrideName : ScenarioTree.InstancePrefix + instance.Name;
-        foreach (var (rank, index) in ListParameters(kind, instance.WrittenParameters).Index())
+        foreach (var (rank, index) in ListParameters(kind, instance.Values, instance.WrittenParameters).Index())
         {
             var parameter = kind.Parameters[index];
             var group = GetGroup(kind, parameter);
@@ -165,7 +171,7 @@ public sealed class WhatIfInputs
     private WhatIfInput FromParameter(string owner, string path, ParameterInfo parameter, double value)
     {
         var choices = GetChoices(parameter);
-        var text = choices.Count > 0 ? choices[(int)value] : QuantityFormat.Setting(value, parameter.Unit, new("", 1));
+        var text = choices.Count > 0 ? choices[(int)value] : Format(parameter, value);
         var label = SettingLabels.Get(_complete, [owner], parameter.Name, parameter);
         return new WhatIfInput(InputGroup.Stress, $"{owner}.{parameter.Name}", label, text)
         {
@@ -178,7 +184,7 @@ public sealed class WhatIfInputs
     {
         var condition = GetCondition(limit);
         var figure = MeasureLabels.Get(_complete, limit.Measure, limit.Statistic);
-        var label = $"{char.ToUpperInvariant(figure[0])}{figure[1..]} {limit.Symbol}";
+        var label = $"{char.ToUpperInvariant(figure[0])}{figure[1..]}\u00a0{limit.Symbol}";
         return new WhatIfInput(InputGroup.Limits, condition, label, limit.Text[condition.Length..].Trim());
     }
 

@@ -64,12 +64,11 @@ internal sealed class WhatIfLoader
         }
     }
 
-    /// <summary>Returns the first error. One in a changed input has no line, because the user sees no such text.
-    /// </summary>
+    /// <summary>Returns the first error. One in a changed input is located by its setting instead of a line.</summary>
     public static string Describe(CampaignException exception)
     {
         var error = exception.Diagnostics[0];
-        return error.File.StartsWith("--set ", StringComparison.Ordinal) ? error.Message : error.ToString();
+        return error.File.Split(' ', 2) is ["--set", var setting] ? $"{setting}: {error.Message}" : error.ToString();
     }
 
     private static async Task<(string Value, string Text)[]> ListSourcesAsync(

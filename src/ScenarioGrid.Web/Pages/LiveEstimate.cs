@@ -42,15 +42,13 @@ public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate
     {
         get
         {
-            var halfWidth = (Estimate.High - Estimate.Low) / 2;
-            if (halfWidth == 0)
+            // An interval that is open on one side has the precision of its other side.
+            double[] distances = [Estimate.High - Estimate.Value, Estimate.Value - Estimate.Low];
+            var halfWidth = distances.Where(double.IsFinite).DefaultIfEmpty().Average();
+            if (halfWidth <= 0)
             {
-                return Estimate;
-            }
-
-            if (!double.IsFinite(halfWidth))
-            {
-                return Estimate with { Value = QuantityFormat.Rounded(Estimate.Value, digits: 2) };
+                var rough = Estimate with { Value = QuantityFormat.Rounded(Estimate.Value, digits: 1) };
+                return Estimate.Low == Estimate.High ? Estimate : rough;
             }
 
             var exponent = Math.Floor(Math.Log10(halfWidth));

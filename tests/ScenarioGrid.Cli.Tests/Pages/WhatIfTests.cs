@@ -18,7 +18,7 @@ public sealed partial class WhatIfTests : IDisposable
 {
     private static readonly string Crash =
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml"))
-        + "limits: [vaults.badDebt.mean < 5M USD]";
+        + "limits: [vaults.badDebt.p50 < 5M USD]";
 
     private readonly TempFolder _folder = new();
 
@@ -33,7 +33,7 @@ public sealed partial class WhatIfTests : IDisposable
             ["price-jump.size"] = "-20 %",
             ["pool.liquidity"] = "10M USD",
             ["feed.kind"] = "twap-oracle",
-            ["vaults.badDebt.mean <"] = "1M USD",
+            ["vaults.badDebt.p50 <"] = "1M USD",
             ["scenario.horizon"] = "9d",
         });
 
