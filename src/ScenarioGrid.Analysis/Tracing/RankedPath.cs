@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -6,9 +7,9 @@ namespace ScenarioGrid.Analysis.Tracing;
 
 /// <summary>A path that was selected by the measure of the tightest limit.</summary>
 /// <remarks>
-/// The tightest limit is the one whose estimate has the smallest relative margin. The margin of the worst path breaks
-/// ties. A measure that is equal on all paths cannot rank them, so it gives way to the next limit, and then to the
-/// objectives.
+/// <see cref="LimitResult.FindTightest"/> chooses the limit from estimates on the ranked paths, and the margin of the
+/// worst path breaks ties. A measure that is equal on all paths cannot rank them. If all limits have such measures, the
+/// objectives rank the paths.
 /// </remarks>
 /// <param name="Path">The number of the path.</param>
 /// <param name="Measure">The index of the measure by which the paths were ranked.</param>
@@ -28,8 +29,7 @@ public sealed record RankedPath(int Path, int Measure, double Value, int PathCou
     {
         ArgumentNullException.ThrowIfNull(plan);
         var byMeasure = known ?? PathTrace.ComputeValues(plan, cell, maxPaths);
-        var criteria = ListTightestFirst(plan, byMeasure);
-        var (measure, adverseSign) = criteria.OrderBy(criterion => IsConstant(byMeasure[criterion.Measure])).First();
+        var (measure, adverseSign) = ChooseCriterion(plan, byMeasure);
         var values = byMeasure[measure];
         var path = rank == PathRank.Worst
             ? PathRanking.FindWorst(values, adverseSign)
@@ -37,20 +37,29 @@ public sealed record RankedPath(int Path, int Measure, double Value, int PathCou
         return new RankedPath(path, measure, values[path], values.Length, IsConstant(values));
     }
 
-    private static IEnumerable<(int Measure, int AdverseSign)> ListTightestFirst(ScenarioPlan plan, double[][] values)
+    private static (int Measure, int AdverseSign) ChooseCriterion(ScenarioPlan plan, double[][] values)
     {
-        var usesMedians = plan.TracedCase is { UsesMedians: true };
-        var limits = plan.Campaign.Limits.OrderBy(limit => limit.IsExact)
-            .ThenBy(limit => GetMargin(limit, values[limit.Measure], usesMedians))
-            .ThenBy(limit => GetWorstMargin(limit, values[limit.Measure]));
-        var objectives = plan.Campaign.Objectives.Select(goal => (goal.Measure, goal.Maximise ? -1 : 1));
-        return limits.Select(limit => (limit.Measure, limit.AdverseSign)).Concat(objectives);
+        var campaign = plan.Campaign;
+        var varying = campaign.Limits.Index().Where(limit => !IsConstant(values[limit.Item.Measure]))
+            .OrderBy(limit => GetWorstMargin(limit.Item, values[limit.Item.Measure]));
+        var results = varying.Select(limit => Evaluate(plan, limit.Index, values[limit.Item.Measure]));
+        if (LimitResult.FindTightest(campaign, results) is { Limit: var tightest })
+        {
+            return (campaign.Limits[tightest].Measure, campaign.Limits[tightest].AdverseSign);
+        }
+
+        var objectives = campaign.Objectives.Select(goal => (goal.Measure, AdverseSign: goal.Maximise ? -1 : 1));
+        var limits = campaign.Limits.Select(limit => (limit.Measure, limit.AdverseSign));
+        return objectives.Concat(limits).MinBy(criterion => IsConstant(values[criterion.Measure]));
     }
 
-    private static double GetMargin(LimitSpec limit, double[] values, bool usesMedians)
+    private static LimitResult Evaluate(ScenarioPlan plan, int index, double[] values)
     {
-        var statistic = StatisticCatalog.Find(usesMedians ? StressCase.ToMedian(limit.Statistic) : limit.Statistic)!;
-        return limit.Evaluate(statistic.Evaluate(new Sample(values))).Margin;
+        var limit = plan.Campaign.Limits[index];
+        var name = plan.TracedCase is { UsesMedians: true } ? StressCase.ToMedian(limit.Statistic) : limit.Statistic;
+        var (lowest, highest) = plan.Campaign.GetBounds(limit.Measure);
+        var estimate = StatisticCatalog.Find(name)!.Evaluate(new Sample(values, lowest, highest));
+        return new LimitResult(index, estimate, limit.Evaluate(estimate));
     }
 
     private static double GetWorstMargin(LimitSpec limit, double[] values)

@@ -94,9 +94,9 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
                 yield return $"{Prose.Capitalise(PathChoice.RareEventCaveat)}.";
             }
 
-            if (configurations.Recommendation?.Cell is { AttackCases.Count: > 0 } judged && judged.Index == cell)
+            if (configurations.Tightest?.Attack is { } attack && cell == configurations.DefaultCell)
             {
-                yield return "Attackers use the tactics in the campaign file. The run also searched for better ones.";
+                yield return $"The run found a more harmful tactic for {attack}. This path has the one in the file.";
             }
         }
     }

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
 
@@ -16,11 +15,11 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     /// <summary>The cell that the status describes, which is shown by default.</summary>
     public long DefaultCell => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
 
-    /// <summary>
-    /// The case of <see cref="DefaultCell"/> that decided the status: 0 for the base case, and from 1 for the stress
-    /// cases. It has the worst verdict, and among those the smallest margin to a limit.
-    /// </summary>
-    public int DefaultCase => Recommendation is null ? 0 : FindDecidingCase(Recommendation.Cell);
+    /// <summary>The tightest simulated limit of <see cref="DefaultCell"/> with its case, or null.</summary>
+    public LimitResult? Tightest { get; private init; }
+
+    /// <summary>The case that decided the status: 0 for the base case, and from 1 for the stress cases.</summary>
+    public int DefaultCase => 1 + Campaign.StressCases.All.ToList().FindIndex(c => c.Name == Tightest?.StressCase);
 
     /// <summary>The path that is shown by default.</summary>
     public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
@@ -35,19 +34,15 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
         }
 
         var state = StoredDecision.GetState(folder);
-        return new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation);
-    }
-
-    private static int FindDecidingCase(EvaluatedCell cell)
-    {
-        var cases = cell.StressCases.Select(result => result.Limits).Prepend(cell.Limits);
+        var cells = new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation);
+        if (cells.Recommendation?.Cell is not { } cell)
+        {
+            return cells;
+        }
 
         // No path shows an exact figure, so only the simulated limits count.
-        var limits = cases.Index().SelectMany(
-            entry => entry.Item.Where(limit => !limit.IsExact), (entry, limit) => (Case: entry.Index, Limit: limit));
-        var worstFirst = limits.OrderBy(entry => entry.Limit.Verdict != Verdict.Fail)
-            .ThenBy(entry => entry.Limit.Verdict != Verdict.Undecided)
-            .ThenBy(entry => entry.Limit.Margin);
-        return worstFirst.Select(entry => entry.Case).FirstOrDefault();
+        var results = LimitResult.List(state.Campaign, cell, state.Results.First(result => result.Cell == cell.Index));
+        var simulated = results.Where(result => !result.Outcome.IsExact);
+        return cells with { Tightest = LimitResult.FindTightest(state.Campaign, simulated) };
     }
 }
