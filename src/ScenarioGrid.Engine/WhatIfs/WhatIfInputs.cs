@@ -135,8 +135,10 @@ public sealed class WhatIfInputs
     {
         foreach (var (rank, index) in ListParameters(shock.Kind, shock.Values, shock.WrittenParameters).Index())
         {
-            var input = FromParameter(shock.Name, shock.Path, shock.Kind.Parameters[index], shock.Values[index]);
-            yield return input with { IsMain = rank == 0 };
+            var parameter = shock.Kind.Parameters[index];
+            var input = FromParameter(shock.Name, shock.Path, parameter, shock.Values[index]);
+            var isSize = shock.Kind.Phrase?.Size is { } size ? parameter.Name == size : rank == 0;
+            yield return input with { IsMain = isSize };
         }
     }
 

@@ -1,11 +1,14 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Html.MemoParts;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
@@ -91,7 +94,9 @@ internal static class WhatIfRoutes
             throw new GridException(GridErrorCode.Invalid, "the campaign has no limit or objective to estimate");
         }
 
-        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([new Dictionary<string, string>()]));
+        // The changes are already part of the campaign, so that a run has exactly the same values.
+        var unchanged = new Dictionary<string, string>();
+        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([unchanged]));
         var rows = await WhatIfStream.RunAsync(cache, http, whatIf, stop).ToListAsync(stop);
         if (rows[0].Error is { } error)
         {
@@ -101,5 +106,12 @@ internal static class WhatIfRoutes
         var estimates = LiveEstimate.List(campaign, rows);
         await WhatIfStream.WriteEventAsync(
             http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<LiveEstimate>>(estimates));
+
+        var simulator = cache.Source.CreateSimulator(http.Caller());
+        if (await StressMapper.ComputeAsync(campaign, unchanged, simulator, stop) is ({ } map, var mapped))
+        {
+            var html = ComponentRenderer.Render<MapSection, MapPanel>(new MapPanel(mapped, map));
+            await WhatIfStream.WriteEventAsync(http, "map", html);
+        }
     }
 }

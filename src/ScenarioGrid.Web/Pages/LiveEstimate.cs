@@ -13,16 +13,30 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Limit">The limit, or null for an objective.</param>
 public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate, LimitSpec? Limit)
 {
-    /// <summary>The number of digits that may be added to keep a rounded interval on its side of the limit.</summary>
-    private const int MaxExtraDigits = 6;
-
     /// <summary>The share of the bar that stays free beyond the largest value.</summary>
     private const double BarMargin = 0.04;
 
-    public string Value => Figures.Format(Rounded.Value, Unit, Bounds);
+    public string Value => Estimate.Low == Estimate.High
+        ? Figures.Format(Estimate.Value, Unit, Bounds)
+        : Figures.FormatSampled(RoundValue(), Unit, Bounds);
 
-    /// <summary>The confidence interval. It is empty if the figure has no sampling error.</summary>
-    public string Interval => Estimate.Low == Estimate.High ? "" : Figures.FormatInterval(Rounded, Unit, Bounds);
+    /// <summary>The confidence interval, rounded outwards. It is empty if the figure has no sampling error.</summary>
+    public string Interval
+    {
+        get
+        {
+            var low = Figures.FormatBound(Estimate.Low, Unit, isUpper: false, Bounds);
+            var high = Figures.FormatBound(Estimate.High, Unit, isUpper: true, Bounds);
+            return (double.IsFinite(Estimate.Low), double.IsFinite(Estimate.High)) switch
+            {
+                _ when Estimate.Low == Estimate.High => "",
+                (true, true) => Figures.Join(low, "to", high),
+                (true, false) when Estimate.Low != 0 => $"at least {low}",
+                (false, true) => $"at most {high}",
+                _ => Figures.FormatInterval(Estimate, Unit, Bounds),
+            };
+        }
+    }
 
     public string LimitText => Limit is null ? "" : $"{Limit.Symbol} {Figures.FormatExact(Limit.Limit, Unit)}";
 
@@ -36,27 +50,6 @@ public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate
     };
 
     private double[] Bounds => Limit is null ? [] : [Limit.Limit];
-
-    /// <summary>The estimate without the digits that sampling error decides. Its bounds are rounded outwards.</summary>
-    private Estimate Rounded
-    {
-        get
-        {
-            // An interval that is open on one side has the precision of its other side.
-            double[] distances = [Estimate.High - Estimate.Value, Estimate.Value - Estimate.Low];
-            var halfWidth = distances.Where(double.IsFinite).DefaultIfEmpty().Average();
-            if (halfWidth <= 0)
-            {
-                var rough = Estimate with { Value = QuantityFormat.Rounded(Estimate.Value, digits: 1) };
-                return Estimate.Low == Estimate.High ? Estimate : rough;
-            }
-
-            var exponent = Math.Floor(Math.Log10(halfWidth));
-            var candidates = Enumerable.Range(0, MaxExtraDigits).Select(extra => Round(Math.Pow(10, exponent - extra)));
-            var verdict = Limit?.Evaluate(Estimate).Verdict;
-            return candidates.FirstOrDefault(rounded => Limit?.Evaluate(rounded).Verdict == verdict, Estimate);
-        }
-    }
 
     /// <summary>Returns the figures of the limits, followed by those of the objectives that have no limit.</summary>
     public static IReadOnlyList<LiveEstimate> List(Campaign campaign, IReadOnlyList<WhatIfRow> rows)
@@ -86,10 +79,16 @@ public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate
         return FormattableString.Invariant($"{100 * Math.Clamp(share, 0, 1):F1}%");
     }
 
-    private Estimate Round(double step) => Estimate with
+    /// <summary>Rounds the estimate to the first digit of its interval's half-width, unless that would mislead.
+    /// </summary>
+    private double RoundValue()
     {
-        Value = Math.Round(Estimate.Value / step) * step,
-        Low = Math.Floor(Estimate.Low / step) * step,
-        High = Math.Ceiling(Estimate.High / step) * step,
-    };
+        var value = Estimate.Value;
+        double[] distances = [Estimate.High - value, value - Estimate.Low];
+        var halfWidth = distances.Where(double.IsFinite).DefaultIfEmpty().Average();
+        var step = Math.Pow(10, Math.Floor(Math.Log10(halfWidth)));
+        var rounded = halfWidth > 0 ? Math.Round(value / step) * step : QuantityFormat.Rounded(value, digits: 1);
+        var keepsSide = Array.TrueForAll(Bounds, limit => rounded.CompareTo(limit) == value.CompareTo(limit));
+        return keepsSide && rounded >= Estimate.Low && rounded <= Estimate.High ? rounded : value;
+    }
 }

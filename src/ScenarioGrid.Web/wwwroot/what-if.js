@@ -3,7 +3,7 @@
 (() => {
   'use strict';
   const [form, opener, inputsTab, bookTab, error, estimates, map] =
-    ['question', 'open', 'inputs-tab', 'book-tab', 'error', 'estimates', 'stress-map']
+    ['question', 'open', 'inputs-tab', 'book-tab', 'error', 'estimates', 'live-map']
       .map(id => document.getElementById(id));
   const typingDelay = 400;
   let request;

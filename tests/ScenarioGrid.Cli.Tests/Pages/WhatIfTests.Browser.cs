@@ -57,6 +57,7 @@ public sealed partial class WhatIfTests
         await size.FillAsync("-1 %");
         await size.PressAsync("Enter");
         await Expect(position).ToHaveTextAsync("\u2713 within");
+        await Expect(page.Locator("#live-map:not([aria-busy]) td.tested")).ToBeVisibleAsync();
         await Expect(size).ToBeFocusedAsync();
         await site.AssertHealthyAsync(page, $"what-if-{width}-{scheme}");
 
