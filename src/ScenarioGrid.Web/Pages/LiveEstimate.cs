@@ -16,9 +16,10 @@ public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate
     /// <summary>The share of the bar that stays free beyond the largest value.</summary>
     private const double BarMargin = 0.04;
 
+    /// <summary>The estimate. If it has sampling error, it is rounded as on the stress map.</summary>
     public string Value => Estimate.Low == Estimate.High
         ? Figures.Format(Estimate.Value, Unit, Bounds)
-        : Figures.FormatSampled(RoundValue(), Unit, Bounds);
+        : Figures.FormatSampled(Estimate.Value, Unit, Bounds);
 
     /// <summary>The confidence interval, rounded outwards. It is empty if the figure has no sampling error.</summary>
     public string Interval
@@ -45,8 +46,8 @@ public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate
     {
         null => ("", ""),
         Verdict.Pass => ("within", "\u2713 within"),
-        Verdict.Fail => ("beyond", "\u2717 beyond"),
-        _ => ("unclear", "? may be beyond"),
+        Verdict.Fail => ("beyond", "\u2717 breach"),
+        _ => ("unclear", "? too close to call"),
     };
 
     private double[] Bounds => Limit is null ? [] : [Limit.Limit];
@@ -77,18 +78,5 @@ public sealed record LiveEstimate(string Label, UnitInfo Unit, Estimate Estimate
         var range = values.Where(double.IsFinite).Max() - lowest;
         var share = BarMargin + (1 - 2 * BarMargin) * (value - lowest) / (range > 0 ? range : 1);
         return FormattableString.Invariant($"{100 * Math.Clamp(share, 0, 1):F1}%");
-    }
-
-    /// <summary>Rounds the estimate to the first digit of its interval's half-width, unless that would mislead.
-    /// </summary>
-    private double RoundValue()
-    {
-        var value = Estimate.Value;
-        double[] distances = [Estimate.High - value, value - Estimate.Low];
-        var halfWidth = distances.Where(double.IsFinite).DefaultIfEmpty().Average();
-        var step = Math.Pow(10, Math.Floor(Math.Log10(halfWidth)));
-        var rounded = halfWidth > 0 ? Math.Round(value / step) * step : QuantityFormat.Rounded(value, digits: 1);
-        var keepsSide = Array.TrueForAll(Bounds, limit => rounded.CompareTo(limit) == value.CompareTo(limit));
-        return keepsSide && rounded >= Estimate.Low && rounded <= Estimate.High ? rounded : value;
     }
 }

@@ -115,6 +115,10 @@ public sealed class EditorFilesTests : IDisposable
         var status = Assert.Single(await grid.Service.ListAsync(Caller.Local));
         using var run = await runs.OpenAsync(status.Campaign, Caller.Local, default);
         Assert.Equal(["positions.csv", "assets.csv"], Assert.Single(run.Manifest.Tables!).Files);
+
+        using var ofRun = new FormUrlEncodedContent([new("source", $"run/{status.Campaign}")]);
+        using var live = await site.Client.PostAsync("/what-if/live", ofRun);
+        Assert.Contains("event: estimates", await live.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]

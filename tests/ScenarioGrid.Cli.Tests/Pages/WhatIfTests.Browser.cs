@@ -49,7 +49,7 @@ public sealed partial class WhatIfTests
         var page = await site.OpenAsync("what-if", width, scheme);
         var size = page.Locator("[id='set.price-jump.size']");
         var position = page.Locator("#estimates:not([aria-busy]) .position").First;
-        await Expect(position).ToHaveTextAsync("\u2717 beyond");
+        await Expect(position).ToHaveTextAsync("\u2717 breach");
 
         await size.FillAsync("-700 %");
         await Expect(page.Locator("#error")).ToContainTextAsync("size");

@@ -68,11 +68,10 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Theory]
-    [InlineData(5_540, 0, 371_000, "0 USD", "0 to 380k USD")]
     [InlineData(1_043_000, 271_000, 1_961_000, "1M USD", "270k to 1.97M USD")]
     [InlineData(1_843_000, 271_000, 4_561_000, "1.8M USD", "270k to 4.6M USD")]
     [InlineData(1_143_000, 637_000, double.PositiveInfinity, "1.1M USD", "at least 630k USD")]
-    public void An_estimate_has_only_the_digits_that_its_interval_supports(
+    public void An_interval_is_rounded_outwards_but_not_onto_its_limit(
         double value, double low, double high, string shown, string interval)
     {
         var limit = new LimitSpec(0, "p99", Comparison.Less, 2e6, "");
