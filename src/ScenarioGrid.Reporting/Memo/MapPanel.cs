@@ -61,7 +61,11 @@ public sealed class MapPanel
         {
             var hasOther = Rows.SelectMany(row => row.Values).Any(v => v.Text.Contains(OtherLimit[0]));
             var other = hasOther ? $", {OtherLimit} of another limit" : "";
-            return $"[ ] tested, ? too close to call, {Over} breach{other}. Other inputs and tactics stay fixed.";
+            var exact = _campaign.Limits.Zip(_map.At(TestedRow, _map.Columns.Tested))
+                .Any(entry => entry.First.IsExact && entry.First.Evaluate(entry.Second).Verdict != Verdict.Pass);
+            var omitted = exact ? " A limit on an exact figure is breached, which the map does not show." : "";
+            var marks = $"[ ] tested, ? too close to call, {Over} breach{other}.";
+            return $"{marks} Other inputs and tactics stay fixed.{omitted}";
         }
     }
 

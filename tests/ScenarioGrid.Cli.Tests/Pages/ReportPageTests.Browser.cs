@@ -181,8 +181,8 @@ public sealed class ReportPageTests
     }
 
     [SkippableTheory]
-    [InlineData(1400, "#verdict, .overview")]
-    [InlineData(420, "#verdict, .overview .memo:first-child")]
+    [InlineData(1280, "#verdict, #option-intervals")]
+    [InlineData(420, "#verdict .scenario, .key-figures")]
     public async Task The_first_blocks_of_the_memo_fit_the_first_screen(int width, string blocks)
     {
         await using var browser = await Browser.StartAsync();

@@ -1,4 +1,5 @@
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
@@ -67,7 +68,7 @@ public class RunCommandTests(SmallRun run)
         var file = Repository.Path("tests", "cases", "no-data.yaml");
         var ended = (await ConsoleRun.RunAsync("run", file, "--runs", folder.Path)).Expect(ExitCode.Undecided);
         Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" no data ", StringComparison.Ordinal)
-            && l.EndsWith("  undecided", StringComparison.Ordinal)));
+            && l.EndsWith("  open (undecided)", StringComparison.Ordinal)));
         var details = await ConsoleRun.RunAsync("show", "nodata-01", "--runs", folder.Path, "--details");
         Assert.Contains(details.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
             && l.Contains(" 0 USD ", StringComparison.Ordinal));
@@ -76,6 +77,28 @@ public class RunCommandTests(SmallRun run)
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));
         Assert.Contains("did not occur on any path", report, StringComparison.Ordinal);
         (await ConsoleRun.RunAsync("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(ExitCode.Ok);
+    }
+
+    [Fact]
+    public async Task A_run_for_a_program_has_no_stress_map_until_a_reader_resumes_it()
+    {
+        using var folder = new TempFolder();
+        var environment = new Dictionary<string, string> { [RunCompletion.MapVariable] = "1" };
+        string[] scenario = ["--set", "sweep={}", "--set", "limits=[pool.volume.mean < 1B USD]", "--paths", "16"];
+        string[] place = ["--runs", folder.Path];
+        Task<string> ReadAsync(string file) => File.ReadAllTextAsync(Path.Combine(folder["mapped"], file));
+
+        using var first = CliProcess.StartWith(
+            environment, ["run", SmallRun.File, .. scenario, .. place, "--id", "mapped", "-o", "json"]);
+        var forProgram = await first.WaitForExitAsync();
+        Assert.DoesNotContain(MapPanel.Title, await ReadAsync("summary.md"), StringComparison.Ordinal);
+        using var second = CliProcess.StartWith(environment, ["resume", "mapped", .. place]);
+        var forReader = (await second.WaitForExitAsync()).Expect(forProgram.Exit);
+
+        Assert.Contains("Columns: liquidity is", forReader.Out, StringComparison.Ordinal);
+        Assert.Contains("id=\"stress-map\"", await ReadAsync("report.html"), StringComparison.Ordinal);
+        Assert.Equal(forProgram.Out.Trim(), (await ReadAsync("report.json")).Trim());
+        Assert.Equal(forReader.Out, (await ConsoleRun.RunAsync(["show", "mapped", .. place])).Out);
     }
 
     [Fact]
