@@ -17,8 +17,8 @@ public static class StoredMap
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals, IgnoreReadOnlyProperties = true,
     };
 
-    /// <summary>Computes and stores the map of the configuration that a completed run reports.</summary>
-    /// <param name="folder">The run, which this process must be allowed to write.</param>
+    /// <summary>Computes the map of the configuration that a completed run reports.</summary>
+    /// <param name="folder">The run.</param>
     /// <param name="outcome">Its outcome.</param>
     /// <param name="options">The number of workers and the cancellation token.</param>
     /// <returns>The map, or null if the run can have none.</returns>
@@ -32,14 +32,12 @@ public static class StoredMap
 
         var result = outcome.Results.First(other => other.Cell == cell.Index);
         var runner = new LocalCaseRunner(folder.Campaign, options);
-        var map = await StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner).ConfigureAwait(false);
-        if (map is not null)
-        {
-            GetFile(folder, outcome).Write(JsonSerializer.SerializeToUtf8Bytes(map, Format));
-        }
-
-        return map;
+        return await StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner).ConfigureAwait(false);
     }
+
+    /// <summary>Stores the map of an outcome in a run that this process may write.</summary>
+    public static void Save(RunFolder folder, RunOutcome outcome) =>
+        GetFile(folder, outcome).Write(JsonSerializer.SerializeToUtf8Bytes(outcome.Map, Format));
 
     /// <summary>Reads the map. Returns null if it is missing or damaged, or belongs to another outcome.</summary>
     internal static StressMap? Read(RunFolder folder, RunOutcome outcome) =>

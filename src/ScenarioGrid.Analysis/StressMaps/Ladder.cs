@@ -65,9 +65,9 @@ internal static class Ladder
     /// <summary>Returns the nearest value that is round in the unit in which reports show it.</summary>
     public static double Round(double value, ParameterInfo parameter)
     {
-        if (value == 0)
+        if (value == 0 || !double.IsFinite(value))
         {
-            return 0;
+            return value;
         }
 
         var size = Math.Abs(value);

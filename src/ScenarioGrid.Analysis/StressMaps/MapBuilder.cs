@@ -38,10 +38,10 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         return new StressMap(settings, limit, rows, columns.Axis, squares);
     }
 
-    /// <summary>Drops the mildest level if the tested one is in the middle, and otherwise the harshest.</summary>
+    /// <summary>Returns the levels that fit into the rows. The tested one is always among them.</summary>
     private static MapAxis Shorten(MapAxis axis)
     {
-        var skipped = axis is { Tested: 2, Levels.Length: > MaxRows } ? 1 : 0;
+        var skipped = Math.Max(axis is { Tested: 2, Levels.Length: > MaxRows } ? 1 : 0, axis.Tested + 1 - MaxRows);
         return axis with { Levels = [.. axis.Levels.Skip(skipped).Take(MaxRows)], Tested = axis.Tested - skipped };
     }
 

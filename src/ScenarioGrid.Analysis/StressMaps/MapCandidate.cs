@@ -77,7 +77,7 @@ internal sealed class MapCandidate
         }
 
         candidates.AddRange(inputs.ActiveAttacks.Select(attack => FromSeverity(inputs, attack.Name, holds)));
-        candidates.AddRange(members[false].Select(member => FromParameter(member, holds)));
+        candidates.AddRange(members[false].Select(member => FromParameter(member, campaign.Grid.Horizon, holds)));
         return candidates.Where(candidate => candidate.Axis.Levels.Length > 1);
     }
 
@@ -100,8 +100,11 @@ internal sealed class MapCandidate
         MapChange[] Apply(double level) =>
             [new(new(shock.Name, parameter.Name, GetValue(level)), parameter.Unit!) { MovesTicks = isDuration }];
 
+        // A square must not state a duration of which the horizon shows only a part.
+        var room = inputs.Campaign.Grid.Horizon - inputs.GetLatestOnset(shock.Name);
+        bool Fits(double level) => !isDuration || level * inputs.GetTimeScale(shock.Name) < room;
         var levels = Ladder.ForSize(phrase.Scale, parameter, stated, holds)
-            .Where(level => level == stated || IsWithinBounds(parameter, GetValue(level)));
+            .Where(level => level == stated || (IsWithinBounds(parameter, GetValue(level)) && Fits(level)));
         var neutral = phrase.Scale == SizeScale.Multiple ? 1.0 : 0;
         return new MapCandidate(MapInput.ShockSize, shock.Name, [.. levels], stated, Apply)
         {
@@ -123,11 +126,13 @@ internal sealed class MapCandidate
         return new MapCandidate(input, name, [.. multiples.Where(m => m == 1 || IsAllowed(m))], stated: 1, Apply);
     }
 
-    private static MapCandidate FromParameter(Member member, bool holds)
+    private static MapCandidate FromParameter(Member member, double horizon, bool holds)
     {
+        // A delay that outlasts the horizon would hide the loss that follows it.
+        bool Fits(double level) => member.Parameter.LossDelay is null || level < Math.Max(member.Value, horizon / 2);
         var levels = Ladder.ForMultiple(member.Direction, holds)
             .Select(multiple => multiple == 1 ? member.Value : Ladder.Round(multiple * member.Value, member.Parameter))
-            .Where(level => level == member.Value || IsWithinBounds(member.Parameter, level));
+            .Where(level => level == member.Value || (IsWithinBounds(member.Parameter, level) && Fits(level)));
         var name = $"{member.Owner}.{member.Parameter.Name}";
         return new MapCandidate(MapInput.Parameter, name, [.. levels], member.Value, level => [member.Set(level)]);
     }

@@ -76,6 +76,14 @@ public sealed class ScenarioInputs
         return _times[name] is { IsNested: true, After: { } parent } ? scale * GetTimeScale(parent) : scale;
     }
 
+    /// <summary>Returns the latest onset of an entry in seconds, without any random wait.</summary>
+    public double GetLatestOnset(string name)
+    {
+        var time = _times[name];
+        var delay = GetValue($"{name}.at", time.At) + GetValue($"{name}.jitter", time.Jitter);
+        return time.After is { } earlier ? GetLatestOnset(earlier) + delay * GetTimeScale(earlier) : delay;
+    }
+
     /// <summary>Returns true if an entry starts at a random time, possibly after the horizon.</summary>
     public bool MayNotOccur(string name) => GetValue($"{name}.wait", _times[name].Wait) > 0
         || (_times[name].After is { } earlier && MayNotOccur(earlier));

@@ -2,15 +2,22 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.StressMaps;
 
 /// <summary>The computation of a <see cref="StressMap"/>, for a finished run or for a what-if.</summary>
-/// <remarks>A campaign has no map if all its limits are exact, or if it estimates a rare event.</remarks>
+/// <remarks>A campaign has no map if all its limits are exact, if it estimates a rare event, or if its horizon cuts
+/// off a price move.</remarks>
 public static class StressMapper
 {
+    /// <summary>The share of a price move that must occur within the horizon for a label to be true of it.</summary>
+    private const double MinReachedShare = 0.95;
+
     /// <summary>Maps a configuration of a finished run, with the random numbers of its sweep.</summary>
     /// <returns>The map, or null. A scenario that hides a loss has none, because its squares would hide it too.
     /// </returns>
@@ -25,6 +32,11 @@ public static class StressMapper
         var simulated = LimitResult.List(campaign, cell, result).Where(r => !campaign.Limits[r.Limit].IsExact);
         var limit = LimitResult.FindTightest(campaign, simulated)!.Limit;
         var stated = CreateRequest(campaign, cell, limit);
+        if (stated.Continuation is null && CutsOffPriceMove(campaign, cell.Settings))
+        {
+            return null;
+        }
+
         Task<Estimate[][]> SimulateAsync(IReadOnlyList<MapChange[]> cases, int paths)
         {
             var results = runner.Run([.. cases.Select(changes => Change(stated with { Paths = paths }, changes))]);
@@ -45,7 +57,7 @@ public static class StressMapper
     /// <param name="simulate">The executor, such as a cluster.</param>
     /// <param name="stop">Cancels the simulation.</param>
     /// <returns>The map or null, and the campaign to which its settings refer.</returns>
-    /// <exception cref="Engine.Loading.CampaignException">A setting is invalid.</exception>
+    /// <exception cref="CampaignException">A setting is invalid.</exception>
     public static async Task<(StressMap? Map, Campaign Campaign)> ComputeAsync(
         Campaign campaign, IReadOnlyDictionary<string, string> settings, CellSimulator simulate, CancellationToken stop)
     {
@@ -68,15 +80,49 @@ public static class StressMapper
 
         var single = WhatIf.Create(campaign, new WhatIfQuestion([settings]) { Measures = figures }).Campaign;
         var values = new CellGrid(single.Sweep, single.Seed).Settings(0);
-        var tested = (await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0];
-        if (tested.Length == 0)
+        if (CutsOffPriceMove(single, values))
         {
             return (null, single);
         }
 
-        var tightest = LimitResult.FindSimulated(single, tested).Limit;
-        var builder = new MapBuilder(new ScenarioInputs(single, values), tightest, tested, SimulateAsync);
-        return (await builder.BuildAsync(values).ConfigureAwait(false), single);
+        try
+        {
+            if ((await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0] is not [_, ..] tested)
+            {
+                return (null, single);
+            }
+
+            var tightest = LimitResult.FindSimulated(single, tested).Limit;
+            var builder = new MapBuilder(new ScenarioInputs(single, values), tightest, tested, SimulateAsync);
+            return (await builder.BuildAsync(values).ConfigureAwait(false), single);
+        }
+        catch (CampaignException)
+        {
+            // The case itself is valid, so the error is in a level that the map itself has chosen.
+            return (null, single);
+        }
+    }
+
+    /// <summary>Returns true if a scripted price move is still far from its extreme at the horizon.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="settings">The value of each axis of the sweep.</param>
+    public static bool CutsOffPriceMove(Campaign campaign, double[] settings)
+    {
+        var plan = new ScenarioPlan(campaign with { RareEvent = null });
+        foreach (var shock in plan.GetShocks(settings).Where(s => s.StressInput == WellKnownNames.Ports.LogShift))
+        {
+            var room = campaign.Grid.Horizon - shock.Timing.Onset;
+            var turns = (shock.Shock.GetBreakpoints(shock.Timing.Severity) ?? []).Select(t => t * shock.Timing.Scale);
+            var times = turns.Append(0).ToList();
+            var extreme = times.Max(time => Math.Abs(shock.At(time)));
+            var reached = room < 0 ? 0 : times.Max(time => Math.Abs(shock.At(Math.Min(time, room))));
+            if (reached < MinReachedShare * extreme)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static bool CanMap(Campaign campaign) =>

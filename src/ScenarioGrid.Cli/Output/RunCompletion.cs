@@ -71,17 +71,17 @@ internal static class RunCompletion
 
         var path = GetShortPath(folder);
         terminal.WriteLines(OutcomePrinter.LayOut(outcome, path, terminal).LayOutHead());
-        var mapping = AddMapAsync(folder, outcome, workers, stop);
+        var mapping = AddMapAsync(folder, outcome, workers, terminal.WriteMessage, stop);
         var mapped = terminal.ShowWhile("drawing the stress map", () => mapping.GetAwaiter().GetResult());
         terminal.WriteLines(OutcomePrinter.LayOut(mapped, path, terminal).LayOutBody());
         return ExitCode.FromStatus(outcome.Assessment.Status);
     }
 
     /// <summary>Computes the stress map of a completed run, and writes the report and the post again with it.</summary>
-    /// <returns>The outcome with its map. An interruption only leaves the map out, because the verdict stands.
+    /// <returns>The outcome with its map. An interruption or a fault only leaves it out, because the verdict stands.
     /// </returns>
     public static async Task<RunOutcome> AddMapAsync(
-        RunFolder folder, RunOutcome outcome, int workers, CancellationToken stop)
+        RunFolder folder, RunOutcome outcome, int workers, Action<string> warn, CancellationToken stop)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
         try
@@ -89,13 +89,19 @@ internal static class RunCompletion
             if (outcome.Map is null && Environment.GetEnvironmentVariable(MapVariable) != "0"
                 && await Task.Run(() => StoredMap.ComputeAsync(folder, outcome, options), stop) is { } map)
             {
-                outcome = outcome with { Map = map };
-                RunWriter.WriteForReaders(folder, outcome);
+                var mapped = outcome with { Map = map };
+                RunWriter.WriteForReaders(folder, mapped);
+                StoredMap.Save(folder, mapped);
+                return mapped;
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             // The report without a map is already written.
+        }
+        catch (Exception e) when (e is not (IOException or UnauthorizedAccessException))
+        {
+            warn($"the stress map could not be computed, which does not affect the verdict: {e.Message}");
         }
 
         return outcome;

@@ -75,22 +75,34 @@ public static class CampaignOverrides
         return (SpecMap)CopyWithChanges(changed, null, "", "", BaseValueDefaults.Preserve(root, changed, catalog));
     }
 
-    /// <summary>Reports each override that the section "current" hides, so that the verdict would ignore it.</summary>
+    /// <summary>Reports each override that "current" or the proposal hides, so that the verdict ignores it.</summary>
     /// <param name="root">The tree with the overrides applied.</param>
     /// <param name="problems">The collector of errors.</param>
     internal static void RejectHidden(SpecMap root, DiagnosticBag problems)
     {
-        foreach (var entry in CampaignFile.ListCurrent(root).Where(entry => !IsOverride(entry.Value)))
+        SpecNode? FindOverride(SpecEntry entry) => IsOverride(entry.Value) ? null : ExpandGroup(root, entry.Key)
+            .Select(key => root.TryGetNested(ScenarioTree.InstancePrefix + key, out var node) ? node : null)
+            .OfType<SpecNode>().FirstOrDefault(IsOverride);
+
+        root.TryGet("presets", out var presets);
+        var proposed = (FindProposal(presets)?.Value as SpecMap)?.Entries ?? [];
+        var current = CampaignFile.ListCurrent(root).ToList();
+        foreach (var entry in current.UnionBy(proposed, entry => entry.Key))
         {
-            var values = ExpandGroup(root, entry.Key)
-                .Select(key => root.TryGetNested(ScenarioTree.InstancePrefix + key, out var node) ? node : null);
-            if (values.OfType<SpecNode>().FirstOrDefault(IsOverride) is { } value)
+            if (FindOverride(entry) is { } value)
             {
-                problems.Add(value, "OVERRIDE", $"the verdict is about the value of {entry.Key} under 'current', which "
-                    + $"this does not change; write {Option} current.{entry.Key}=VALUE");
+                var isProposed = proposed.Any(other => other.Key == entry.Key);
+                problems.Add(value, "OVERRIDE", isProposed
+                    ? $"the verdict is about the value of {entry.Key} in the proposal, which this does not change; "
+                        + $"write {Option} {entry.Key}=VALUE"
+                    : $"the verdict is about the value of {entry.Key} under 'current', which this does not change; "
+                        + $"write {Option} current.{entry.Key}=VALUE");
             }
         }
     }
+
+    private static SpecEntry? FindProposal(SpecNode? presets) =>
+        (presets as SpecMap)?.Entries.FirstOrDefault(preset => Preset.IsProposalName(preset.Key));
 
     private static bool IsOverride(SpecNode node) => node.File.StartsWith(Option + " ", StringComparison.Ordinal);
 
@@ -173,8 +185,7 @@ public static class CampaignOverrides
     private static List<string> Resolve(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)
     {
         root.TryGet("presets", out var section);
-        var presets = earlierChanges.GetValueOrDefault("presets", section!) as SpecMap;
-        var proposal = presets?.Entries.FirstOrDefault(preset => Preset.IsProposalName(preset.Key));
+        var proposal = FindProposal(earlierChanges.GetValueOrDefault("presets", section!));
         var isDecided = proposal?.Value is SpecMap settings
             && settings.Entries.Concat(CampaignFile.ListCurrent(root)).Any(entry => entry.Key == name);
         return isDecided ? [$"presets.{proposal!.Key}.{name}"] : ResolvePaths(root, earlierChanges, name);

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("bridge-run", "bridge", "outflowMultiple")]
 [ShockPhrase(
-    "withdrawals from {target} rise to {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
+    "withdrawals from {target} are {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for")]
 public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 {

@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: gas-demand, chain: ethereum, multiple: 3, for: 6h}
 /// </code></example>
 [Shock("gas-demand", "chain", "demandMultiple")]
-[ShockPhrase("demand for gas on {target} rises to {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
+[ShockPhrase("demand for gas on {target} is {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class GasDemand(GasDemand.Parameters p) : Shock
 {

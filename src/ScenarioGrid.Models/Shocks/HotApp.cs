@@ -26,7 +26,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("hot-app", "chain", "hotAppMultiple")]
 [ShockPhrase(
-    "demand for one application on {target} rises to {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
+    "demand for one application on {target} is {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class HotApp(HotApp.Parameters p) : Shock
 {

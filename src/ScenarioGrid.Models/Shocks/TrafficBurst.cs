@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: traffic-burst, service: rpc, multiple: 5, for: 10m}
 /// </code></example>
 [Shock("traffic-burst", "service", "loadMultiple")]
-[ShockPhrase("traffic to {target} rises to {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
+[ShockPhrase("traffic to {target} is {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
 {

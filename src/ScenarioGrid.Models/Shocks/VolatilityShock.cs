@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: volatility, market: eth, multiple: 3, for: 1d}
 /// </code></example>
 [Shock("volatility", "market", "volatilityMultiple")]
-[ShockPhrase("the volatility of {target} rises to {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
+[ShockPhrase("the volatility of {target} is {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
 [MainParameters("multiple", "for", "halfLife")]
 public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 {

@@ -91,8 +91,11 @@ public sealed class MapPanel
             from column in Enumerable.Range(0, Columns.Count)
             where Differs(row, column)
             select (Rows: step * (row - TestedRow), Columns: step * (column - _map.Columns.Tested));
-        var offsets = beyond.Where(offset => offset is { Rows: >= 0, Columns: >= 0 })
-            .OrderBy(offset => (offset.Rows + offset.Columns, offset.Rows)).ToList();
+        var all = beyond.OrderBy(offset => (Math.Abs(offset.Rows) + Math.Abs(offset.Columns), offset.Rows)).ToList();
+
+        // Losses need not be monotonic, so the only breach can lie on the milder side.
+        var offsets = all.FindAll(offset => offset is { Rows: >= 0, Columns: >= 0 });
+        offsets = offsets.Count > 0 ? offsets : [.. all.Take(1)];
         var nearest = offsets.FindAll(offset =>
             !offsets.Exists(other => other != offset && other.Rows <= offset.Rows && other.Columns <= offset.Columns));
         var alone = nearest.FindAll(offset => offset.Rows == 0 || offset.Columns == 0);
@@ -100,15 +103,19 @@ public sealed class MapPanel
         return [.. edges.Select(e => Describe(TestedRow + step * e.Rows, _map.Columns.Tested + step * e.Columns))];
     }
 
-    /// <summary>States the harshest square if it clearly holds, and otherwise returns null.</summary>
-    internal string? DescribeHarshest() =>
-        Holds(RowCount - 1, Columns.Count - 1) ? Describe(RowCount - 1, Columns.Count - 1) : null;
+    /// <summary>States the harshest square if every square clearly holds, and otherwise returns null.</summary>
+    internal string? DescribeHarshest()
+    {
+        var squares = Rows.SelectMany(row => row.Values.Skip(1));
+        var harshest = Describe(RowCount - 1, Columns.Count - 1);
+        return squares.All(square => square.Verdict == Verdict.Pass) && harshest.Length > 0 ? harshest : null;
+    }
 
     private LimitResult? FindTightest(int row, int column) =>
         _map.At(row, column) is { Length: > 0 } square ? LimitResult.FindSimulated(_campaign, square) : null;
 
     private bool Breaks(int row, int column) =>
-        FindTightest(row, column) is { Verdict: not Verdict.Pass, Outcome.Margin: <= 0 };
+        FindTightest(row, column) is { Verdict: Verdict.Fail } or { Outcome.Margin: < 0 };
 
     private bool Holds(int row, int column) => FindTightest(row, column)?.Verdict == Verdict.Pass;
 
@@ -139,7 +146,7 @@ public sealed class MapPanel
 
     private string? FindLastHolding(MapAxis axis, int breach, Func<int, bool> holds)
     {
-        var between = Enumerable.Range(axis.Tested + 1, breach - axis.Tested - 1);
+        var between = Enumerable.Range(axis.Tested + 1, Math.Max(0, breach - axis.Tested - 1));
         return between.TakeWhile(holds).Select(level => _phrases.FormatLevel(axis, axis.Levels[level])).LastOrDefault();
     }
 

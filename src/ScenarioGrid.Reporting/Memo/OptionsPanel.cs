@@ -49,7 +49,7 @@ public sealed class OptionsPanel
         Rows = [.. cells.Zip(results, (cell, result) => CreateRow(cell, result, Place))];
         var basis = limit.IsExact ? "" : ", 95 % interval";
         var hasCases = results.Exists(result => result.StressCase is not null || result.Attack is not null);
-        Caption = $"{limit.Label}{basis}{(hasCases ? " in the worst case" : "")}";
+        Caption = limit.Label + basis + (hasCases ? " in the tightest case that must pass" : "");
     }
 
     /// <summary>The figure and the case in which it is measured.</summary>

@@ -42,6 +42,8 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
         return string.Join(' ', sentences);
     }
 
+    private static string NameFigure(LimitResult result) => result.Outcome.UsesMedian ? "its median" : "it";
+
     private static string Lower(string label) => SettingLabels.ToLowerCase(label);
 
     private static string Introduce(string? terms, string clause) => terms is null ? clause : $"on {terms}, {clause}";
@@ -113,15 +115,13 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
     {
         if (DescribeCase(worst) is { Length: > 0 } place && DescribeBound(worst) != DescribeBound(baseCase))
         {
-            var subject = worst.Outcome.UsesMedian ? "its median" : "it";
-            yield return $"{Prose.Capitalise(place.TrimStart())}, {subject} would be {DescribeBound(worst)}.";
+            yield return $"{Prose.Capitalise(place.TrimStart())}, {NameFigure(worst)} would be {DescribeBound(worst)}.";
         }
     }
 
     /// <summary>Returns the case of a result after a space, or an empty text for the plain base case.</summary>
     private string DescribeCase(LimitResult result) => result switch
     {
-        { StressCase: not null, Verdict: Verdict.Pass } => " in the worst stress case",
         { StressCase: { } name } => $" in {context.NameCase(name)}",
         { Attack: not null } => " with the attacker's best tactic",
         _ => "",
@@ -133,8 +133,7 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
         if (context.RecommendsChange && context.Proposed!.Index != cell.Index)
         {
             var worst = context.FindWorst(context.Proposed, limit);
-            var place = worst.StressCase is null ? "" : " in the worst stress case";
-            yield return $"With the change, it would be {DescribeBound(worst)}{place}.";
+            yield return $"With the change, {NameFigure(worst)} would be {DescribeBound(worst)}{DescribeCase(worst)}.";
         }
     }
 }

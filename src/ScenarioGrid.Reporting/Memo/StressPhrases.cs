@@ -72,7 +72,8 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     /// <summary>Fills in the targets. Several cannot be the subject of a clause, whose verb is singular.</summary>
     private static IEnumerable<string> AddTargets(string clause, List<ShockSpec> shocks)
     {
-        var names = shocks.Select(shock => Name(shock.Target)).Distinct().ToList();
+        static string Repeat(int count) => count > 1 ? $" ({count} such shocks)" : "";
+        var names = shocks.CountBy(shock => Name(shock.Target)).Select(name => name.Key + Repeat(name.Value)).ToList();
         var joined = names.Count > 2 ? $"{names[0]} and {names.Count - 1} others" : Prose.List(names);
         var targets = clause.StartsWith(TargetToken, StringComparison.Ordinal) ? names : [joined];
         return targets.Select(target => clause.Replace(TargetToken, target, StringComparison.Ordinal));
@@ -93,7 +94,14 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
 
     private ShockSpec? FindShock(string name) => Campaign.Shocks.FirstOrDefault(shock => shock.Name == name);
 
-    private string DescribeSize(ShockSpec shock, string size) => AddTargets(Fill(shock, size), [shock]).Single();
+    private string DescribeSize(ShockSpec shock, string size)
+    {
+        var hasTwin = inputs.ActiveShocks.Count(other => other.Kind == shock.Kind && other.Target == shock.Target) > 1;
+        var name = hasTwin ? $" (shock {Prose.Quote(shock.Name)})" : "";
+        return AddTargets(Fill(shock, size), [shock]).Single() + DescribeChance(shock) + name;
+    }
+
+    private string DescribeChance(ShockSpec shock) => inputs.MayNotOccur(shock.Name) ? " on some paths" : "";
 
     private string DescribeEntry(string name)
     {
@@ -110,7 +118,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     {
         var clause = size is { } known ? Fill(shock, FormatSize(shock, known)) : Fill(shock, size: "");
         var severity = size is null ? DescribeSeverity(shock.Name) : "";
-        return clause + severity + (inputs.MayNotOccur(shock.Name) ? " on some paths" : "");
+        return clause + severity + DescribeChance(shock);
     }
 
     private string DescribeSeverity(string name) => inputs.GetSeverity(name) is not 1 and var severity

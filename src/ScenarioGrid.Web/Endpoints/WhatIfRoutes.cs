@@ -103,6 +103,13 @@ internal static class WhatIfRoutes
             throw new GridException(GridErrorCode.Invalid, error);
         }
 
+        var cells = new CellGrid(whatIf.Campaign.Sweep, campaign.Seed);
+        if (StressMapper.CutsOffPriceMove(whatIf.Campaign, cells.Settings(0)))
+        {
+            throw new GridException(GridErrorCode.Invalid, "the horizon ends before a price shock has reached its "
+                + "size, so estimates would miss its losses; lengthen the horizon, or run all checks");
+        }
+
         var estimates = LiveEstimate.List(campaign, rows);
         await WhatIfStream.WriteEventAsync(
             http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<LiveEstimate>>(estimates));

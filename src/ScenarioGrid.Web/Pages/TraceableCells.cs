@@ -13,7 +13,7 @@ namespace ScenarioGrid.Web.Pages;
 public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommendation? Recommendation)
 {
     /// <summary>The cell that the status describes, which is shown by default.</summary>
-    public long DefaultCell => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
+    public long DefaultCell => Judged?.Index ?? Campaign.Current ?? 0;
 
     /// <summary>The tightest simulated limit of <see cref="DefaultCell"/> with its case, or null.</summary>
     public LimitResult? Tightest { get; private init; }
@@ -23,6 +23,9 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
 
     /// <summary>The path that is shown by default.</summary>
     public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
+
+    private EvaluatedCell? Judged =>
+        Recommendation is { IsProposal: false, Current: { } current } ? current : Recommendation?.Cell;
 
     /// <summary>Reads the cells and the recommendation of a run.</summary>
     public static TraceableCells Read(RunFolder folder)
@@ -35,7 +38,7 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
 
         var state = StoredDecision.GetState(folder);
         var cells = new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation);
-        if (cells.Recommendation?.Cell is not { } cell)
+        if (cells.Judged is not { } cell)
         {
             return cells;
         }

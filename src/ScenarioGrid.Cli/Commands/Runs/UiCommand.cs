@@ -75,7 +75,7 @@ internal static class UiCommand
     {
         if (await RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop) is { } outcome)
         {
-            await RunCompletion.AddMapAsync(folder, outcome, Environment.ProcessorCount, stop);
+            await RunCompletion.AddMapAsync(folder, outcome, Environment.ProcessorCount, Console.Error.WriteLine, stop);
         }
     }
 

@@ -65,7 +65,10 @@ public sealed class StressMapTests
             "If ETH falls by 30 %, ETH falls by 3 % in 40 minutes and liquidity at the pool falls by 50 %, price would "
             + "be at least 679 USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Equal(
-            ["ETH falls by 50 % (it holds at 40 %)", "ETH falls by 40 % and ETH falls by 10 % in 40 minutes"],
+            [
+                "ETH falls by 50 % (shock \"crash\") (it holds at 40 %)",
+                "ETH falls by 40 % (shock \"crash\") and ETH falls by 10 % in 40 minutes (shock \"depeg\")",
+            ],
             Assert.Single(memo.Screen.Breaks).Clauses);
         Assert.Equal(GetHead(before), GetHead(memo));
     }
@@ -91,6 +94,49 @@ public sealed class StressMapTests
         var mildest = screen.Map!.Rows[0].Values.Skip(1).ToList();
         Assert.Equal((Verdict.Pass, Verdict.Fail), (mildest[0].Verdict, mildest[^1].Verdict));
         Assert.EndsWith("\u2020", mildest[^1].Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("eth.price.p50 > 800 USD", "-99.5 %")]
+    [InlineData("eth.price.p50 > 1 USD", "-99.5 %")]
+    [InlineData("eth.price.p50 > 1 USD", "-0.001 %")]
+    [InlineData("eth.price.p50 < 200000 USD", "10000 %")]
+    public async Task The_tested_square_is_on_the_map_whatever_the_size_of_a_shock(string limit, string size)
+    {
+        var screen = await DescribeAsync(limit, $"{Crash}, size: {size}}}, {Depeg}");
+
+        Assert.Single(screen.Map!.Rows.SelectMany(row => row.Values), value => value.Text.StartsWith('['));
+        Assert.All(screen.Breaks.SelectMany(list => list.Clauses), Assert.NotEmpty);
+    }
+
+    [Fact]
+    public async Task A_breach_under_a_milder_shock_is_reported()
+    {
+        var screen = await DescribeAsync("eth.price.p50 < 750 USD", $"{Crash}, size: -30 %}}");
+
+        Assert.Equal("The limit breaks if", Assert.Single(screen.Breaks).Heading);
+        Assert.Equal(["ETH falls by 20 %"], screen.Breaks[0].Clauses);
+    }
+
+    [Fact]
+    public async Task No_square_states_a_duration_that_outlasts_the_horizon()
+    {
+        var outcome = Run("eth.price.p50 > 550 USD", "{at: 1h, shock: pause, target: pool, for: 20m}");
+
+        Assert.InRange((await MapAsync(outcome))!.Columns.Levels.Max(), 1201, 3599);
+    }
+
+    [Theory]
+    [InlineData("30m", true)]
+    [InlineData("24h", false)]
+    public async Task A_price_move_has_a_map_only_if_it_ends_within_the_horizon(string fall, bool hasMap)
+    {
+        var campaign = Create("eth.price.p50 > 1 USD", $"{{at: 1h, shock: price-jump, market: eth, fall: {fall}}}");
+
+        var (map, _) = await StressMapper.ComputeAsync(
+            campaign, new Dictionary<string, string>(), WhatIf.CreateLocalSimulator(1), CancellationToken.None);
+
+        Assert.Equal(hasMap, map is not null);
     }
 
     [Fact]

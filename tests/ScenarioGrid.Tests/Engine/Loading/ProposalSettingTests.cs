@@ -37,6 +37,16 @@ public sealed class ProposalSettingTests
         Assert.Equal([proposed], cells.Settings(campaign.Proposal!.Value));
     }
 
+    [Fact]
+    public void An_override_of_a_group_cannot_bypass_the_proposal()
+    {
+        var errors = new DiagnosticBag();
+
+        Assert.Null(Bind(errors, "current={}", "fee*.heartbeat=24h"));
+        Assert.Contains("in the proposal", errors.ToString(), StringComparison.Ordinal);
+        Assert.NotNull(Bind(new DiagnosticBag(), "current={}", "fee*.deviation=2 %"));
+    }
+
     [Theory]
     [InlineData("presets.proposal.crash.size=-5 %")]
     [InlineData("presets.proposal.crash.severity=0.1")]
