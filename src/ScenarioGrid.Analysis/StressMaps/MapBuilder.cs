@@ -52,11 +52,13 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     {
         var holds = Campaign.Limits[limit].Evaluate(tested[limit]).Margin >= 0;
         var shocks = MapCandidate.FindShocks(inputs, holds).ToList();
-        var effective = await RankAsync(shocks).ConfigureAwait(false);
+        var effective = await RankAsync(shocks, areShocks: true).ConfigureAwait(false);
         var declared = MapCandidate.FindDeclared(inputs, holds).Take(effective.Count > 0 ? 1 : 0);
         List<MapCandidate> axes = [.. effective.Take(1), .. declared, .. effective.Skip(1)];
         var others = axes.Count < 2 ? MapCandidate.FindOthers(inputs, holds).ToList() : [];
-        axes.AddRange(await RankAsync(others).ConfigureAwait(false));
+        var ranked = await RankAsync(others, areShocks: false).ConfigureAwait(false);
+        var hasShock = axes.Count > 0;
+        axes.AddRange(ranked.OrderByDescending(other => hasShock && other.Axis.Input == MapInput.Liquidity));
 
         // Two stresses can be harmless alone and break a limit together.
         var sized = shocks.Where(shock => shock.Axis.Input == MapInput.ShockSize);
@@ -64,9 +66,10 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         return [.. axes.Union(sized).Union(listed).Take(2)];
     }
 
-    /// <summary>Returns the candidates that affect the limit, by the effect of their removal.</summary>
-    /// <remarks>The effect of the harshest level breaks ties, as in a scenario without a loss.</remarks>
-    private async Task<List<MapCandidate>> RankAsync(List<MapCandidate> all)
+    /// <summary>Returns the candidates that affect the shown limit or can break any, the most important first.
+    /// </summary>
+    /// <remarks>Shocks are ranked by the effect of their removal, and other inputs by what they can break.</remarks>
+    private async Task<List<MapCandidate>> RankAsync(List<MapCandidate> all, bool areShocks)
     {
         var candidates = all.Take(MaxProbed).ToList();
         if (candidates.Count == 0)
@@ -81,15 +84,17 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         double GetEffect(int probe) => results[probe].Length > 0 && results[^1].Length > 0
             ? double.MaxNumber(Math.Abs(results[probe][limit].Value - results[^1][limit].Value), 0)
             : 0;
+        bool Breaks(int probe) =>
+            results[probe].Length > 0 && LimitResult.FindSimulated(Campaign, results[probe]).Outcome.Margin < 0;
 
-        var ranked =
-            from index in Enumerable.Range(0, candidates.Count)
-            let removal = GetEffect(index)
-            let extreme = GetEffect(candidates.Count + index)
-            where removal > 0 || extreme > 0
-            orderby removal descending, extreme descending
-            select candidates[index];
-        return [.. ranked];
+        var isBroken = Breaks(results.Length - 1);
+        var probes = candidates.Select((candidate, index) => new Probe(
+            candidate, GetEffect(index), GetEffect(candidates.Count + index),
+            !isBroken && Breaks(candidates.Count + index)));
+        var ranked = probes.Where(probe => probe.Removal > 0 || probe.Extreme > 0 || probe.Breaks)
+            .OrderByDescending(probe => areShocks ? probe.Removal : 0)
+            .ThenByDescending(probe => (probe.Breaks, Math.Max(probe.Removal, probe.Extreme)));
+        return [.. ranked.Select(probe => probe.Candidate)];
     }
 
     /// <summary>Simulates the fewest paths that can show a pass, and all paths where those leave a doubt.</summary>
@@ -115,4 +120,8 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
 
     private bool IsUndecided(Estimate[] square) =>
         square.Length > 0 && LimitResult.FindSimulated(Campaign, square).Verdict == Verdict.Undecided;
+
+    /// <summary>The effects of a candidate on the shown limit, and whether its harshest level breaks any limit.
+    /// </summary>
+    private sealed record Probe(MapCandidate Candidate, double Removal, double Extreme, bool Breaks);
 }

@@ -77,7 +77,11 @@ internal sealed class MapCandidate
         }
 
         candidates.AddRange(inputs.ActiveAttacks.Select(attack => FromSeverity(inputs, attack.Name, holds)));
-        candidates.AddRange(members[false].Select(member => FromParameter(member, campaign.Grid.Horizon, holds)));
+
+        // Only some candidates can be probed, so every direction of stress has its turn before any has a second.
+        var directions = members[false].GroupBy(member => member.Parameter.Uncertainty?.StressCase);
+        var byTurn = directions.SelectMany(group => group.Index()).OrderBy(entry => entry.Index).Select(e => e.Item);
+        candidates.AddRange(byTurn.Select(member => FromParameter(member, campaign.Grid.Horizon, holds)));
         return candidates.Where(candidate => candidate.Axis.Levels.Length > 1);
     }
 

@@ -46,7 +46,7 @@ internal static class CapChart
             var cap = context.FormatSetting(sweep.Axis, cell.Settings[sweep.Axis]);
             var verdict = CapSweep.FormatVerdict(context, cell);
             var paint = new VerdictLabel(verdict.Verdict ?? cell.Verdict).TextPaint;
-            var word = verdict.Text.StartsWith("pass", StringComparison.Ordinal) ? ShortenPass(verdict) : verdict.Text;
+            var word = verdict.Text == MemoContext.PartlyChecked ? "holds*" : verdict.Text;
             chart.AddTick(
                 GetPosition(row), (BookFigures.RemoveSymbol(cap, unit), Paint.Ink), (word, paint),
                 (CapSweep.GetRole(context, cell), Paint.Accent));
@@ -54,15 +54,13 @@ internal static class CapChart
         }
 
         chart.AddAxisTitle($"Tested caps in {unit.Symbol}, evenly spaced");
-        if (picture.Shapes.Any(shape => shape is Caption { Text: "pass*" }))
+        if (picture.Shapes.Any(shape => shape is Caption { Text: "holds*" }))
         {
-            picture.AddNote("* Tested only at the stated inputs and tactics.");
+            picture.AddNote("* Other assumed inputs or tactics were not tried.");
         }
 
         return picture;
     }
-
-    private static string ShortenPass(MemoValue verdict) => verdict.Text == "pass" ? "pass" : "pass*";
 
     private static int CountValues(Curve curve) =>
         curve.Points.Select(point => point.Y).Where(double.IsFinite).Distinct().Count();

@@ -197,7 +197,7 @@ internal sealed class ChartContext
         if (cell.Passes)
         {
             const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
-            const string Unvaried = "# Partly checked. The assumed inputs were not varied.";
+            const string Unvaried = "# It holds so far. The assumed inputs were not varied.";
             if (Data.PassesOnlyAtStatedValues(cell))
             {
                 // A green pass would look safer than a conditional neighbour, although it is only less tested.

@@ -25,7 +25,7 @@ internal static class StressCaseChart
         List<BarGroup> groups = [CreateGroup("Base case", cell => CreateBaseBar(context, cell))];
         if (context.Compared.Any(entry => FindTactic(entry.Cell) is not null))
         {
-            groups.Add(CreateGroup("Base case, attacker's best tactic", cell => CreateTacticBar(context, cell)));
+            groups.Add(CreateGroup("Attacker's best tactic", cell => CreateTacticBar(context, cell)));
         }
 
         var count = MaxBars / context.Compared.Count - groups.Count;

@@ -23,6 +23,7 @@ internal sealed class MarkdownReport : ReportFormat
             memo.IsTitledByChange ? $"## {headline}" : $"## {Escape(data.Campaign.Name)}\n\n**{headline}**",
             Escape(string.Join(' ', memo.Verdict.Prepend(memo.Screen.Scenario)).Trim()),
             .. morePaths,
+            .. FormatDescription(memo),
             .. FormatScreen(memo),
             .. FormatIntroduction(memo),
         ];
@@ -64,17 +65,18 @@ internal sealed class MarkdownReport : ReportFormat
         return paragraphs.FindAll(text => text.Length > 0);
     }
 
-    private static IEnumerable<string> FormatIntroduction(DecisionMemo memo)
+    private static string[] FormatDescription(DecisionMemo memo)
     {
-        if (!memo.IsPost)
-        {
-            var scenario = Escape($"{memo.Description} ({memo.Scope})".TrimStart());
-            return [.. FormatCaveats(memo, "> **Caveat:** "), $"*Scenario:* {scenario}"];
-        }
-
-        return new[] { string.Join(' ', memo.Effects), memo.Description }.Where(text => text.Length > 0)
-            .Select(text => text == memo.Description ? $"*Scenario:* {Escape(text)}" : Escape(text));
+        var text = memo.IsPost ? memo.Description : $"{memo.Description} ({memo.Scope})".TrimStart();
+        return text.Length == 0 ? [] : [$"*Scenario:* {Escape(text)}"];
     }
+
+    private static string[] FormatIntroduction(DecisionMemo memo) => memo switch
+    {
+        { IsPost: false } => FormatCaveats(memo, "> **Caveat:** "),
+        { Effects.Count: 0 } => [],
+        _ => [Escape(string.Join(' ', memo.Effects))],
+    };
 
     private static string[] FormatCaveats(DecisionMemo memo, string prefix)
     {

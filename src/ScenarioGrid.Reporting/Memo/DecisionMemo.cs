@@ -121,6 +121,9 @@ public sealed record DecisionMemo
     /// <summary>True if <see cref="Impact"/> is in the appendix, because the proposal does not affect it.</summary>
     internal bool FoldsSimulation { get; init; }
 
+    /// <summary>True if the campaign still has placeholders.</summary>
+    public bool IsDraft { get; init; }
+
     /// <summary>True if the current configuration fails, and the title is the change that repairs it.</summary>
     internal bool IsRemedy { get; init; }
 
@@ -165,6 +168,7 @@ public sealed record DecisionMemo
             JudgesProposal = context.Data.Assessment.JudgesProposal,
             IsRemedy = context is { Status: RunStatus.Fail, RecommendsChange: true, Current: not null }
                 && !context.Data.Assessment.JudgesProposal,
+            IsDraft = context.Campaign.IsDraft,
             Title = verdict.GetTitle(),
             Scope = MethodBlock.GetScope(context),
             Verdict = UnboundedFigures.AddRemedy(context, verdict.GetSentences()),
@@ -248,7 +252,7 @@ public sealed record DecisionMemo
         var losses = all.DistinctBy(loss => loss.Bearer).Take(2).Select(loss =>
             $"{Figures.FormatDollars(loss.ExpectedShortfall)} for {loss.Bearer} ({GetLabel(loss)})").ToList();
         var owner = proposal is null && context.Cells is [_, var reported] ? $" of {context.Name(reported)}" : "";
-        var text = $"{Prose.List(losses)}. This is the mean of the worst 1 % of paths in the base case{owner}.";
+        var text = $"{Prose.List(losses)}. This is the mean of the worst 1 % of paths in the tested scenario{owner}.";
         return losses.Count == 0 ? null : new MemoNote("No limit covers", text);
     }
 }

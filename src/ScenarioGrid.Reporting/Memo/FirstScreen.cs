@@ -89,11 +89,11 @@ public sealed record FirstScreen
     {
         var cell = context.Data.Reported!;
         var limit = context.Limits.Count == 1 ? "the limit" : "a limit";
-        var subject = context.Cells.Count > 1 ? $"After the change, {limit}" : Prose.Capitalise(limit);
+        var subject = context.Cells.Count > 1 ? "After the change, with" : "With";
         var edges = map?.DescribeEdges() ?? [];
         if (map is { HoldsAsTested: false })
         {
-            yield return new ClauseList("The simulated limits would hold in the base case if", edges);
+            yield return new ClauseList("With all else as tested, the simulated limits would hold if", edges);
         }
         else
         {
@@ -102,12 +102,12 @@ public sealed record FirstScreen
                 ? [ConditionText.DescribeBreach(context.Campaign, check)]
                 : [];
             string[] clauses = [.. condition, .. cases, .. edges];
-            yield return new ClauseList($"{subject} breaks if", [.. clauses.Take(MaxClauses)]);
+            yield return new ClauseList($"{subject} all else as tested, {limit} breaks if", [.. clauses.Take(MaxClauses)]);
         }
 
         if (edges.Count == 0 && map is { HoldsAsTested: true } && map.DescribeHarshest() is { } harshest)
         {
-            yield return new ClauseList("The simulated limits hold on the whole map, even if", [harshest]);
+            yield return new ClauseList("No square of the map breaks a limit, even if", [harshest]);
         }
 
         var routes = context.Data.GetExposure(cell).Routes.Where(item => item.Route.Takes > 0);

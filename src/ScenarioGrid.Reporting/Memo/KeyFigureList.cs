@@ -22,7 +22,8 @@ internal static class KeyFigureList
             : [];
 
         var limits = context.Limits.Where(limit => limit != deciding && !context.HasOwnSentence(limit)).ToList();
-        var criteria = context.Objectives.Where(objective => !objective.IsLimited).Concat(limits);
+        var objectives = context.Objectives.Where(objective => !objective.IsLimited).ToList();
+        var criteria = objectives.Take(1).Concat(limits).Concat(objectives.Skip(1));
         var compared = criteria.Select(criterion => Compare(context, criterion, cells)).ToList();
         var hasChange = compared.Exists(figure => figure.IsChanged);
         var shown = compared.Where(figure => figure.IsChanged || !hasChange).Select(figure => figure.Note);

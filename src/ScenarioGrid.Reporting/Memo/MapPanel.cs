@@ -32,7 +32,7 @@ public sealed class MapPanel
         _limit = Criterion.FromLimits(campaign)[map.Limit];
 
         var unit = map.Squares.Any(square => FormatValue(square).EndsWith(" USD", StringComparison.Ordinal));
-        Caption = $"{_limit.Label}{(unit ? " in USD" : "")}{subject}";
+        Caption = $"{_limit.Label}, estimates{(unit ? " in USD" : "")}{subject}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
@@ -64,7 +64,7 @@ public sealed class MapPanel
             var exact = _campaign.Limits.Zip(_map.At(TestedRow, _map.Columns.Tested))
                 .Any(entry => entry.First.IsExact && entry.First.Evaluate(entry.Second).Verdict != Verdict.Pass);
             var omitted = exact ? " A limit on an exact figure is breached, which the map does not show." : "";
-            var marks = $"[ ] tested, ? too close to call, {Over} breach{other}.";
+            var marks = $"[ ] your scenario, ? too close to call, {Over} breach{other}.";
             return $"{marks} Other inputs and tactics stay fixed.{omitted}";
         }
     }

@@ -58,11 +58,12 @@ public static class MemoAppendix
         {
             var role = context.Cells.Any(other => other.Index == cell.Index) ? context.GetRole(cell) : null;
             var preset = data.Campaign.Sweep.GetPresetLabel(cell.Index);
-            string?[] names = [role?.ToLowerInvariant(), preset, data.IsOnFrontier(cell.Index) ? null : "dominated"];
+            string?[] names = [role?.ToLowerInvariant(), role == "Proposed" ? null : preset];
+            var standing = data.IsOnFrontier(cell.Index) ? "" : " (dominated)";
             return
             [
                 $"{cell.Index}",
-                string.Join(", ", names.OfType<string>()),
+                string.Join(", ", names.OfType<string>()) + standing,
                 .. cell.Settings.Select((value, axis) => context.FormatSetting(axis, value)),
                 .. context.Objectives.Select(goal => goal.FormatEstimate(cell.Objectives[goal.Position])),
                 context.FormatQualifiedVerdict(cell).Text,

@@ -16,7 +16,7 @@ internal sealed class MemoContext
     private const int MaxNameWords = 7;
 
     /// <summary>The verdict on a configuration that meets its limits, but has not faced every check.</summary>
-    public const string PartlyChecked = "pass (partly checked)";
+    public const string PartlyChecked = "open (holds so far)";
 
     public MemoContext(ReportData data, string? runFolder)
     {

@@ -23,6 +23,9 @@ internal sealed class MemoVerdict(MemoContext context)
         ? VerdictText.DescribeAllLimits(context.Limits.Count)
         : "the other limits";
 
+    /// <summary>The base case, which the sentence before the verdict describes.</summary>
+    private string Tested => Counts.Total == 1 ? "as stated" : "in the tested scenario";
+
     private Finding? HiddenLoss => HiddenLossText.FindReason(context.Data.Assessment);
 
     private ProposalText? Proposal { get; } = ProposalText.Create(context);
@@ -263,24 +266,24 @@ internal sealed class MemoVerdict(MemoContext context)
         {
             { IsConditional: true } =>
                 $"{subject} holds {ConditionText.Describe(context.Campaign, cell)}.",
-            _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} in the base case.",
-            _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits in the base case.",
-            { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} in the base case.",
+            _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} {Tested}.",
+            _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits {Tested}.",
+            { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} {Tested}.",
             { FailsRequiredCases: true } when PassesBaseCase(cell) =>
-                $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
+                $"{subject} meets {AllLimits} {Tested}, but fails {failures}.",
             { FailsRequiredCases: true } => $"{subject} fails {failures}.",
             { LacksConfirmation: true } => $"{subject} passed in the sweep, but is not confirmed on fresh paths.",
             { Passes: false } when failedCases > 0 => $"{subject} is undecided overall, and fails {failures}.",
             { Passes: false } when PassesBaseCase(cell) && cell.StressCases.Any(result => result.IsInconclusive) =>
-                $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
+                $"{subject} meets {AllLimits} {Tested}{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { HiddenLoss: { } hidden } => $"{subject} meets {AllLimits}, but {HiddenLossText.DescribeProblem(hidden)}.",
             { Change.Untested.Count: > 0 } => ProposalText.DescribeUntested(context, cell).First(),
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 =>
-                $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
-            { StressCases.Count: 0 } => $"{subject} meets {AllLimits} in the base case.",
-            _ => $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
+                $"{subject} meets {AllLimits} {Tested}, but fails {failures}.",
+            { StressCases.Count: 0 } => $"{subject} meets {AllLimits} {Tested}.",
+            _ => $"{subject} meets {AllLimits} {Tested}{DescribeSurvival(cell)}.",
         };
     }
 

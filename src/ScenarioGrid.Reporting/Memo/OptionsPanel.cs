@@ -21,6 +21,7 @@ public sealed class OptionsPanel
 
     private const int MaxRows = 6;
     private const int BarWidth = 13;
+    private const char Stopped = '*';
 
     /// <summary>The end of the scale as a multiple of the limit, so that one huge loss does not squeeze the others.
     /// </summary>
@@ -49,7 +50,9 @@ public sealed class OptionsPanel
         Rows = [.. cells.Zip(results, (cell, result) => CreateRow(cell, result, Place))];
         var basis = limit.IsExact ? "" : ", 95 % interval";
         var hasCases = results.Exists(result => result.StressCase is not null || result.Attack is not null);
-        Caption = limit.Label + basis + (hasCases ? " in the tightest case that must pass" : "");
+        var total = context.Data.Outcome.Grid.Count;
+        var shown = cells.Count < total ? $" ({cells.Count} of {total} options)" : "";
+        Caption = limit.Label + basis + (hasCases ? " in the worst required case" : "") + shown;
     }
 
     /// <summary>The figure and the case in which it is measured.</summary>
@@ -67,10 +70,17 @@ public sealed class OptionsPanel
 
     public IReadOnlyList<OptionInterval> Rows { get; }
 
-    /// <summary>The explanation of a pass that not all checks have seen, or an empty text.</summary>
-    public string Legend => Rows.Any(row => row.Verdict.Text == MemoContext.PartlyChecked)
-        ? "Partly checked: other assumed inputs or tactics were not tried against this option."
-        : "";
+    /// <summary>The explanation of the rows that have not faced every case or check. It may be empty.</summary>
+    public string Legend
+    {
+        get
+        {
+            var hasUnchecked = Rows.Any(row => row.Verdict.Text == MemoContext.PartlyChecked);
+            var hasStopped = Rows.Any(row => row.Interval.Text.EndsWith(Stopped));
+            var open = hasUnchecked ? "Holds so far: other assumed inputs or tactics were not tried. " : "";
+            return (open + (hasStopped ? $"{Stopped} Stopped at its first failure." : "")).TrimEnd();
+        }
+    }
 
     /// <summary>Returns the panel as a table.</summary>
     /// <param name="hasBars">True to draw the intervals with characters, for a font of fixed width.</param>
@@ -79,7 +89,7 @@ public sealed class OptionsPanel
         var table = new TableBuilder<OptionInterval>(Rows);
         table.AddText(Heading, row => row.Name);
         table.Add(new MemoColumn("\u2502 limit") { IsOptional = true }, row => hasBars ? Draw(row) : "");
-        table.Add(new MemoColumn(Prose.Capitalise(Limit), IsNumeric: true), row => row.Interval);
+        table.Add(new MemoColumn($"Result ({Limit})", IsNumeric: true), row => row.Interval);
         table.Add(new MemoColumn("Verdict"), row => row.Verdict);
         return table.Build(row => row.Cell)[0];
     }
@@ -125,7 +135,8 @@ public sealed class OptionsPanel
             ? MemoContext.Shorten(preset)
             : string.Join(", ", _varied.Select(axis => _context.FormatSetting(axis, cell.Settings[axis])));
         var role = CapSweep.GetRole(_context, cell) is { Length: > 0 } marked ? $" ({marked})" : "";
-        var interval = new MemoValue(_limit.FormatRange(estimate), result.Verdict);
+        var skipsCases = cell.IsStopped || cell.StressCases.Count < _context.Campaign.StressCases.All.Count;
+        var interval = new MemoValue(_limit.FormatRange(estimate) + (skipsCases ? Stopped : ""), result.Verdict);
         return new OptionInterval(cell.Index, settings + role, position, interval, Judge(cell, result));
     }
 
@@ -150,7 +161,7 @@ public sealed class OptionsPanel
         Array.Fill(bar, '\u00b7');
         var low = GetIndex(row.Position.Low);
         Array.Fill(bar, '\u2501', low, Math.Max(0, GetIndex(row.Position.High) - low + 1));
-        bar[GetIndex(row.Position.Value)] = '\u25cf';
+        bar[GetIndex(row.Position.Value)] = row.Position.Value < 1 ? '\u25cf' : '\u25b6';
         bar[GetIndex(LimitPosition)] = bar[GetIndex(LimitPosition)] == '\u00b7' ? '\u2502' : '\u253f';
         return row.Interval with { Text = new string(bar) };
     }

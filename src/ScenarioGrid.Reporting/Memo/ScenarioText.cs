@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -12,6 +13,8 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <param name="cell">The configuration whose verdict is the status.</param>
 internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
 {
+    private const int MaxListedChanges = 3;
+
     private Campaign Campaign => context.Campaign;
 
     /// <summary>Returns the sentences for an exact limit, a simulated one, or both.</summary>
@@ -23,7 +26,7 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
         {
             var limit = context.Limits[exact.Limit];
             exact = GetBaseCase(exact) is { Verdict: Verdict.Fail } breach ? breach : exact;
-            var figure = $"the {Lower(limit.Label)} is {limit.Format(exact.Estimate.Value)}{DescribeCase(exact)}";
+            var figure = $"the {Lower(limit.Label)} is {DescribeBound(exact)}{DescribeCase(exact, cell)}";
             sentences.Add($"{Prose.Capitalise(Introduce(terms, figure))}, against a limit of {FormatLimit(limit)}.");
             sentences.AddRange(DescribeChange(limit));
         }
@@ -32,7 +35,7 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
         {
             var limit = context.Limits[simulated.Limit];
             var baseCase = GetBaseCase(simulated);
-            var claim = Introduce(exact is null ? terms : null, $"{DescribeStresses()}, {Claim(baseCase)}");
+            var claim = Introduce(terms, $"{DescribeStresses()}, {Claim(baseCase)}");
             sentences.Add($"{Prose.Capitalise(claim)}.");
             sentences.AddRange(baseCase.Verdict == Verdict.Fail ? [] : DescribeWorst(baseCase, simulated));
             sentences.Add($"The limit is {FormatLimit(limit)}.");
@@ -113,27 +116,42 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
 
     private IEnumerable<string> DescribeWorst(LimitResult baseCase, LimitResult worst)
     {
-        if (DescribeCase(worst) is { Length: > 0 } place && DescribeBound(worst) != DescribeBound(baseCase))
+        if (DescribeCase(worst, cell) is { Length: > 0 } place && DescribeBound(worst) != DescribeBound(baseCase))
         {
             yield return $"{Prose.Capitalise(place.TrimStart())}, {NameFigure(worst)} would be {DescribeBound(worst)}.";
         }
     }
 
     /// <summary>Returns the case of a result after a space, or an empty text for the plain base case.</summary>
-    private string DescribeCase(LimitResult result) => result switch
+    private string DescribeCase(LimitResult result, EvaluatedCell of) => result switch
     {
-        { StressCase: { } name } => $" in {context.NameCase(name)}",
+        { StressCase: { } name } => $" in {context.NameCase(name)}{ListChanges(result, of)}",
         { Attack: not null } => " with the attacker's best tactic",
         _ => "",
     };
 
+    /// <summary>Lists the few inputs of the case that combines all stresses, whose name does not show them.</summary>
+    private string ListChanges(LimitResult result, EvaluatedCell of)
+    {
+        var isCombined = result.Attack is null && Campaign.StressCases.All[^1].Name == result.StressCase;
+        var changes = isCombined ? StressCaseText.ListCombinedChanges(Campaign, context.Data.Results[of.Index]) : null;
+        return changes is { Length: > 0 and <= MaxListedChanges }
+            ? $" ({string.Join(", ", changes.Select(Lower))})"
+            : "";
+    }
+
     /// <summary>States the same limit after a recommended change that the status does not describe.</summary>
     private IEnumerable<string> DescribeChange(Criterion limit)
     {
-        if (context.RecommendsChange && context.Proposed!.Index != cell.Index)
+        if (!context.RecommendsChange || context.Proposed is not { } changed || changed.Index == cell.Index)
         {
-            var worst = context.FindWorst(context.Proposed, limit);
-            yield return $"With the change, {NameFigure(worst)} would be {DescribeBound(worst)}{DescribeCase(worst)}.";
+            yield break;
         }
+
+        var baseCase = DescribeBound(context.ListResults(changed).First(result => result.Limit == limit.Position));
+        var worst = context.FindWorst(changed, limit);
+        var place = worst.StressCase is { } name ? $"in {context.NameCase(name)}" : "with the attacker's best tactic";
+        var figure = worst.Outcome.UsesMedian ? $"its median {DescribeBound(worst)}" : DescribeBound(worst);
+        yield return $"With the change, it would be {baseCase}{(figure == baseCase ? "" : $", and {figure} {place}")}.";
     }
 }

@@ -104,19 +104,15 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     private string[] RankedPaths =>
         PathChoice.CanRank(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
 
-    /// <summary>Returns a title such as "Configuration 12 (current), path 3: the worst of 64 by bad debt".</summary>
+    /// <summary>Returns a title such as "Current, path 3: the worst of 64 by bad debt".</summary>
     internal string CreateTitle(PathSeries series)
     {
         var recommendation = configurations.Recommendation;
-        string?[] names =
-        [
-            recommendation?.Cell.Index == cell ? ReportData.GetChoiceName(recommendation) : null,
-            configurations.Campaign.GetCellName(cell),
-        ];
-        var name = string.Join(", ", names.OfType<string>());
-        var suffix = name.Length > 0 ? $" ({name})" : "";
+        var choice = recommendation?.Cell.Index == cell ? ReportData.GetChoiceName(recommendation) : null;
+        var name = configurations.Campaign.GetCellName(cell) ?? choice;
+        var subject = name is null ? $"Configuration {cell}" : Prose.Capitalise(name);
         var inCase = Case > 0 ? $" with {CaseNames[(int)Case]}" : "";
-        return $"Configuration {cell}{suffix}{inCase}, path {series.Choice.Path}{series.Choice.Reason}";
+        return $"{subject}{inCase}, path {series.Choice.Path}{series.Choice.Reason}";
     }
 
     private LinkView CreateLink(string text, long toCell, string toPath) =>

@@ -191,6 +191,7 @@ public sealed class ReportPageTests
         var bottoms = await page.Locator(blocks)
             .EvaluateAllAsync<double[]>("blocks => blocks.map(block => block.getBoundingClientRect().bottom)");
 
+        await Expect(page.Locator("#option-intervals thead")).ToBeVisibleAsync();
         Assert.Equal(2, bottoms.Length);
         Assert.All(bottoms, bottom => Assert.InRange(bottom, 1, page.ViewportSize!.Height));
     }

@@ -42,7 +42,7 @@ public class GroupDecisionTests
         var stated = await StressMapTests.MapAsync(Run("pool-*.liquidity=9M USD", "current={}", Tight));
 
         Assert.Equal(stated!.Squares, group!.Squares);
-        Assert.Equal(MapInput.Liquidity, group.Columns.Input);
+        Assert.Contains([group.Rows, group.Columns], axis => axis?.Input == MapInput.Liquidity);
     }
 
     [Theory]

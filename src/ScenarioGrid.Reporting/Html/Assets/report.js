@@ -294,7 +294,7 @@
   // On a narrow screen, a wide table becomes a list of cards that show each value next to its column title.
   const enableCards = table => {
     const names = [...table.querySelectorAll('th')].map(cell => cell.textContent);
-    if (names.length < 4 || table.matches('.stress-cases, #memo-parameters table')) return;
+    if (names.length < 4 || table.matches('.stress-cases, .map, .intervals, #memo-parameters table')) return;
     table.classList.add('cards');
     for (const row of table.tBodies[0].rows) [...row.cells].forEach((cell, i) => { cell.dataset.name = names[i]; });
   };

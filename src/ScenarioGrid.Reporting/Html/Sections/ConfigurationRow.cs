@@ -51,7 +51,7 @@ public sealed record ConfigurationRow(
         var badge = BadgeView.FromCell(cell);
         if (cell.Passes || cell.AwaitsChecks)
         {
-            return data.PassesOnlyAtStatedValues(cell) ? new BadgeView("\u2713 partly checked") : badge;
+            return data.PassesOnlyAtStatedValues(cell) ? new BadgeView("holds so far") : badge;
         }
 
         var passed = cell.Limits.Count(limit => limit.Verdict == Verdict.Pass);

@@ -110,11 +110,22 @@ public sealed class StressMapTests
     }
 
     [Fact]
+    public async Task A_shock_that_can_break_another_limit_comes_before_one_without_effect()
+    {
+        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: 20 %, recovery: 0s}";
+
+        var outcome = Run(
+            "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Flight}, {Crash}, size: -30 %}}, {Rally}");
+
+        Assert.Equal("rally", (await MapAsync(outcome))!.Columns.Name);
+    }
+
+    [Fact]
     public async Task A_breach_under_a_milder_shock_is_reported()
     {
         var screen = await DescribeAsync("eth.price.p50 < 750 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Equal("The limit breaks if", Assert.Single(screen.Breaks).Heading);
+        Assert.Equal("With all else as tested, the limit breaks if", Assert.Single(screen.Breaks).Heading);
         Assert.Equal(["ETH falls by 20 %"], screen.Breaks[0].Clauses);
     }
 

@@ -45,7 +45,7 @@ public class DecisionMemoTests
         Assert.Equal((RunStatus.Pass, "No change required"), (memo.Status, memo.Title));
         Assert.Equal("Liquidation threshold|85 %|keep", GetRow(memo.Parameters));
         Assert.Equal("Bad debt, mean|3M USD|2.97M to 3.03M USD|3M USD|< 8M USD|pass", GetRow(memo.Impact));
-        Assert.Equal("Liquidation threshold 75 %|1M USD|+2M USD|pass (partly checked)", GetRow(memo.Options));
+        Assert.Equal("Liquidation threshold 75 %|1M USD|+2M USD|open (holds so far)", GetRow(memo.Options));
     }
 
     [Fact]
@@ -154,7 +154,7 @@ public class DecisionMemoTests
         Assert.Contains(memo.Caveats, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
-        Assert.EndsWith("|pass (partly checked)", GetRow(memo.Options), StringComparison.Ordinal);
+        Assert.EndsWith("|open (holds so far)", GetRow(memo.Options), StringComparison.Ordinal);
     }
 
     [Theory]
