@@ -102,7 +102,8 @@ public sealed record FirstScreen
                 ? [ConditionText.DescribeBreach(context.Campaign, check)]
                 : [];
             string[] clauses = [.. condition, .. cases, .. edges];
-            yield return new ClauseList($"{subject} all else as tested, {limit} breaks if", [.. clauses.Take(MaxClauses)]);
+            var heading = $"{subject} all else as tested, {limit} breaks if";
+            yield return new ClauseList(heading, [.. clauses.Take(MaxClauses)]);
         }
 
         if (edges.Count == 0 && map is { HoldsAsTested: true } && map.DescribeHarshest() is { } harshest)
