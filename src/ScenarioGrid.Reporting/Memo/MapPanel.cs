@@ -59,8 +59,10 @@ public sealed class MapPanel
     {
         get
         {
-            var hasOther = Rows.SelectMany(row => row.Values).Any(v => v.Text.Contains(OtherLimit[0]));
-            var other = hasOther ? $", {OtherLimit} of another limit" : "";
+            var others = _map.Squares.Where(square => square.Length > 0 && IsDecidedByOther(square))
+                .Select(square => _campaign.Limits[LimitResult.FindSimulated(_campaign, square).Limit].Measure)
+                .Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
+            var other = others.Count > 0 ? $", {OtherLimit} the limit on {Prose.List(others)}" : "";
             var exact = _campaign.Limits.Zip(_map.At(TestedRow, _map.Columns.Tested))
                 .Any(entry => entry.First.IsExact && entry.First.Evaluate(entry.Second).Verdict != Verdict.Pass);
             var omitted = exact ? " A limit on an exact figure is breached, which the map does not show." : "";
@@ -170,12 +172,14 @@ public sealed class MapPanel
             Verdict.Fail => $" {Over}",
             _ => " ?",
         };
-        var isOther = _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != tightest.Verdict;
         var text = FormatValue(square).Replace(" USD", "", StringComparison.Ordinal) + mark;
-        text += isOther ? OtherLimit : "";
+        text += IsDecidedByOther(square) ? OtherLimit : "";
         var isTested = row == TestedRow && column == _map.Columns.Tested;
         return new MemoValue(isTested ? $"[{text}]" : text, tightest.Verdict);
     }
+
+    private bool IsDecidedByOther(Estimate[] square) =>
+        _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != LimitResult.FindSimulated(_campaign, square).Verdict;
 
     private string FormatValue(Estimate[] square) => square.Length == 0 ? "" : _limit.FormatSampled(square[_map.Limit]);
 }

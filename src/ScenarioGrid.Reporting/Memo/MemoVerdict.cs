@@ -133,8 +133,11 @@ internal sealed class MemoVerdict(MemoContext context)
         var breaches = cases.SelectMany(_ => proposal.InheritedLimits, (limits, i) => (Verdict: limits[i], i));
         var (verdict, position) = breaches.MinBy(breach => breach.Verdict.Margin);
         var limit = context.Limits[position];
-        var figure = $"{limit.GetLabel(context.Campaign, verdict)}: {limit.Format(limit.GetValue(verdict))} "
-            + $"(limit {limit.LimitText}).";
+        var amount = $"{limit.GetLabel(context.Campaign, verdict)}: {limit.FormatSampled(limit.GetValue(verdict))}";
+
+        // If the other limits pass, the scenario's sentence states the breach, unless that has a sentence of its own.
+        var isStated = context.Status == RunStatus.Pass && !context.HasOwnSentence(limit);
+        var figure = isStated ? null : $"{amount} (limit {limit.LimitText}).";
         const string Inherited = "A limit is breached today, and the proposal adds little or nothing to that breach.";
         if (context.Status != RunStatus.Pass)
         {

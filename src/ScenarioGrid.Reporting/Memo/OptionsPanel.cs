@@ -78,7 +78,7 @@ public sealed class OptionsPanel
             var hasUnchecked = Rows.Any(row => row.Verdict.Text == MemoContext.PartlyChecked);
             var hasStopped = Rows.Any(row => row.Interval.Text.EndsWith(Stopped));
             var open = hasUnchecked ? "Holds so far: other assumed inputs or tactics were not tried. " : "";
-            return (open + (hasStopped ? $"{Stopped} Stopped at its first failure." : "")).TrimEnd();
+            return (open + (hasStopped ? $"{Stopped} The cases not run may be worse." : "")).TrimEnd();
         }
     }
 

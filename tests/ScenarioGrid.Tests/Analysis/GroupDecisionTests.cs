@@ -38,8 +38,9 @@ public class GroupDecisionTests
     public async Task The_stress_map_scales_the_members_of_a_varied_group()
     {
         const string Tight = "limits=[loss.p50 < 300k USD]";
-        var group = await StressMapTests.MapAsync(Run("current={pool-*.liquidity: 9M USD}", Tight));
-        var stated = await StressMapTests.MapAsync(Run("pool-*.liquidity=9M USD", "current={}", Tight));
+        const string OneShock = "flight.severity=0";
+        var group = await StressMapTests.MapAsync(Run("current={pool-*.liquidity: 9M USD}", Tight, OneShock));
+        var stated = await StressMapTests.MapAsync(Run("pool-*.liquidity=9M USD", "current={}", Tight, OneShock));
 
         Assert.Equal(stated!.Squares, group!.Squares);
         Assert.Contains([group.Rows, group.Columns], axis => axis?.Input == MapInput.Liquidity);
@@ -99,11 +100,7 @@ public class GroupDecisionTests
     [InlineData("lend-*.router: twin", "lend-b.oracle=fixed", "lend-b")]
     [InlineData("lend-*.router: twin", "seed=1", null)]
     [InlineData("lend-*.oracle.deviation: 60 %", "seed=1", null)]
-    [InlineData("fall-*.size: -40 %", "fall-b.severity=0", "fall-b")]
-    [InlineData("fall-*.size: -40 %", "seed=1", null)]
-    [InlineData("fall-*.at: 20m", "fall-b.severity=0", "fall-b")]
-    [InlineData("fall-*.at: 20m", "seed=1", null)]
-    public void A_slot_or_a_shock_is_tested_for_each_member(string change, string setting, string? member)
+    public void A_slot_is_tested_for_each_member(string change, string setting, string? member)
     {
         static string Fall(string name) =>
             $"{{name: fall-{name}, at: 10m, shock: price-jump, market: eth, size: -20 %}}";

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
@@ -218,8 +219,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Equal(expected.Finding is null, errors.Count == 0);
         Assert.Superset(new[] { expected.Finding }.OfType<string>().ToHashSet(), errors.OfType<string>().ToHashSet());
         Assert.Equal(expected.Status, GetStatus(Parse(Read("manifest.json"))));
-        Assert.Contains($"{expected.Label}: ", Read("summary.md"), StringComparison.Ordinal);
-        Assert.Contains($"<h2>{expected.Label}: ", Read("report.html"), StringComparison.Ordinal);
+        Assert.Matches($"{Regex.Escape(expected.Label)}(s today)?: ", Read("summary.md"));
+        Assert.Matches($"<h2>{Regex.Escape(expected.Label)}(s today)?: ", Read("report.html"));
         Assert.Contains($",{expected.Status},", Read("cells.csv"), StringComparison.Ordinal);
         Assert.Equal(expected.Status, await GetListedStatusAsync("--runs", Runs));
 

@@ -94,6 +94,7 @@ public sealed class StressMapTests
         var mildest = screen.Map!.Rows[0].Values.Skip(1).ToList();
         Assert.Equal((Verdict.Pass, Verdict.Fail), (mildest[0].Verdict, mildest[^1].Verdict));
         Assert.EndsWith("\u2020", mildest[^1].Text, StringComparison.Ordinal);
+        Assert.Contains("the limit on price (btc)", screen.Map.Legend, StringComparison.Ordinal);
     }
 
     [Theory]
