@@ -147,7 +147,8 @@ internal sealed class MemoVerdict(MemoContext context)
 
         var hasOthers = context.Limits.Count > proposal.InheritedLimits.Count;
         var others = hasOthers ? "The proposal meets the other limits." : null;
-        return [Inherited, figure, others, DescribeSource(proposal, limit)];
+        var source = DescribeSource(proposal, limit);
+        return isStated ? [Inherited, source, others] : [Inherited, figure, others, source];
     }
 
     /// <summary>Names the part of an inherited loss, such as a price factor, that accounts for most of it.</summary>
