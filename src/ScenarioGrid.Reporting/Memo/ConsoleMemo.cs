@@ -206,7 +206,10 @@ public sealed class ConsoleMemo
         }
 
         var breaks = screen.Breaks.SelectMany(list => LayOutHeading(list.Heading, $" {list.JoinClauses()}."));
-        return screen.Breaks.Count == 0 ? lines : [.. lines, "", .. breaks];
+
+        // A faint legend separates a table from the text as well as an empty line does.
+        var endsWithLegend = screen.Options is { Legend.Length: > 0 };
+        return screen.Breaks.Count == 0 || endsWithLegend ? [.. lines, .. breaks] : [.. lines, "", .. breaks];
     }
 
     private IEnumerable<StyledText> LayOutHeading(string heading, string rest) =>
@@ -220,7 +223,7 @@ public sealed class ConsoleMemo
         var label = StyledText.Yellow("Caveat: ");
         var caveats = _memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text)));
         List<StyledText> lines = [.. effects, .. caveats, .. loss];
-        return lines.Count == 0 ? [] : lines.Prepend("");
+        return lines.Count == 0 || _memo.Screen.Breaks.Count > 0 ? lines : lines.Prepend("");
     }
 
     /// <summary>Lays out the first rows or notes of a section, and counts important omissions.</summary>
