@@ -53,6 +53,10 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var holds = Campaign.Limits[limit].Evaluate(tested[limit]).Margin >= 0;
         var shocks = MapCandidate.FindShocks(inputs, holds).ToList();
         var effective = await RankAsync(shocks, areShocks: true).ConfigureAwait(false);
+
+        // Two stresses can be harmless alone and break a limit together, so a shock is an axis regardless.
+        var sized = shocks.FindAll(shock => shock.Axis.Input == MapInput.ShockSize);
+        effective.AddRange(sized.Take(effective.Count == 0 ? 1 : 0));
         var declared = MapCandidate.FindDeclared(inputs, holds).Take(effective.Count > 0 ? 1 : 0);
         List<MapCandidate> axes = [.. effective.Take(1), .. declared, .. effective.Skip(1)];
         var others = axes.Count < 2 ? MapCandidate.FindOthers(inputs, holds).ToList() : [];
@@ -60,8 +64,6 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var hasShock = axes.Count > 0;
         axes.AddRange(ranked.OrderByDescending(other => hasShock && other.Axis.Input == MapInput.Liquidity));
 
-        // Two stresses can be harmless alone and break a limit together.
-        var sized = shocks.Where(shock => shock.Axis.Input == MapInput.ShockSize);
         var listed = others.Where(other => Campaign.StressCases.Axes.Any(axis => axis.Name == other.Axis.Name));
         return [.. axes.Union(sized).Union(listed).Take(2)];
     }
