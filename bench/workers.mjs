@@ -1,12 +1,10 @@
 // Measures scheduling on four silos and a Redis on this machine. The workers sleep instead of computing.
 // See bench/scaling.md for the method.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { loadavg, tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { loadavg } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
+import { LocalCluster, range, sleeperFolder, sleeperPlugin, sum } from './local-cluster.mjs';
 
 const usage = `usage: node bench/workers.mjs WORKERS[,WORKERS...] CASE...
 Starts a fresh cluster for each number of workers (a multiple of 4), and runs the cases on it in order.
@@ -15,64 +13,17 @@ Starts a fresh cluster for each number of workers (a multiple of 4), and runs th
   decision   serial-decision.yaml
   kill       the same, and the coordinator is killed during the decision; it must be last, after 'decision'
 Environment: TOOL (the folder of ScenarioGrid.Server.dll), LIMIT (seconds per case, 300), KEEP (keeps the logs).
+Silos have their default settings. SCENARIOGRID_VERIFIED_PERCENT=0 turns replica verification off.
 Build the solution with -c Release first.`;
 
-const root = fileURLToPath(new URL('..', import.meta.url));
-const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Server/bin/Release/net10.0'));
-const sleeper = join(root, 'bench/ScenarioGrid.Sleeper');
-const plugin = join(sleeper, 'bin/Release/net10.0/ScenarioGrid.Sleeper.dll');
 const limitSeconds = Number(process.env.LIMIT ?? 300);
 const siloCount = 4;
-const sum = values => values.reduce((total, value) => total + value, 0);
-const range = length => [...Array(length).keys()];
 
-class Cluster {
-  folder = mkdtempSync(join(tmpdir(), 'scenariogrid-workers-'));
-  port = 20000 + 20 * Math.floor(500 * Math.random());
-  children = [];
-  silos = [];
-
-  launch(name, command, options, environment) {
-    const log = openSync(join(this.folder, `${name}.log`), 'w');
-    const flags = Object.entries(options).flatMap(([key, value]) => [`--${key}`, `${value}`]);
-    const child = spawn(command[0], [...command.slice(1), ...flags],
-      { cwd: this.folder, env: { ...process.env, ...environment }, stdio: ['ignore', log, log] });
-    process.on('exit', () => child.kill('SIGKILL'));
-    this.children.push({ child, exited: once(child, 'exit') });
-    return child;
-  }
-
+class Cluster extends LocalCluster {
   async start(workers) {
     this.workers = workers;
-    process.setMaxListeners(0);
-    this.launch('redis', ['redis-server'],
-      { port: this.port, bind: '127.0.0.1', appendonly: 'yes', appendfsync: 'always', save: '' });
-    // The silos share their cores, so idle threads must not spin.
-    const environment = { SCENARIOGRID_PLUGINS: plugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0' };
-    // Silos that start together on few cores can be slow enough to declare each other dead.
-    for (const n of range(siloCount)) {
-      const port = this.port + 1 + n;
-      const http = `http://127.0.0.1:${port + 10}`;
-      const options = {
-        redis: `127.0.0.1:${this.port}`, 'silo-port': port, 'gateway-port': port + 5, http,
-        workers: workers / siloCount, 'verified-percent': 0,
-      };
-      const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Server.dll')], options, environment);
-      this.silos.push({ port, http, child });
-      const deadline = Date.now() + 120_000;
-      while (!await fetch(`${http}/health/ready`).then(response => response.ok, () => false)) {
-        if (child.exitCode !== null || Date.now() > deadline) throw new Error(`A silo did not start: ${this.folder}`);
-        await pause(250);
-      }
-    }
+    for (const n of range(siloCount)) await this.startSilo(n, { workers: workers / siloCount });
     await pause(2000);
-  }
-
-  async stop() {
-    for (const { child } of this.children) child.kill('SIGKILL');
-    await Promise.all(this.children.map(({ exited }) => exited));
-    if (process.env.KEEP) console.log(`  logs: ${this.folder}`);
-    else rmSync(this.folder, { recursive: true });
   }
 
   async request(path, body) {
@@ -84,16 +35,13 @@ class Cluster {
   }
 
   readCounters() {
-    const info = execFileSync('redis-cli', ['-p', `${this.port}`, 'info', 'everything'], { encoding: 'utf8' });
-    const total = pattern => sum([...info.matchAll(pattern)].map(match => Number(match[1])));
     return {
-      scripts: total(/cmdstat_eval\w*:calls=(\d+)/g),
-      commands: total(/total_commands_processed:(\d+)/g),
-      bytes: total(/total_net_(?:in|out)put_bytes:(\d+)/g),
+      scripts: this.readRedis(/cmdstat_eval\w*:calls=(\d+)/g),
+      commands: this.readRedis(/total_commands_processed:(\d+)/g),
+      bytes: this.readRedis(/total_net_(?:in|out)put_bytes:(\d+)/g),
     };
   }
 
-  // Returns the blocks of paths that have finished since a time, oldest first.
   // Returns the blocks that began after a time. A hedge of the previous campaign may end after it.
   readBlocks(since) {
     return this.silos.flatMap(silo => {
@@ -170,12 +118,13 @@ sweep:
   nap.sleep: [${durations.map(seconds => `${seconds / pathTicks}s`).join(', ')}]
 `);
   if (!run.isComplete) return;
+  console.log(`  ${run.status.counts.confirmed ?? 0} cells verified by a second silo`);
   const queue = getQueueSeconds(range(workers).flatMap(() => durations), workers);
   console.log(`  ${(run.seconds / sum(durations)).toFixed(2)} times the ideal of ${sum(durations).toFixed(1)} s, `
     + `${(100 * queue / run.seconds).toFixed(0)} % efficiency against a perfect queue of ${queue.toFixed(1)} s`);
 }
 
-const readDecision = () => readFileSync(join(sleeper, 'serial-decision.yaml'), 'utf8');
+const readDecision = () => readFileSync(join(sleeperFolder, 'serial-decision.yaml'), 'utf8');
 
 async function runDecision(cluster, number) {
   const run = await runCampaign(cluster, `decision-${number}`, readDecision());
@@ -229,11 +178,10 @@ const sizes = (process.argv[2] ?? '').split(',').map(Number);
 const names = process.argv.slice(3);
 const isValid = (name, n) => name === 'kill' ? n === names.length - 1 && names.includes('decision') : name in cases;
 if (!names.length || !names.every(isValid) || !sizes.every(size => size > 0 && size % siloCount === 0)
-  || !existsSync(plugin)) {
+  || !existsSync(sleeperPlugin)) {
   console.error(usage);
   process.exit(2);
 }
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 for (const workers of sizes) {
   const cluster = new Cluster();
   await cluster.start(workers);

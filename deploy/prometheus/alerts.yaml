@@ -37,6 +37,13 @@ groups:
         annotations:
           summary: The p99 latency of Redis operations is {{ $value | humanize }} ms.
           runbook: docs/operations.md#store-slow
+      - alert: ScenarioGridStoreFilling
+        expr: max(scenariogrid_store_used_bytes / (scenariogrid_store_limit_bytes > 0)) > 0.7
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Redis uses {{ $value | humanizePercentage }} of its memory. Campaigns are rejected above 80 %.
+          runbook: docs/operations.md#store-filling
       - alert: ScenarioGridStalled
         # The counters do not exist until the first work is done, so "== 0" would miss a stall from the start.
         expr: >-

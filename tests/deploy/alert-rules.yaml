@@ -18,6 +18,10 @@ tests:
       - {series: 'scenariogrid_hedges_total', values: 0+1x30}
       - {series: 'scenariogrid_reexecutions_total', values: 0+1x30}
       - {series: 'scenariogrid_store_failures_total', values: 2x30}
+      - {series: 'scenariogrid_store_used_bytes{instance="a"}', values: 69x30}
+      - {series: 'scenariogrid_store_limit_bytes{instance="a"}', values: 100x30}
+      - {series: 'scenariogrid_store_used_bytes{instance="unlimited"}', values: 69x30}
+      - {series: 'scenariogrid_store_limit_bytes{instance="unlimited"}', values: 0x30}
       - {series: 'scenariogrid_quarantined_total', values: 1x30}
       - {series: 'scenariogrid_stale_commits_total', values: 1x30}
       - {series: 'scenariogrid_store_milliseconds_bucket{le="100"}', values: 0+10x30}
@@ -135,6 +139,15 @@ tests:
       - {series: 'scenariogrid_quarantined_total', values: 1x27 2x2}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridQuarantine", alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{}', value: 1}]
+  - name: The store is filling
+    interval: 1m
+    input_series:
+      - {series: 'scenariogrid_store_used_bytes', values: 71x30}
+      - {series: 'scenariogrid_store_limit_bytes', values: 100x30}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="ScenarioGridStoreFilling", alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{}', value: 1}]
   - name: A thread is stuck

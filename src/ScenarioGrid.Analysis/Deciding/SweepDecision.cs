@@ -46,7 +46,11 @@ public sealed class SweepDecision
         _capacity = _grid.Count > MaxRankedCells
             ? MinShortlistCells
             : Math.Max(MinShortlistCells, MaxShortlistBytes / resultBytes);
+        ShortlistBytes = Math.Min(_capacity, _grid.Count) * resultBytes;
     }
+
+    /// <summary>The size in bytes of the results that the decision keeps once every cell has been added.</summary>
+    public long ShortlistBytes { get; }
 
     /// <summary>The work of a search that replaces the decision, or null. Only the search uses its evidence.</summary>
     internal Func<IReadOnlyList<CellResult>, ICaseRunner, CancellationToken, DecisionEvidence>? SearchWork

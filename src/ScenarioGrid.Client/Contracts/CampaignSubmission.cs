@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>The share of the workers that a campaign gets relative to other campaigns.</summary>
+/// <summary>The share of the workers that a campaign gets relative to the other campaigns of its owner.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.Priority")]
 public enum Priority

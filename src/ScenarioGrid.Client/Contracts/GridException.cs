@@ -34,6 +34,10 @@ public sealed class GridException : Exception
     [Id(1)]
     public long Cell { get; }
 
+    /// <summary>The space that is lacking, if any. It is not sent over HTTP.</summary>
+    [Id(2)]
+    public Shortage Shortage { get; init; }
+
     /// <summary>Creates an exception for an error that a cluster reported, whether or not its code is known.</summary>
     public static GridException FromResponse(string codeText, string message) => new(codeText, message, -1);
 }

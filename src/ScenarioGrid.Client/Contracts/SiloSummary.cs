@@ -8,7 +8,8 @@ namespace ScenarioGrid.Client.Contracts;
 /// <param name="State">"working", "draining", "fenced" or "unresponsive".</param>
 /// <param name="Cells">Number of tasks that the silo has finished since it started.</param>
 /// <param name="PathTicksPerSecond">Throughput over the last few seconds.</param>
-/// <param name="Slots">One line for each worker: "idle", or the campaign and cell that it is computing.</param>
+/// <param name="Slots">One line for each worker: "idle", or the campaign and cell of each task that it is computing.
+/// </param>
 /// <param name="Host">The machine name and process id.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.SiloSummary")]
@@ -23,4 +24,10 @@ public sealed record SiloSummary(
 
     /// <summary>The state of a silo that does not respond.</summary>
     public const string Unresponsive = "unresponsive";
+
+    /// <summary>The line of a worker without a task.</summary>
+    public const string Idle = "idle";
+
+    /// <summary>The text between the tasks of a worker that alternates between two.</summary>
+    public const string TaskSeparator = ", ";
 }

@@ -23,6 +23,11 @@ internal sealed class ActiveAssignment(Assignment granted, SiloSession holder, O
     public bool IsSaved { get; set; }
 
     /// <summary>True if a silo has died before while it held one of these tasks.</summary>
-    public bool IsSuspect =>
-        shard.Failures.Count > 0 && Remaining.Indices.Any(index => shard.GetFailures(index).Deaths > 0);
+    public bool HasSeenDeath => Failures.Any(failures => failures.Deaths > 0);
+
+    /// <summary>True if the death of the holder would quarantine one of these tasks.</summary>
+    public bool IsSuspect => Failures.Any(failures => failures.IsSuspect);
+
+    private IEnumerable<TaskFailures> Failures =>
+        shard.Failures.Count == 0 ? [] : Remaining.Indices.Select(shard.GetFailures);
 }

@@ -249,7 +249,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
         {
             LastProgress = services.Time.GetTimestamp(),
         };
-        active.IsSaved = silo.Name == services.Silo.Name || active.IsSuspect;
+        active.IsSaved = silo.Name == services.Silo.Name || active.HasSeenDeath;
         MustSave |= active.IsSaved;
         silo.Assignments[assignment.Id] = active;
         active.Shard.Assignments.Add(active);

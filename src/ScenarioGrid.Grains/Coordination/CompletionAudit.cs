@@ -1,8 +1,10 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Coordination;
@@ -11,8 +13,12 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <param name="store">The job store, which is only read.</param>
 /// <param name="plans">The silo's plans.</param>
 /// <param name="decisions">Does the work after the sweep, or null to judge the sweep alone.</param>
-internal sealed class CompletionAudit(IJobStore store, PlanCache plans, IDecisionService? decisions = null)
+/// <param name="memory">The budget that the decisions on this silo share, or null for no limit.</param>
+internal sealed class CompletionAudit(
+    IJobStore store, PlanCache plans, IDecisionService? decisions = null, DecisionMemoryBudget? memory = null)
 {
+    private const string WaitingStep = "waiting for memory";
+
     /// <summary>Audits a campaign whose cells all have a result.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="faultySilos">The silos whose results are not trusted.</param>
@@ -22,10 +28,26 @@ internal sealed class CompletionAudit(IJobStore store, PlanCache plans, IDecisio
     public async Task<AuditOutcome> RunAsync(
         CampaignRecord campaign, IReadOnlySet<string> faultySilos, ICaseQueue cases, CancellationToken stop)
     {
+        var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
+        var step = cases.Step;
+
+        Task<AuditOutcome> StartAsync()
+        {
+            cases.Step = step;
+            return AuditAsync(campaign, faultySilos, decision, cases, stop);
+        }
+
+        cases.Step = WaitingStep;
+        return await (memory?.RunAsync(decision?.ShortlistBytes ?? 0, StartAsync, stop) ?? StartAsync());
+    }
+
+    private async Task<AuditOutcome> AuditAsync(
+        CampaignRecord campaign, IReadOnlySet<string> faultySilos, SweepDecision? decision, ICaseQueue cases,
+        CancellationToken stop)
+    {
         using var hash = new ResultHash();
         var reader = new ShardReader(store, campaign);
         var assessor = await plans.CreateAssessorAsync(campaign);
-        var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
         var invalid = new Dictionary<long, CellSet>();
         var done = 0L;
         var failed = 0L;

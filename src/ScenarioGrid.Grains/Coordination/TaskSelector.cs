@@ -21,11 +21,8 @@ internal sealed class TaskSelector(
     private const double DeadlineFactor = 3;
     private const double MinDeadlineSeconds = 3;
 
-    /// <summary>The delay that is accepted for running the tasks of a crashed silo one at a time.</summary>
-    private const double MaxIsolationSeconds = 5;
-
-    /// <summary>The assumed time to grant, save and report one assignment.</summary>
-    private const double RoundTripSeconds = 0.01;
+    /// <summary>The most silos that compute one task at the same time.</summary>
+    private const int MaxHolders = 2;
 
     /// <summary>The number of shards that may wait for a slow verifier. It bounds the coordinator's memory.</summary>
     private const int MaxUnverifiedShards = 1024;
@@ -57,20 +54,17 @@ internal sealed class TaskSelector(
         var shards = ledger.Shards.Where(shard => (!shard.IsCase || shard.Assignments is []) && shard.HasWork).ToList();
         var failed = shards.Where(shard => shard.Failures.Count > 0)
             .SelectMany(shard => FindFailedTasks(silo, shard, capable))
-            .ToLookup(offer => offer.Shard.GetFailures(offer.Indices[0]).Deaths > 0);
+            .ToLookup(offer => offer.Shard.GetFailures(offer.Indices[0]).IsSuspect);
 
-        // A second crash quarantines every suspect on its silo, so suspects run side by side only as a last resort.
+        // Another crash quarantines every suspect on its silo, so a silo runs one suspect at a time.
         var suspects = failed[true].ToList();
         var isolated = silo.Assignments.Values.Any(active => active.IsSuspect || active.Granted.IsTakeover) ? 0 : 1;
-        var isolationSeconds = suspects.Sum(offer => RoundTripSeconds + (EstimateSeconds(silo, offer.Shard) ?? 0));
-        var mayOverlap = silo.Workers > 1 && isolationSeconds > MaxIsolationSeconds * tracker.Silos.Count;
         IEnumerable<TaskOffer>[] byPriority =
         [
             shards.SelectMany(shard => FindVerifications(silo, shard)),
             failed[false],
             suspects.Take(isolated),
             FindFreshTasks(silo, shards),
-            mayOverlap ? suspects.Skip(isolated) : [],
         ];
 
         // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
@@ -126,10 +120,7 @@ internal sealed class TaskSelector(
     /// <summary>Returns the tasks that were never attempted. The current configuration and the proposal lead.</summary>
     private IEnumerable<TaskOffer> FindFreshTasks(SiloSession silo, List<OpenShard> shards)
     {
-        // The shard of a first cell was opened early, but clients read the other cells in ascending order.
-        IEnumerable<OpenShard> ordered = ledger.OpenCells > 0 ? shards.OrderBy(shard => shard.Number) : shards;
-        var others = ordered.SelectMany(shard => Batch(
-            silo, shard, shard.FreshTasks.Indices.Where(index => !ledger.FirstCells.Contains(shard.GetCell(index)))));
+        var others = FindOtherFreshTasks(silo, shards);
         var first = ledger.FirstCells
             .Select(cell => new TaskOffer(ledger[cell / Shard.Capacity], [ShardRecord.GetIndex(cell)]))
             .Where(offer => offer.Shard.FreshTasks.Contains(offer.Indices[0])).ToList();
@@ -142,6 +133,27 @@ internal sealed class TaskSelector(
         // Workers without a task take blocks of the cells on their silo, so those that can help get no other cell.
         var helpers = (first.Count + held) * campaign.Size.MaxHelpers;
         return first.Concat(others.Take(silo.Workers - silo.Assignments.Count - first.Count - helpers));
+    }
+
+    /// <summary>Returns the fresh tasks apart from the first cells, in ascending order until near the end.</summary>
+    private IEnumerable<TaskOffer> FindOtherFreshTasks(SiloSession silo, List<OpenShard> shards)
+    {
+        // The shard of a first cell was opened early, but clients read the other cells in ascending order.
+        IEnumerable<OpenShard> ordered = ledger.OpenCells > 0 ? shards.OrderBy(shard => shard.Number) : shards;
+
+        IEnumerable<TaskOffer> Find(Func<OpenShard, int, bool> filter) => ordered.SelectMany(shard =>
+        {
+            var others = shard.FreshTasks.Indices.Where(index => !ledger.FirstCells.Contains(shard.GetCell(index)));
+            return Batch(silo, shard, others.Where(index => filter(shard, index)));
+        });
+
+        static bool IsSampled(OpenShard shard, int index) => shard.Record.Verification.Pending.Contains(index);
+
+        // A replica follows its original. Near the end, the sampled cells lead so that their replicas add no round.
+        var isNearEnd = ledger.IsVerified && ledger.OpenCells > 0 && ledger.OpenCells <= 2 * CellsWanted;
+        return isNearEnd
+            ? Find(IsSampled).Concat(Find((shard, index) => !IsSampled(shard, index)))
+            : Find((_, _) => true);
     }
 
     private IEnumerable<TaskOffer> FindVerifications(SiloSession silo, OpenShard shard)
@@ -161,7 +173,7 @@ internal sealed class TaskSelector(
         // Every silo that holds a poison task fails, so holders and earlier failures count against the same limit.
         bool MayHedge(int index) => MayAttempt(silo, shard, index, capable)
             && shard.Assignments.Count(active => active.Remaining.Contains(index))
-                < shard.GetFailures(index).AttemptsLeft;
+                < Math.Min(MaxHolders, shard.GetFailures(index).AttemptsLeft);
 
         foreach (var overdue in shard.Assignments.Where(active => active.Holder != silo && IsOverdue(active)))
         {

@@ -18,7 +18,8 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </summary>
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
-    LocalSilo host, StoreMonitor monitor, IGrainFactory grains, ILogger<CampaignService> log) : ICampaignService
+    LocalSilo host, StoreMonitor monitor, IGrainFactory grains, SpaceReclaimer space, ILogger<CampaignService> log)
+    : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int MaxListedCampaigns = 1000;
@@ -41,7 +42,9 @@ internal sealed class CampaignService(
         var storedId = await GuardAsync(() => _ids.ToStoredIdAsync(submission.Id, caller));
         submission = submission with { Id = storedId };
         var contentHash = CampaignRepository.ComputeContentHash(submission, caller.Name, host.Engine);
-        var response = await GuardAsync(() => campaigns.PrecheckAsync(contentHash, caller.Name, host.Engine));
+        Task<T> StoreAsync<T>(Func<Task<T>> write) => GuardAsync(() => space.RunAsync(caller, tableBytes: 0, write));
+
+        var response = await StoreAsync(() => campaigns.PrecheckAsync(contentHash, caller.Name, host.Engine));
         if (response is null)
         {
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
@@ -55,7 +58,7 @@ internal sealed class CampaignService(
 
             // The rounds of a search show no preliminary result.
             var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
-            response = await GuardAsync(() => campaigns.AcceptAsync(
+            response = await StoreAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
                 contentHash, layout, firstCells));
             plans.Add(response.Campaign, contentHash, submission, plan);
@@ -74,7 +77,8 @@ internal sealed class CampaignService(
     {
         RequireRole(caller, Role.Submitter);
         CheckStore();
-        return await GuardAsync(() => campaigns.Tables.WriteAsync(caller.Name, chunk));
+        return await GuardAsync(
+            () => space.RunAsync(caller, chunk.Length, () => campaigns.Tables.WriteAsync(caller.Name, chunk)));
     }
 
     public async Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller)
@@ -296,8 +300,8 @@ internal sealed class CampaignService(
 
         return status with
         {
-            Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress: submit it again "
-                + $"for engine {host.Engine}, or cancel it",
+            Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress; after "
+                + $"{StrandedCampaigns.GracePeriod.Minutes} minutes it is submitted again for engine {host.Engine}",
         };
     }
 

@@ -61,6 +61,8 @@ public static class GridHosting
         services.AddSingleton<SpareWorkers>();
         services.AddSingleton<SplitServices>();
         services.AddSingleton<CheckMemoryBudget>();
+        services.AddSingleton<DecisionMemoryBudget>();
+        services.AddSingleton<SpaceReclaimer>();
         services.AddSingleton<CheckRepository>();
         services.AddSingleton<CheckRunner>();
         services.AddSingleton<IDecisionService, DecisionService>();
@@ -80,7 +82,7 @@ public static class GridHosting
         return silo;
     }
 
-    /// <summary>Lets another silo continue the schedule of a campaign whose coordinator was lost.</summary>
+    /// <summary>Lets a campaign outlive the silo of its coordinator, and all silos of its engine.</summary>
     /// <remarks>
     /// The silo must have default grain storage, reminders, and a directory named <see cref="CampaignDirectory"/>.
     /// </remarks>
@@ -88,6 +90,7 @@ public static class GridHosting
     {
         silo.Services.AddSingleton(services => new CampaignStorage(services.GetRequiredService<IGrainStorage>()));
         silo.Services.AddSingleton<IGrainDirectoryResolver, CampaignDirectoryResolver>();
+        silo.Services.AddHostedService<StrandedCampaigns>();
         return silo;
     }
 

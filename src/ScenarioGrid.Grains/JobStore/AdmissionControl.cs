@@ -57,7 +57,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         var usage = (memory with { Used = memory.Used + addedBytes }).UsedFraction;
         if (usage > MaxStoreUsage)
         {
-            throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
+            throw LacksMemory(FormattableString.Invariant(
                 $"the store's memory is {100 * usage:0} % full: remove campaigns that have ended, then try again"));
         }
     }
@@ -87,13 +87,16 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         throw newBytes > memory.Limit
             ? new GridException(GridErrorCode.Invalid, needs + FormattableString.Invariant(
                 $"{memory.Limit / BytesPerMb:N0} MB in total{room}: use fewer cells or measures, or a larger store"))
-            : new GridException(GridErrorCode.Busy, needs + FormattableString.Invariant(
+            : LacksMemory(needs + FormattableString.Invariant(
                 $"{freeBytes / BytesPerMb:N0} MB left{room}: remove campaigns that have ended, or try later"));
     }
 
+    private static GridException LacksMemory(string message) =>
+        new(GridErrorCode.Busy, message) { Shortage = Shortage.StoreMemory };
+
     /// <summary>
-    /// Lists the active campaigns of one engine version. Campaigns of a replaced engine may stay active indefinitely,
-    /// so they must not count against the limits.
+    /// Lists the active campaigns of one engine version. Campaigns of a replaced engine must not count against the
+    /// limits, because they would keep out their own successors.
     /// </summary>
     private static async Task<IReadOnlyList<CampaignRecord>> ListActiveAsync(
         CampaignRepository campaigns, string engine) =>

@@ -138,6 +138,20 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
         }
     }
 
+    /// <summary>Returns those campaigns whose removal helps to make room for a table in the owner's quota.</summary>
+    /// <param name="owner">The owner.</param>
+    /// <param name="length">The size of the new table in bytes.</param>
+    /// <param name="removable">The IDs of the campaigns that may be removed.</param>
+    /// <returns>No campaign if the table would not fit even without all of them.</returns>
+    internal async Task<HashSet<string>> FindHoldersAsync(string owner, int length, IReadOnlySet<string> removable)
+    {
+        var tables = (await ReadIndexAsync(owner)).Entries.Values
+            .ToLookup(entry => entry.Campaigns.Length > 0 && entry.Campaigns.All(removable.Contains));
+        var keptBytes = tables[false].Sum(entry => (long)entry.Length);
+        var wouldFit = keptBytes + length <= limits.TableBytesPerOwner;
+        return wouldFit ? [.. tables[true].SelectMany(entry => entry.Campaigns)] : [];
+    }
+
     /// <summary>
     /// Returns the effects that record a new campaign's references to its tables. The store rejects them if a table is
     /// removed in the meantime.
@@ -260,7 +274,10 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
             throw new GridException(
                 GridErrorCode.Busy, $"{owner} has {index.Entries.Count} tables of {used} bytes and needs "
                 + $"{length} more; the quota is {MaxTablesPerOwner} tables and {limits.TableBytesPerOwner} bytes; "
-                + "remove campaigns that have ended, or wait an hour for unused uploads to expire");
+                + "remove campaigns that have ended, or wait an hour for unused uploads to expire")
+            {
+                Shortage = Shortage.TableQuota,
+            };
         }
 
         await new AdmissionControl(store, limits).CheckStoreAsync(length);

@@ -13,7 +13,9 @@ public sealed class LocalSilo(string name, int workers, string engine, SiloFence
     /// <summary>The time constant of the moving average of the throughput.</summary>
     private const double ThroughputSeconds = 5;
 
-    private readonly string?[] _activities = new string?[workers];
+    /// <summary>The current task of each running assignment. There can be more of them than workers.</summary>
+    private readonly SortedDictionary<long, string> _activities = [];
+
     private readonly Lock _lock = new();
     private readonly long _startedAt = time.GetTimestamp();
     private long _lastProgress = time.GetTimestamp();
@@ -28,7 +30,7 @@ public sealed class LocalSilo(string name, int workers, string engine, SiloFence
     public string Engine => engine;
 
     /// <summary>The number of workers.</summary>
-    public int Workers => _activities.Length;
+    public int Workers => workers;
 
     /// <summary>The memory that each worker may use, in bytes.</summary>
     public long WorkerBytes { get; init; } = long.MaxValue;
@@ -43,7 +45,7 @@ public sealed class LocalSilo(string name, int workers, string engine, SiloFence
     public bool IsCoordinating => Volatile.Read(ref _coordinators) > 0;
 
     /// <summary>The number of workers that have an assignment.</summary>
-    public int BusyWorkers => _activities.Count(activity => activity is not null);
+    public int BusyWorkers => Math.Min(_activities.Count, workers);
 
     /// <summary>The time since a busy worker last finished a time slice, or zero if no worker is busy.</summary>
     public TimeSpan SinceProgress => BusyWorkers == 0 ? TimeSpan.Zero : time.GetElapsedTime(_lastProgress);
@@ -55,15 +57,23 @@ public sealed class LocalSilo(string name, int workers, string engine, SiloFence
     public void Drain() => IsDraining = true;
 
     /// <summary>Records that a worker has started or finished a time slice.</summary>
-    /// <param name="worker">The worker's number.</param>
+    /// <param name="assignment">A number that identifies its assignment on this silo.</param>
     /// <param name="activity">The task that it computes next, or null if it is idle.</param>
     /// <param name="tasks">The number of tasks that it has finished.</param>
     /// <param name="pathTicks">The number of path-ticks that it has computed.</param>
-    public void ReportProgress(int worker, string? activity, int tasks = 0, long pathTicks = 0)
+    public void ReportProgress(long assignment, string? activity, int tasks = 0, long pathTicks = 0)
     {
         lock (_lock)
         {
-            _activities[worker] = activity;
+            if (activity is null)
+            {
+                _activities.Remove(assignment);
+            }
+            else
+            {
+                _activities[assignment] = activity;
+            }
+
             _finishedTasks += tasks;
             _throughput = Throughput + pathTicks / ThroughputSeconds;
             _lastProgress = time.GetTimestamp();
@@ -84,8 +94,25 @@ public sealed class LocalSilo(string name, int workers, string engine, SiloFence
             _ => SiloSummary.Working,
         };
         var startedMs = storeNowMs - (long)time.GetElapsedTime(_startedAt).TotalMilliseconds;
-        var slots = Array.ConvertAll(_activities, activity => activity ?? "idle");
+        var slots = DescribeWorkers();
         var host = $"{Environment.MachineName}/{Environment.ProcessId}";
         return new SiloSummary(name, engine, startedMs, ReportAgeMs: 0, state, _finishedTasks, Throughput, slots, host);
+    }
+
+    /// <summary>Returns one line for each worker. Tasks beyond the number of workers share lines.</summary>
+    private string[] DescribeWorkers()
+    {
+        var lines = new string[workers];
+        Array.Fill(lines, SiloSummary.Idle);
+        lock (_lock)
+        {
+            foreach (var (position, task) in _activities.Values.Index())
+            {
+                var worker = position % workers;
+                lines[worker] = position < workers ? task : lines[worker] + SiloSummary.TaskSeparator + task;
+            }
+        }
+
+        return lines;
     }
 }

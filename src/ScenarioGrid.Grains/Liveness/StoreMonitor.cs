@@ -45,6 +45,9 @@ public sealed class StoreMonitor(IJobStore store, LocalSilo silo, TimeProvider t
     /// <summary>The store's clock in milliseconds since 1970, extrapolated from the last reading.</summary>
     public long NowMs => _storeMs + (long)time.GetElapsedTime(_clockReadAt).TotalMilliseconds;
 
+    /// <summary>The store's memory use, which is read together with its clock.</summary>
+    public StoreMemory Memory { get; private set; }
+
     private bool IsResponding => SinceResponse < 2 * Interval;
 
     /// <summary>Reads the store's epoch and clock. Call this before taking work.</summary>
@@ -52,7 +55,7 @@ public sealed class StoreMonitor(IJobStore store, LocalSilo silo, TimeProvider t
     public async Task StartAsync()
     {
         _epoch = await store.GetOrSetEpochAsync(Guid.NewGuid().ToString("N"));
-        await ReadClockAsync();
+        await ReadClockAndMemoryAsync();
         await TryCheckAsync();
     }
 
@@ -76,12 +79,13 @@ public sealed class StoreMonitor(IJobStore store, LocalSilo silo, TimeProvider t
         {
             await DetectDataLossAsync();
             await FenceIfFaultyAsync();
-            await AdvanceWatermarkAsync();
             if (time.GetElapsedTime(_clockReadAt) > ClockInterval)
             {
-                await ReadClockAsync();
+                await ReadClockAndMemoryAsync();
             }
 
+            // This is last, because a full store rejects it.
+            await AdvanceWatermarkAsync();
             if (_isStoreDown)
             {
                 log.LogInformation("the store is available again");
@@ -157,8 +161,9 @@ public sealed class StoreMonitor(IJobStore store, LocalSilo silo, TimeProvider t
         }
     }
 
-    private async Task ReadClockAsync()
+    private async Task ReadClockAndMemoryAsync()
     {
+        Memory = await store.GetMemoryUsageAsync();
         _storeMs = await store.GetTimeAsync();
         _clockReadAt = time.GetTimestamp();
         var ahead = time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(_storeMs);

@@ -9,12 +9,13 @@ namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>One worker's computation of an assignment, one time slice at a time.</summary>
 internal sealed class AssignmentRun(
-    CampaignRecord campaign, Assignment assignment, int worker, ResultOutbox outbox, WorkerServices services)
+    CampaignRecord campaign, Assignment assignment, ResultOutbox outbox, WorkerServices services)
 {
     /// <summary>The pause after a failure, so that a broken silo does not fail tasks faster than others work.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 
     private readonly PlanReference _plan = new(campaign.Id, campaign.ContentHash, assignment.Case);
+    private readonly long _number = services.NextSequence();
     private int _finished;
     private long _lastResultAt;
 
@@ -45,7 +46,7 @@ internal sealed class AssignmentRun(
     public async Task ComputeAsync(IScenarioGrain scenario, CancellationToken stop)
     {
         GridMeter.Assignments.Add(1);
-        services.Silo.ReportProgress(worker, Activity);
+        services.Silo.ReportProgress(_number, Activity);
         try
         {
             await RunSlicesAsync(scenario, stop);
@@ -65,7 +66,7 @@ internal sealed class AssignmentRun(
         {
             var cell = e is GridException { Cell: >= 0 } known ? known.Cell : Cell;
             var error = e is GridException ? e.Message : $"{e.GetType().Name}: {e.Message}";
-            services.Log.LogWarning("worker {Worker}: {Task}: {Problem}", worker, Activity, error);
+            services.Log.LogWarning("{Task}: {Problem}", Activity, error);
             outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, cell, [])
             {
                 Failure = $"ENGINE: {error} ({services.Silo.Name})",
@@ -73,7 +74,7 @@ internal sealed class AssignmentRun(
             await services.PauseAsync(PauseAfterFailure, stop);
         }
 
-        services.Silo.ReportProgress(worker, activity: null);
+        services.Silo.ReportProgress(_number, activity: null);
     }
 
     private async Task RunSlicesAsync(IScenarioGrain scenario, CancellationToken stop)
@@ -84,7 +85,7 @@ internal sealed class AssignmentRun(
         {
             var report = await scenario.Advance(stop);
             AddOutcomes(report);
-            services.Silo.ReportProgress(worker, Activity, report.Results.Length, report.PathTicks);
+            services.Silo.ReportProgress(_number, Activity, report.Results.Length, report.PathTicks);
             var endsAfterCell = services.Silo.IsDraining || services.Time.GetElapsedTime(start) > MaxDuration;
             if (!IsDone && (IsWithdrawn || (endsAfterCell && report.Results.Length > 0)))
             {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
@@ -31,7 +32,9 @@ internal sealed class CoordinatorLink : IDisposable
     private readonly CancellationTokenSource _closing = new();
     private readonly CancellationToken _closed;
     private readonly RecentDurations _responseTimes = new();
-    private readonly Dictionary<int, IScenarioGrain> _scenarios = [];
+
+    /// <summary>The scenarios without an assignment. The latest is used first, because its memory is warm.</summary>
+    private readonly ConcurrentStack<IScenarioGrain> _idleScenarios = new();
 
     /// <summary>The assignments that are running, or whose outcomes are not yet acknowledged.</summary>
     private readonly Dictionary<long, (AssignmentRun Run, Task Reported)> _held = [];
@@ -46,7 +49,7 @@ internal sealed class CoordinatorLink : IDisposable
     {
         _campaign = campaign;
         _services = services;
-        _scenarioPrefix = FormattableString.Invariant($"{campaign.Id}/{services.Silo.Name}/{services.NextSequence()}");
+        _scenarioPrefix = $"{campaign.Id}/{services.Silo.Name}";
         _closed = _closing.Token;
         _wake = new WakeSignal(services.Time);
         _share = services.Pool.Join(campaign, _wake);
@@ -71,10 +74,11 @@ internal sealed class CoordinatorLink : IDisposable
             _services.Log.LogError(e, "the work on {Campaign} failed and is restarted", _campaign.Id);
         }
 
-        _services.Pool.Leave(_share);
+        _services.Pool.SetDemand(_share, 0);
         Withdraw(_held.Keys);
         await Task.WhenAll(_held.Values.Select(held => held.Reported));
-        foreach (var scenario in _scenarios.Values)
+        _services.Pool.Leave(_share);
+        foreach (var scenario in _idleScenarios)
         {
             scenario.End().Ignore();
         }
@@ -93,7 +97,7 @@ internal sealed class CoordinatorLink : IDisposable
         _closing.Dispose();
     }
 
-    private async Task<int[]> ClaimWorkersAsync()
+    private async Task<int> ClaimWorkersAsync()
     {
         var start = _services.Time.GetTimestamp();
         while (true)
@@ -110,7 +114,7 @@ internal sealed class CoordinatorLink : IDisposable
             var workers = _services.Pool.Claim(_share);
             var remaining = MaxRequestInterval - _services.Time.GetElapsedTime(start);
             var mustCall = silo.IsDraining ? _held.Count == 0 || _mustHandBack : _ready == 0;
-            if (workers.Length > 0 || mustCall || remaining <= TimeSpan.Zero || _closed.IsCancellationRequested)
+            if (workers > 0 || mustCall || remaining <= TimeSpan.Zero || _closed.IsCancellationRequested)
             {
                 return workers;
             }
@@ -120,11 +124,11 @@ internal sealed class CoordinatorLink : IDisposable
     }
 
     /// <summary>Makes one request and starts its assignments. Returns false if no further request is needed.</summary>
-    private async Task<bool> TakeAsync(int[] workers)
+    private async Task<bool> TakeAsync(int workers)
     {
         var silo = _services.Silo;
         Assignment[] held = _mustHandBack ? [] : [.. _held.Values.Select(entry => entry.Run.Assignment)];
-        var request = new TakeRequest(silo.Name, _services.NextSequence(), workers.Length, held)
+        var request = new TakeRequest(silo.Name, _services.NextSequence(), workers, held)
         {
             Workers = silo.IsDraining ? 0 : silo.Workers,
             WorkerBytes = silo.WorkerBytes,
@@ -139,11 +143,7 @@ internal sealed class CoordinatorLink : IDisposable
         var assignments = response?.Assignments ?? [];
         _ready = response?.Ready ?? 0;
         _services.Pool.SetDemand(_share, _ready);
-        foreach (var unused in workers.Skip(assignments.Length))
-        {
-            _services.Pool.Release(_share, unused);
-        }
-
+        _services.Pool.ReleaseUnused(_share, workers - assignments.Length);
         if (response is null)
         {
             await _services.PauseAsync(RetryDelay, _closed);
@@ -151,13 +151,13 @@ internal sealed class CoordinatorLink : IDisposable
         }
 
         Withdraw(response.Withdrawn);
-        foreach (var (worker, assignment) in workers.Zip(assignments))
+        foreach (var assignment in assignments)
         {
-            var run = new AssignmentRun(_campaign, assignment, worker, _outbox, _services)
+            var run = new AssignmentRun(_campaign, assignment, _outbox, _services)
             {
                 MaxDuration = TimeSpan.FromSeconds(4 * request.AssignmentSeconds),
             };
-            _held[assignment.Id] = (run, RunAsync(run, worker));
+            _held[assignment.Id] = (run, RunAsync(run));
         }
 
         return !response.HasEnded && request is not { Workers: 0, Held: [] };
@@ -194,14 +194,19 @@ internal sealed class CoordinatorLink : IDisposable
         }
     }
 
-    private async Task RunAsync(AssignmentRun run, int worker)
+    private async Task RunAsync(AssignmentRun run)
     {
         var start = _services.Time.GetTimestamp();
-        var scenario = _services.Runtime.GetScenario(FormattableString.Invariant($"{_scenarioPrefix}#{worker}"));
-        _scenarios[worker] = scenario;
+        if (!_idleScenarios.TryPop(out var scenario))
+        {
+            var key = FormattableString.Invariant($"{_scenarioPrefix}#{_services.NextSequence()}");
+            scenario = _services.Runtime.GetScenario(key);
+        }
+
         await run.ComputeAsync(scenario, _closed);
+        _idleScenarios.Push(scenario);
         var stored = _outbox.FlushAsync();
-        _services.Pool.Release(_share, worker, _services.Time.GetElapsedTime(start));
+        _services.Pool.Release(_share, _services.Time.GetElapsedTime(start));
         await stored;
         run.IsReported = true;
         _wake.Set();

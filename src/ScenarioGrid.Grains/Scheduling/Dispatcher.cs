@@ -21,6 +21,9 @@ internal sealed class Dispatcher(CampaignRepository campaigns, PlanCache plans, 
     private readonly WakeSignal _changed = new(services.Time);
     private readonly Dictionary<string, (CoordinatorLink Link, Task Run)> _links = [];
 
+    /// <summary>The active campaigns of all engines, as last read.</summary>
+    public IReadOnlyList<CampaignRecord> ActiveCampaigns { get; private set; } = [];
+
     /// <summary>The tasks of each active campaign of this silo's engine, as last read.</summary>
     public IReadOnlyList<TaskProgress> Backlog { get; private set; } = [];
 
@@ -61,7 +64,8 @@ internal sealed class Dispatcher(CampaignRepository campaigns, PlanCache plans, 
     private async Task RefreshAsync()
     {
         var silo = services.Silo;
-        var active = (await campaigns.ListAsync(isActive: true)).Where(record => record.Engine == silo.Engine).ToList();
+        ActiveCampaigns = await campaigns.ListAsync(isActive: true);
+        var active = ActiveCampaigns.Where(record => record.Engine == silo.Engine).ToList();
         plans.Retain(active);
         var wanted = silo.Fence.IsFenced ? [] : active.ToDictionary(record => record.GetCoordinatorKey());
         foreach (var (key, (link, run)) in _links.ToList())

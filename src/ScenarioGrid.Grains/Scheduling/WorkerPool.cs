@@ -4,17 +4,25 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>The workers of one silo, which are shared among the campaigns that have tasks ready.</summary>
-internal sealed class WorkerPool(int workers)
+/// <remarks>
+/// A task normally starts when a worker is free. A campaign that has less than its part may also start an extra task on
+/// a busy silo, so that it does not wait for whole cells of others. The compute threads then alternate time slices. At
+/// most twice as many tasks run as there are workers, and an extra task starts only if the memory of all tasks fits.
+/// </remarks>
+/// <param name="workers">The number of compute threads.</param>
+/// <param name="workerBytes">The memory that each worker may use.</param>
+internal sealed class WorkerPool(int workers, long workerBytes)
 {
     /// <summary>The nominal length of a time slice, which serves as an estimate before any measurement.</summary>
     private const double SliceSeconds = 0.05;
 
+    private const int MaxTasksPerWorker = 2;
+
     private readonly Lock _lock = new();
     private readonly FairShare _fairShare = new();
-    private readonly List<Share> _shares = [];
 
-    /// <summary>The idle workers. The most recent one is used first, because it still has its scenario.</summary>
-    private readonly Stack<int> _idle = new(Enumerable.Range(0, workers).Reverse());
+    /// <summary>The campaigns, including those that have left while their tasks are still stopping.</summary>
+    private readonly List<Share> _shares = [];
 
     /// <summary>Adds a campaign, which is signalled whenever workers are reserved for it.</summary>
     public Share Join(CampaignRecord campaign, WakeSignal reserved)
@@ -26,73 +34,111 @@ internal sealed class WorkerPool(int workers)
         }
     }
 
-    /// <summary>Removes a campaign.</summary>
+    /// <summary>Removes a campaign that has released all its workers.</summary>
     public void Leave(Share share)
     {
         lock (_lock)
         {
             _shares.Remove(share);
-            SetDemand(share, 0);
+            Reserve();
         }
     }
 
-    /// <summary>Sets the number of workers that a campaign could use in addition to those that it has.</summary>
+    /// <summary>Sets the number of tasks that a campaign could start in addition to its running ones.</summary>
     public void SetDemand(Share share, int demand)
     {
         lock (_lock)
         {
             share.Demand = demand;
-            while (share.Reserved.Count > demand)
-            {
-                _idle.Push(share.Reserved.Pop());
-            }
-
+            share.Reserved = Math.Min(share.Reserved, demand);
             Reserve();
         }
     }
 
     /// <summary>Takes the workers that are reserved for a campaign. The caller must release each of them.</summary>
-    public int[] Claim(Share share)
+    /// <returns>The number of tasks that the campaign may start.</returns>
+    public int Claim(Share share)
     {
         lock (_lock)
         {
-            int[] claimed = [.. share.Reserved.Reverse()];
-            share.Reserved.Clear();
-            share.Demand -= claimed.Length;
+            var claimed = share.Reserved;
+            share.Reserved = 0;
+            share.Demand -= claimed;
+            share.Running += claimed;
             return claimed;
         }
     }
 
-    /// <summary>Makes a worker idle.</summary>
-    /// <param name="share">The campaign that had claimed it.</param>
-    /// <param name="worker">The worker's number.</param>
-    /// <param name="used">The time that its assignment took, or null if it got none.</param>
-    public void Release(Share share, int worker, TimeSpan? used = null)
+    /// <summary>Returns claimed workers for which there was no task.</summary>
+    public void ReleaseUnused(Share share, int count)
     {
         lock (_lock)
         {
-            if (used is { } duration)
-            {
-                share.Durations.Add(duration.TotalSeconds);
-            }
+            share.Running -= count;
+            Reserve();
+        }
+    }
 
-            _idle.Push(worker);
+    /// <summary>Returns a worker whose assignment has ended after the given time.</summary>
+    public void Release(Share share, TimeSpan used)
+    {
+        lock (_lock)
+        {
+            share.Durations.Add(used.TotalSeconds);
+            share.Running--;
             Reserve();
         }
     }
 
     private void Reserve()
     {
-        while (_idle.Count > 0 && _shares.FindAll(share => share.Reserved.Count < share.Demand) is [_, ..] waiting)
+        if (!_shares.Exists(share => share.IsWaiting))
+        {
+            return;
+        }
+
+        var competing = _shares.Where(share => share.Demand + share.Running > 0).Select(share => share.Campaign);
+        var fractions = FairShare.GetFractions([.. competing]);
+        bool MayStart(Share share) => share.IsWaiting && HasRoom(share, fractions[share.Campaign.Id]);
+
+        while (_shares.FindAll(MayStart) is [_, ..] candidates)
         {
             var order = _fairShare.Order(_shares.ConvertAll(share => share.Campaign));
-            var next = order.SelectMany(campaign => waiting.Where(share => share.Campaign == campaign)).First();
+            var next = order.SelectMany(campaign => candidates.Where(share => share.Campaign == campaign)).First();
             var size = next.Campaign.Size;
             var nominalSeconds = SliceSeconds * size.PathTicks / Math.Max(1, size.SlicePathTicks);
-            _fairShare.Charge(next.Campaign, next.Durations.Mean ?? nominalSeconds);
-            next.Reserved.Push(_idle.Pop());
+            _fairShare.Charge(next.Campaign, next.Durations.Mean ?? nominalSeconds, fractions[next.Campaign.Id]);
+            next.Reserved++;
             next.Signal.Set();
         }
+    }
+
+    private bool HasRoom(Share share, double fraction)
+    {
+        var tasks = _shares.Sum(other => other.Tasks);
+        if (tasks < workers)
+        {
+            return true;
+        }
+
+        var usedBytes = _shares.Sum(other => (double)other.Tasks * other.Campaign.Size.WorkerBytes);
+        var fitsMemory = usedBytes + share.Campaign.Size.WorkerBytes <= (double)workers * workerBytes;
+        return tasks < MaxTasksPerWorker * workers && fitsMemory && IsBelowPart(share, fraction);
+    }
+
+    /// <summary>
+    /// Returns true if a campaign lacks a whole worker of its part. A part can be smaller than that, so its first task
+    /// also starts if its owner has no task, or has one of lower priority.
+    /// </summary>
+    private bool IsBelowPart(Share share, double fraction)
+    {
+        const double RoundingError = 1e-9;
+
+        var campaign = share.Campaign;
+        var served = _shares.FindAll(other => other.Tasks > 0 && other.Campaign.Owner == campaign.Owner);
+        var lacksWorker = share.Tasks + 1 <= workers * fraction + RoundingError;
+        var isOvertaken = share.Tasks == 0 && served.Exists(other => other.Campaign.Priority < campaign.Priority);
+        return lacksWorker || served.Count == 0 || isOvertaken;
     }
 
     /// <summary>One campaign's part of the pool. Only the pool changes it.</summary>
@@ -102,10 +148,17 @@ internal sealed class WorkerPool(int workers)
 
         public WakeSignal Signal => signal;
 
-        public Stack<int> Reserved { get; } = new();
-
         public RecentDurations Durations { get; } = new();
 
+        /// <summary>The number of further tasks that the campaign could start. It includes the reserved ones.</summary>
         public int Demand { get; set; }
+
+        public int Reserved { get; set; }
+
+        public int Running { get; set; }
+
+        public int Tasks => Reserved + Running;
+
+        public bool IsWaiting => Reserved < Demand;
     }
 }

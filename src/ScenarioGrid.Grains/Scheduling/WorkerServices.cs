@@ -19,7 +19,7 @@ internal sealed class WorkerServices(
 
     public ILogger Log => log;
 
-    public WorkerPool Pool { get; } = new(silo.Workers);
+    public WorkerPool Pool { get; } = new(silo.Workers, silo.WorkerBytes);
 
     /// <summary>Returns a number that is larger than any that this silo has used before.</summary>
     public long NextSequence() => Interlocked.Increment(ref _sequence);

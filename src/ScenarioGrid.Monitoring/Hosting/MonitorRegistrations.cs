@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Monitors;
 
@@ -14,6 +15,7 @@ internal static class MonitorRegistrations
         services.TryAddSingleton<IAlertSender, WebhookSender>();
         services.AddSingleton<IMonitorInputs, RegistryInputs>();
         services.AddSingleton<IMonitorRuns, CampaignRuns>();
+        services.AddSingleton<IExpendableRuns, ExpendableMonitorRuns>();
         services.AddSingleton<MonitorArchive>();
         services.AddSingleton<IMonitorArchive>(provider => provider.GetRequiredService<MonitorArchive>());
         services.AddSingleton<MonitorCampaigns>();

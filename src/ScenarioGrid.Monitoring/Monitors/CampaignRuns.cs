@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Storage;
 
@@ -13,7 +14,7 @@ namespace ScenarioGrid.Monitoring.Monitors;
 /// <summary>The runs of monitors as ordinary campaigns of their owners, to which the same quotas apply.</summary>
 internal sealed class CampaignRuns(
     ICampaignService service, MonitorCampaigns campaigns, MonitorArchive archive, ComponentCatalog catalog,
-    AdmissionLimits limits) : IMonitorRuns
+    AdmissionLimits limits, DecisionMemoryBudget memory) : IMonitorRuns
 {
     private const long MaxResultBytes = 256L << 20;
 
@@ -32,8 +33,15 @@ internal sealed class CampaignRuns(
             return await SubmitAsync(cluster, monitor, run);
         }
 
-        var failure = status.HasEnded ? await VerifyAsync(monitor, run) : null;
-        return failure ?? await ReadAsync(cluster, status, run);
+        if (status.HasEnded && await VerifyAsync(monitor, run) is { } failure)
+        {
+            return failure;
+        }
+
+        var keptBytes = run.IsSweep && status.HasEnded
+            ? new SweepDecision(await BindAsync(monitor, run)).ShortlistBytes
+            : 0;
+        return await memory.RunAsync(keptBytes, () => ReadAsync(cluster, status, run), CancellationToken.None);
     });
 
     public async Task<bool> IsDisputedAsync(MonitorRecord monitor, string run) =>

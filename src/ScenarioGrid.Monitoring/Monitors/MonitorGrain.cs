@@ -2,6 +2,7 @@ using Orleans.Concurrency;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Registry;
 
@@ -31,6 +32,11 @@ internal interface IMonitorGrain : IInstanceSubscriber, IGrainWithStringKey
     [Alias("History")]
     [AlwaysInterleave]
     Task<MonitorHistoryPage> GetHistoryAsync(long? before, int count);
+
+    /// <inheritdoc cref="MonitorRecord.GetExpendableRuns"/>
+    [Alias("ExpendableRuns")]
+    [AlwaysInterleave]
+    Task<ExpendableRun[]> GetExpendableRunsAsync();
 
     [Alias("SetPaused")]
     Task SetPausedAsync(bool isPaused);
@@ -153,6 +159,9 @@ internal sealed class MonitorGrain(
 
     public async Task<MonitorHistoryPage> GetHistoryAsync(long? before, int count) =>
         await _process.History.ReadAsync(await GetActiveAsync(), before, count);
+
+    public async Task<ExpendableRun[]> GetExpendableRunsAsync() =>
+        (await _stored.GetAsync())?.GetExpendableRuns() ?? [];
 
     public async Task SetPausedAsync(bool isPaused)
     {

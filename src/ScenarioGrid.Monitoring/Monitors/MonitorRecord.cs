@@ -1,6 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Gateway;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 
@@ -183,6 +184,19 @@ internal sealed record MonitorRecord
     /// <summary>The updates and confirmations since the latest evaluation, which the next one reports.</summary>
     [Id(39)]
     public string[] Interventions { get; init; } = [];
+
+    /// <summary>The latest runs that changed the state or made a recommendation, oldest first.</summary>
+    [Id(40)]
+    public string[] NotableRuns { get; init; } = [];
+
+    /// <summary>Returns the ended runs that may be removed when space is short. The latest results stay.</summary>
+    public ExpendableRun[] GetExpendableRuns()
+    {
+        string?[] latest = [Result?.Run, LastEvaluation?.Run, LastSweep?.Run];
+        var routine = RoutineRuns.Select(run => new ExpendableRun(run, IsRoutine: true));
+        var notable = NotableRuns.Select(run => new ExpendableRun(run, IsRoutine: false));
+        return [.. routine.Concat(notable).Where(run => !latest.Contains(run.Id))];
+    }
 
     /// <summary>Returns the verdict that the latest evaluation reported, or a pass before the first.</summary>
     public RunStatus GetLastVerdict() => HeldVerdict ?? LastEvaluation?.RunStatus ?? RunStatus.Pass;

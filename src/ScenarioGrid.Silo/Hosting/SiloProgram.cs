@@ -7,6 +7,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Silo.Store;
 using ScenarioGrid.Web.Hosting;
+using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Hosting;
 
@@ -83,31 +84,23 @@ public static class SiloProgram
             return SiloExitCode.StoreDown;
         }
 
-        try
-        {
-            if (!settings.RedisUnsafe && await RedisSafety.CheckAsync(redis) is { } problem)
-            {
-                await redis.DisposeAsync();
-                throw new SettingException($"{problem}, or accept the risk by setting {Setting.RedisUnsafe.Key} "
-                    + $"({Setting.RedisUnsafe.Environment}) to true");
-            }
-        }
-        catch (Exception e) when (RedisErrors.IsRedisError(e))
+        if (await CheckStoreAsync(redis, settings) is { } problem)
         {
             await redis.DisposeAsync();
-            await Console.Error.WriteLineAsync($"scenariogrid silo: lost the connection to Redis: {e.Message}");
-            return SiloExitCode.StoreDown;
+            await Console.Error.WriteLineAsync($"scenariogrid silo: {problem.Message}");
+            return problem.ExitCode;
         }
 
         using var host = SiloHost.Build(settings, catalog, options, redis, features);
+        var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         try
         {
             await host.StartAsync();
         }
-        catch (OperationCanceledException)
+        catch (Exception) when (stopping.IsCancellationRequested)
         {
-            // The silo was stopped before it had joined the cluster.
-            await host.StopAsync();
+            // The silo was stopped before it had joined the cluster. The parts that never started may fail to stop.
+            await host.StopAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return SiloExitCode.Ok;
         }
         catch (Exception e) when (e is not OutOfMemoryException)
@@ -123,5 +116,25 @@ public static class SiloProgram
             RedisOptions.FormatAddress(redis), HttpApi.GetUrl(host) ?? "none");
         await host.WaitForShutdownAsync();
         return shutdown.ExitCode;
+    }
+
+    /// <summary>Returns the reason why the silo cannot start on this store, or null.</summary>
+    private static async Task<(int ExitCode, string Message)?> CheckStoreAsync(
+        IConnectionMultiplexer redis, SiloSettings settings)
+    {
+        try
+        {
+            if (!settings.RedisUnsafe && await RedisSafety.CheckAsync(redis) is { } risk)
+            {
+                return (SiloExitCode.Settings, $"{risk}, or accept the risk by setting {Setting.RedisUnsafe.Key} "
+                    + $"({Setting.RedisUnsafe.Environment}) to true");
+            }
+
+            return await RedisSafety.CheckMemoryAsync(redis) is { } full ? (SiloExitCode.StoreDown, full) : null;
+        }
+        catch (Exception e) when (RedisErrors.IsRedisError(e))
+        {
+            return (SiloExitCode.StoreDown, $"lost the connection to Redis: {e.Message}");
+        }
     }
 }

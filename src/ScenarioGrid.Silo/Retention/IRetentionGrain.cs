@@ -2,7 +2,7 @@ namespace ScenarioGrid.Silo.Retention;
 
 /// <summary>
 /// The grain that deletes old campaigns so that Redis does not fill up. There is one instance, with key 0, which a
-/// reminder wakes once an hour.
+/// reminder wakes at least once an hour.
 /// </summary>
 /// <remarks>A late or lost reminder is harmless. Results are then kept for longer.</remarks>
 [Alias("ScenarioGrid.IRetentionGrain")]
@@ -10,7 +10,7 @@ namespace ScenarioGrid.Silo.Retention;
 internal interface IRetentionGrain : IGrainWithIntegerKey, IRemindable
 {
     /// <summary>
-    /// Sets the retention period and schedules <see cref="Sweep"/> to run every hour. Zero stops the schedule and keeps
+    /// Sets the retention period and schedules <see cref="Sweep"/> to run regularly. Zero stops the schedule and keeps
     /// results indefinitely.
     /// </summary>
     [Alias("SetPeriod")]

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
@@ -8,14 +9,16 @@ namespace ScenarioGrid.Silo.Retention;
 [GrainType("retention")]
 internal sealed class RetentionGrain(
     [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository campaigns,
-    IJobStore store, ILogger<RetentionGrain> log) : Grain, IRetentionGrain
+    IJobStore store, IOptions<ReminderOptions> reminders, ILogger<RetentionGrain> log) : Grain, IRetentionGrain
 {
     private const string Reminder = "sweep";
 
-    private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxSweepInterval = TimeSpan.FromHours(1);
 
     public async Task SetPeriod(TimeSpan period)
     {
+        var interval = GetSweepInterval(period);
+        var hasNewInterval = interval != GetSweepInterval(state.State.Period);
         if (state.State.Period != period)
         {
             state.State.Period = period;
@@ -24,9 +27,9 @@ internal sealed class RetentionGrain(
 
         // Registering again would restart the reminder's hour, so frequent silo starts could postpone it for ever.
         var reminder = await this.GetReminder(Reminder);
-        if (period > TimeSpan.Zero && reminder is null)
+        if (period > TimeSpan.Zero && (reminder is null || hasNewInterval))
         {
-            await this.RegisterOrUpdateReminder(Reminder, SweepInterval, SweepInterval);
+            await this.RegisterOrUpdateReminder(Reminder, interval, interval);
         }
         else if (period <= TimeSpan.Zero && reminder is not null)
         {
@@ -64,4 +67,11 @@ internal sealed class RetentionGrain(
     }
 
     public Task ReceiveReminder(string reminderName, TickStatus status) => Sweep();
+
+    /// <summary>Returns an hour, or the retention period if it is shorter, as far as reminders allow.</summary>
+    private TimeSpan GetSweepInterval(TimeSpan period)
+    {
+        var interval = period < MaxSweepInterval ? period : MaxSweepInterval;
+        return new[] { interval, reminders.Value.MinimumReminderPeriod }.Max();
+    }
 }

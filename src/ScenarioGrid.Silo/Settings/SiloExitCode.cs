@@ -8,7 +8,7 @@ internal static class SiloExitCode
     /// <summary>A health check failed.</summary>
     public const int Unhealthy = 1;
 
-    /// <summary>Redis was unavailable at start-up.</summary>
+    /// <summary>Redis was unavailable or full at start-up.</summary>
     public const int StoreDown = 3;
 
     /// <summary>The silo is no longer a member of its cluster, or could not become one.</summary>

@@ -111,7 +111,7 @@ internal sealed record SiloSettings
             SharingBytes = source.GetText(Setting.SharingMegabytes) is null
                 ? RecordingStore.DefaultCapacity
                 : (long)ParseInteger(source, Setting.SharingMegabytes, 0, RecordingStore.MaxMegabytes) << 20,
-            Retention = TimeSpan.FromDays(ParseInteger(source, Setting.RetentionDays, 0, 36_500)),
+            Retention = ParseRetention(source),
             Limits = new AdmissionLimits(
                 ParseInteger(source, Setting.CampaignsPerOwner, 1, 1_000_000),
                 ParseInteger(source, Setting.CellsWaiting, 1, int.MaxValue),
@@ -153,6 +153,17 @@ internal sealed record SiloSettings
         "false" => false,
         var text => throw source.CreateError(setting, $"'{text}' must be true or false"),
     };
+
+    private static TimeSpan ParseRetention(SettingSource source)
+    {
+        const int MaxDays = 36_500;
+
+        var text = source.GetText(Setting.RetentionDays);
+        var isValid = double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var days);
+        return isValid && days is >= 0 and <= MaxDays
+            ? TimeSpan.FromDays(days)
+            : throw source.CreateError(Setting.RetentionDays, $"'{text}' must be a number from 0 to {MaxDays}");
+    }
 
     private static LogFormat ParseLogFormat(SettingSource source) => source.GetText(Setting.LogFormat) switch
     {

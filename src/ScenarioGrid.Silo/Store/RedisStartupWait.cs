@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Silo.Settings;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Store;
@@ -14,13 +15,14 @@ internal static class RedisStartupWait
     /// <param name="time">The clock.</param>
     /// <param name="report">Receives one line for each new problem, and one if the wait times out.</param>
     /// <returns>The connection, or null if Redis did not become usable within a minute.</returns>
+    /// <exception cref="SettingException">The server is a Sentinel or a node of a Redis Cluster.</exception>
     public static async Task<IConnectionMultiplexer?> ConnectAsync(
         ConfigurationOptions options, TimeProvider time, Action<string> report)
     {
         var started = time.GetTimestamp();
         var address = string.Join(", ", options.EndPoints.Select(RedisOptions.FormatEndpoint));
         string? lastProblem = null;
-        while (await RedisProbe.FindProblemAsync(options) is { } problem)
+        while (await ProbeAsync(options) is { } problem)
         {
             if (time.GetElapsedTime(started) >= MaxWait)
             {
@@ -38,5 +40,13 @@ internal static class RedisStartupWait
         }
 
         return await ConnectionMultiplexer.ConnectAsync(options);
+    }
+
+    private static async Task<string?> ProbeAsync(ConfigurationOptions options)
+    {
+        var problem = await RedisProbe.FindProblemAsync(options);
+        return await RedisSafety.FindUnsupportedModeAsync(options) is { } unsupported
+            ? throw new SettingException(unsupported)
+            : problem;
     }
 }

@@ -12,9 +12,6 @@ namespace ScenarioGrid.Web.Pages;
 public sealed class ClusterView(
     ClusterStatus cluster, IReadOnlyList<RunStatusView> running, IReadOnlyList<LinkView> links) : IPageView
 {
-    /// <summary>The status that a silo reports for a worker without work.</summary>
-    private const string IdleWorker = "idle";
-
     /// <summary>The layout settings of the page. Its script polls the server while the page is visible.</summary>
     internal static PageFrame LiveFrame { get; } =
         new("Cluster", PageUrls.Cluster, "cluster") { Scripts = ["page.js"] };
@@ -41,7 +38,7 @@ public sealed class ClusterView(
 
     /// <summary>The status of each busy worker, which starts with the id of its campaign.</summary>
     private List<string> BusyWorkers =>
-        field ??= [.. ResponsiveSilos.SelectMany(silo => silo.Slots).Where(worker => worker != IdleWorker)];
+        field ??= [.. ResponsiveSilos.SelectMany(silo => silo.Slots).Where(worker => worker != SiloSummary.Idle)];
 
     private static string FormatRate(double perSecond) => Figures.Format(Math.Round(perSecond), Count.Info);
 
@@ -54,7 +51,7 @@ public sealed class ClusterView(
 
     private SiloRow CreateSiloRow(SiloSummary silo) => new(silo.Silo, silo.Host, CreateBadge(silo.State), silo.Engine)
     {
-        Workers = $"{silo.Slots.Count(worker => worker != IdleWorker)} of {silo.Slots.Length}",
+        Workers = $"{silo.Slots.Count(worker => worker != SiloSummary.Idle)} of {silo.Slots.Length}",
         Throughput = FormatRate(silo.PathTicksPerSecond),
         TasksDone = FormattableString.Invariant($"{silo.Cells:N0}"),
         ReportAge = RunStatusView.FormatDuration(silo.ReportAgeMs / 1000.0),
@@ -63,10 +60,9 @@ public sealed class ClusterView(
 
     private CampaignRow CreateCampaignRow(RunStatusView run)
     {
-        var workers = BusyWorkers.Count(worker => worker.Split(' ')[0] == run.Id);
-        var share = workers == 0
-            ? "none"
-            : $"{Math.Round(100.0 * workers / BusyWorkers.Count)} % ({workers} of {BusyWorkers.Count})";
+        var tasks = BusyWorkers.SelectMany(worker => worker.Split(SiloSummary.TaskSeparator)).ToList();
+        var own = tasks.Count(task => task.Split(' ')[0] == run.Id);
+        var share = own == 0 ? "none" : $"{Math.Round(100.0 * own / tasks.Count)} % ({own} of {tasks.Count})";
         return new CampaignRow(run, share);
     }
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Tests.JobStore;
@@ -11,11 +12,13 @@ public sealed class AssignmentTests
     private readonly JobStoreFixture _grid = new();
 
     [Fact]
-    public async Task Two_silo_deaths_quarantine_a_cell_and_the_other_suspects_run_one_at_a_time()
+    public async Task The_third_silo_death_quarantines_a_cell_and_after_the_second_suspects_run_one_at_a_time()
     {
         var coordinator = await Start(cells: 3);
         Assert.Equal(3, (await coordinator.Take("ann", free: 4)).Length);
         _grid.Runtime.Dead.Add("ann");
+        Assert.Equal(3, (await coordinator.Take("dan", free: 4)).Length);
+        _grid.Runtime.Dead.Add("dan");
         await coordinator.Finish("bob", Assert.Single(await coordinator.Take("bob", free: 4)));
         Assert.Single(await coordinator.Take("bob", free: 4));
         _grid.Runtime.Dead.Add("bob");
@@ -150,6 +153,26 @@ public sealed class AssignmentTests
 
         Assert.Empty(await coordinator.Take("ann"));
         Assert.True(coordinator.Ledger.IsComplete);
+    }
+
+    [Fact]
+    public async Task The_cells_to_verify_lead_only_near_the_end_of_a_sweep()
+    {
+        var coordinator = await Start(cells: 100, verifiedShare: 0.2);
+        var order = new List<long>();
+        while (order.Count < 100)
+        {
+            var held = await coordinator.Take("ann");
+            order.AddRange(held[0].Cells);
+            await coordinator.Report("ann", [.. held[0].Cells.Select(Slow)]);
+        }
+
+        var sampled = coordinator.Ledger[0].Record.Verification.Pending;
+        Assert.Equal(Enumerable.Range(0, 80).Select(cell => (long)cell), order[..80]);
+        Assert.Contains(Enumerable.Range(90, 10), sampled.Contains);
+        Assert.DoesNotContain(order[^8..], cell => sampled.Contains((int)cell));
+
+        static TaskOutcome Slow(long cell) => SteppedCoordinator.Outcome(cell) with { Seconds = 10 };
     }
 
     [Fact]

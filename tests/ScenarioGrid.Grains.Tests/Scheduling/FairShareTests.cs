@@ -15,20 +15,20 @@ public sealed class FairShareTests
             var workReceived = new Dictionary<string, double>();
             CampaignRecord[] campaigns =
                 [Record("l", Priority.Low), Record("n", Priority.Normal), Record("h", Priority.High)];
+            var fractions = FairShare.GetFractions(campaigns);
             double[] sizes = [low, normal, high];
             for (var turn = 0; turn < 40_000; turn++)
             {
                 var next = scheduler.Order(campaigns)[0];
                 var size = sizes[Array.IndexOf(campaigns, next)];
-                scheduler.Charge(next, size);
+                scheduler.Charge(next, size, fractions[next.Id]);
                 workReceived[next.Id] = workReceived.GetValueOrDefault(next.Id) + size;
             }
 
             var total = workReceived.Values.Sum();
-            foreach (var campaign in campaigns)
+            foreach (var (campaign, weight) in campaigns.Zip([1.0, 4, 16]))
             {
-                // The weights of the three priorities add up to 1 + 4 + 16 = 21.
-                var share = FairShare.GetWeight(campaign.Priority) / 21;
+                var share = weight / (1 + 4 + 16);
                 Assert.InRange(workReceived[campaign.Id] / total, 0.95 * share, 1.05 * share);
             }
         }, iter: 5);
@@ -42,7 +42,7 @@ public sealed class FairShareTests
         for (var turn = 0; turn < 1000; turn++)
         {
             scheduler.Order(initial);
-            scheduler.Charge(initial[0], 1);
+            scheduler.Charge(initial[0], seconds: 1, fraction: 0.5);
         }
 
         CampaignRecord[] withNew = [.. initial, Record("new", Priority.Normal)];
@@ -50,7 +50,7 @@ public sealed class FairShareTests
         for (var turn = 0; turn < 100; turn++)
         {
             var next = scheduler.Order(withNew).First(c => c.Id != "stuck");
-            scheduler.Charge(next, 1);
+            scheduler.Charge(next, seconds: 1, fraction: 0.5);
             turns[next.Id] = turns.GetValueOrDefault(next.Id) + 1;
         }
 
@@ -58,7 +58,7 @@ public sealed class FairShareTests
         for (var turn = 0; turn < 90; turn++)
         {
             var next = scheduler.Order(withNew)[0];
-            scheduler.Charge(next, 1);
+            scheduler.Charge(next, seconds: 1, fraction: 0.5);
             turns[next.Id] = turns.GetValueOrDefault(next.Id) + 1;
         }
 

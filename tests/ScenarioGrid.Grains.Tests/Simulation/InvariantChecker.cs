@@ -47,7 +47,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     /// <summary>Number of campaigns that completed with disputed cells.</summary>
     public int Disputed { get; private set; }
 
-    /// <summary>Number of healthy cells that were quarantined because two silos died while holding them.</summary>
+    /// <summary>Number of healthy cells that were quarantined because three silos died while holding them.</summary>
     public int HealthyQuarantined { get; private set; }
 
     /// <summary>Number of campaigns that completed.</summary>
@@ -201,7 +201,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         {
             HealthyQuarantined += expected.Error is null ? 1 : 0;
             Require(_holders[(campaign, result.Cell)].Count(_dead.Contains) >= TaskFailures.MaxDeaths,
-                $"{campaign}: cell {result.Cell} was quarantined without two deaths");
+                $"{campaign}: cell {result.Cell} was quarantined without three deaths");
             return;
         }
 

@@ -84,7 +84,7 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     /// <summary>With one silo, every crash also stops the coordinator.</summary>
     [Theory]
     [InlineData(1, 0.05), InlineData(2, 0.05), InlineData(3, 0.05), InlineData(2, 0.6), InlineData(3, 0.6)]
-    public void A_poison_cell_crashes_two_silos_and_the_other_cells_complete(int silos, double cellSeconds)
+    public void A_poison_cell_crashes_three_silos_and_the_other_cells_complete(int silos, double cellSeconds)
     {
         for (var seed = 1; seed <= 8; seed++)
         {
@@ -94,7 +94,29 @@ public sealed class SchedulingTests(ITestOutputHelper output)
                 PoisonCell = 5 * seed,
             });
             Assert.Null(simulation.Run());
-            Assert.Equal((2, 0), (simulation.PoisonCrashes, simulation.Store.Checker.HealthyQuarantined));
+            Assert.Equal((3, 0), (simulation.PoisonCrashes, simulation.Store.Checker.HealthyQuarantined));
+        }
+    }
+
+    [Theory]
+    [InlineData(true, 5), InlineData(false, 3)]
+    public void Neither_a_poison_cell_of_another_owner_nor_random_kills_quarantine_a_healthy_cell(
+        bool hasPoison, int seeds)
+    {
+        var shared = Sweep with
+        {
+            Silos = 4, Slots = 8, Clients = 2, MinCells = 99, MaxCells = 99, CellSeconds = 10, SliceSeconds = 2,
+            Priorities = [Priority.Normal, Priority.Normal],
+        };
+        var options = hasPoison
+            ? shared with { PoisonCell = 3 }
+            : shared with { Faults = [FaultKind.Crash], MeanFaultInterval = 20, FaultSeconds = 100 };
+        for (var seed = 1; seed <= seeds; seed++)
+        {
+            var simulation = new Simulation(seed, options);
+            Assert.Null(simulation.Run());
+            Assert.InRange(simulation.PoisonCrashes + simulation.FaultsInjected, 2, 12);
+            Assert.Equal(0, simulation.Store.Checker.HealthyQuarantined);
         }
     }
 
@@ -202,13 +224,14 @@ public sealed class SchedulingTests(ITestOutputHelper output)
         Assert.Single(simulation.Store.Checker.Decisions);
     }
 
-    [Fact]
-    public void Campaigns_share_the_cluster_by_priority()
+    [Theory]
+    [InlineData(1, 100), InlineData(2, 250)]
+    public void Owners_share_the_cluster_equally_and_their_campaigns_by_priority(int owners, int lowPriorityTasks)
     {
         var options = Sweep with
         {
             Clients = 2, MinCells = 1000, MaxCells = 1000, CellSeconds = 1,
-            Priorities = [Priority.Low, Priority.Normal],
+            Priorities = [Priority.Low, Priority.Normal], Owners = owners,
         };
         var simulation = Start(1, options, tasks: 200);
         var earlier = simulation.Executions.Keys.ToList();
@@ -216,7 +239,7 @@ public sealed class SchedulingTests(ITestOutputHelper output)
         Assert.Null(simulation.RunUntil(() => simulation.ExecutedCells >= 700));
 
         var tasks = simulation.Executions.Keys.Except(earlier).CountBy(task => task.Campaign);
-        Assert.InRange(tasks.Min(campaign => campaign.Value), 80, 120);
+        Assert.InRange(tasks.Min(campaign => campaign.Value), 0.8 * lowPriorityTasks, 1.2 * lowPriorityTasks);
     }
 
     [Fact]

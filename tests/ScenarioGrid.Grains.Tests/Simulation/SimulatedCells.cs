@@ -22,7 +22,9 @@ public static class SimulatedCells
     {
         if (!options.MayFail)
         {
-            return cell == options.PoisonCell ? CellBehaviour.Crashes : CellBehaviour.Succeeds;
+            // The tens digit of a campaign's seed is the number of its client.
+            var isFirstClient = seed / 10 % 10 == 1;
+            return isFirstClient && cell == options.PoisonCell ? CellBehaviour.Crashes : CellBehaviour.Succeeds;
         }
 
         var draw = (int)(Mix(seed, cell) % 10_000);

@@ -25,7 +25,7 @@ public sealed class SimulatedClient
         _number = number;
         Node = new Node(_loop, $"client{number}");
         _service = new SimulatedCampaignService(simulation, Node);
-        _caller = new Caller($"user{number}", Role.Submitter);
+        _caller = new Caller($"user{(number - 1) % simulation.Options.Owners + 1}", Role.Submitter);
     }
 
     public Node Node { get; }

@@ -47,7 +47,8 @@ public sealed class SimulatedSilo
         _dispatcher = new Dispatcher(campaigns, _plans, new(Local, _runtime, time, log.Create<Dispatcher>()));
         _isolation = new StoreIsolationCheck(Local, monitor, cluster);
         Service = new CampaignService(
-            store, campaigns, _plans, cluster, _dispatcher, Local, monitor, null!, log.Create<CampaignService>());
+            store, campaigns, _plans, cluster, _dispatcher, Local, monitor, null!,
+            new SpaceReclaimer(campaigns, log.Create<SpaceReclaimer>()), log.Create<CampaignService>());
         Node.Start(Run);
     }
 

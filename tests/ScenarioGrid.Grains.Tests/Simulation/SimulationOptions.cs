@@ -26,6 +26,9 @@ public sealed record SimulationOptions
 
     public int Clients { get; init; } = 2;
 
+    /// <summary>Number of owners, among whom the clients are divided in turn.</summary>
+    public int Owners { get; init; } = int.MaxValue;
+
     public int MinCells { get; init; } = 1;
 
     public int MaxCells { get; init; } = 600;
@@ -49,7 +52,7 @@ public sealed record SimulationOptions
     /// <summary>True if random cells fail. Otherwise, only <see cref="PoisonCell"/> does.</summary>
     public bool MayFail { get; init; } = true;
 
-    /// <summary>The cell that crashes its process, or null.</summary>
+    /// <summary>The cell of the first client that crashes its process, or null.</summary>
     public long? PoisonCell { get; init; }
 
     /// <summary>True if some cells crash or hang their process.</summary>

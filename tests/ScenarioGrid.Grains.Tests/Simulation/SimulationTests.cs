@@ -48,7 +48,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         }
 
         output.WriteLine($"seeds={seeds} faults={faults} completed={completed} cells={cells} executed again={repeated} "
-            + $"healthy cells quarantined after two deaths={quarantined}");
+            + $"healthy cells quarantined after three deaths={quarantined}");
         Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 

@@ -9,6 +9,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Monitors;
 using ScenarioGrid.Monitoring.Settings;
@@ -226,6 +227,28 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_monitor_whose_runs_fill_the_table_quota_removes_the_old_ones_and_keeps_its_history()
+    {
+        const int Snapshots = 5;
+        static PreparedSnapshot CreateBook(int version) => TestSnapshots.Lender(10, version, 500 + version);
+        var bookBytes = CreateBook(Snapshots).Tables.All.Sum(table => table.Bytes.Length);
+        await StartAsync(limits: new AdmissionLimits { TableBytesPerOwner = 5 * bookBytes / 2 });
+        await SnapshotTransfer.PushAsync(_cluster.Registry, "lender", CreateBook(1), Ann);
+        await AddAsync(Lending);
+        for (var version = 1; version <= Snapshots; version++)
+        {
+            await SnapshotTransfer.PushAsync(_cluster.Registry, "lender", CreateBook(version), Ann);
+            await WaitForAsync(status => status.LastEvaluation?.Inputs[0].Version == version);
+        }
+
+        var history = await Monitors.GetHistoryAsync("risk", before: null, count: 20, Ann);
+        var runs = history.Entries.Select(entry => entry.Run).OfType<string>().ToList();
+        Assert.Equal(Snapshots, runs.Count);
+        Assert.Equal(runs[..2], (await _cluster.Campaigns.ListAsync(Ann)).Select(status => status.Campaign));
+    }
+
+    [Fact]
     public async Task A_draft_does_not_pass_and_its_warning_leads_the_alert()
     {
         await StartAsync();
@@ -388,7 +411,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     private Orleans.TestingHost.InProcessSiloHandle[] FindHosts() => [.. _cluster.Cluster.GetActiveSilos().Where(
         silo => MonitorProcessTests.ReadGauges(silo.ServiceProvider.GetRequiredService<MonitorGauges>()).Count > 0)];
 
-    private async Task StartAsync(int silos = 1, int maxMonitors = 100)
+    private async Task StartAsync(int silos = 1, int maxMonitors = 100, AdmissionLimits? limits = null)
     {
         var target = new WebhookTarget(new Uri("http://127.0.0.1/"), new byte[32]);
         var options = new MonitoringOptions
@@ -397,8 +420,8 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
             MinInterval = TimeSpan.FromSeconds(2),
             MaxMonitorsPerOwner = maxMonitors,
         };
-        _cluster = await MonitoringCluster.StartAsync(
-            options, silos, silo => silo.Services.AddSingleton<IAlertSender>(this));
+        _cluster = await MonitoringCluster.StartAsync(options, silos, silo => silo.Services
+            .AddSingleton<IAlertSender>(this).AddSingleton(limits ?? new(int.MaxValue, long.MaxValue)));
         await PushAsync(threshold: 9);
     }
 

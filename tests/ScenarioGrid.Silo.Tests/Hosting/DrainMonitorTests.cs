@@ -30,12 +30,12 @@ public sealed class DrainMonitorTests
     {
         var silo = CreateSilo("s1");
         var monitor = CreateMonitor(silo);
-        silo.ReportProgress(worker: 0, "a cell 1");
+        silo.ReportProgress(assignment: 0, "a cell 1");
         await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1]));
         await monitor.CheckAsync();
         Assert.True(silo.IsDraining);
         Assert.False(_lifetime.IsStopping);
-        silo.ReportProgress(worker: 0, activity: null);
+        silo.ReportProgress(assignment: 0, activity: null);
         await monitor.CheckAsync();
         Assert.True(_lifetime.IsStopping);
     }

@@ -135,6 +135,53 @@ public sealed class SiloProgramTests : IDisposable
         await redis.DisposeAsync();
     }
 
+    [SkippableTheory]
+    [Trait("Length", "Long")]
+    [InlineData(3, "raise maxmemory", "--maxmemory", "1")]
+    [InlineData(78, "cluster mode", "--cluster-enabled", "yes")]
+    [InlineData(78, "is a Sentinel", "--sentinel")]
+    public async Task A_store_that_cannot_work_is_refused_with_one_line_even_if_risks_are_accepted(
+        int exitCode, string part, params string[] options)
+    {
+        Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
+        var redis = new RedisServer(redis: true, options);
+        await redis.InitializeAsync();
+        using var silo = Start([.. GetPrivateFlags(redis), "--redis-unsafe", "true"]);
+
+        var lines = (await silo.StandardError.ReadToEndAsync()).TrimEnd().Split('\n');
+        await silo.WaitForExitAsync();
+        await redis.DisposeAsync();
+
+        Assert.Contains(part, Assert.Single(lines), StringComparison.Ordinal);
+        Assert.Equal(exitCode, silo.ExitCode);
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task A_silo_that_receives_SIGTERM_while_it_joins_exits_with_0()
+    {
+        Skip.IfNot(RedisServer.IsRedis && OperatingSystem.IsLinux(), "needs redis-server and signals");
+        var redis = new RedisServer();
+        await redis.InitializeAsync();
+        await using var admin = await ConnectionMultiplexer.ConnectAsync($"{redis.Address},allowAdmin=true");
+        await admin.GetDatabase().ExecuteAsync("CLIENT", "PAUSE", "60000", "WRITE");
+        using var silo = Start(GetPrivateFlags(redis));
+        await Eventually.GetAsync(async () =>
+            $"{await admin.GetDatabase().ExecuteAsync("CLIENT", "LIST")}".Contains("flags=b") ? admin : null);
+
+        using var kill = Process.Start("kill", ["-TERM", $"{silo.Id}"]);
+        await kill.WaitForExitAsync();
+        await admin.GetDatabase().ExecuteAsync("CLIENT", "UNPAUSE");
+        var log = await silo.StandardError.ReadToEndAsync();
+        await silo.WaitForExitAsync();
+        await redis.DisposeAsync();
+
+        Assert.True(silo.ExitCode == 0, $"exit code {silo.ExitCode}: {log}");
+    }
+
+    private static string[] GetPrivateFlags(RedisServer redis) =>
+        ["--redis", redis.Address, "--http", "none", "--silo-port", "0", "--gateway-port", "0", "--workers", "1"];
+
     /// <summary>Runs a campaign, whose coordinator uses the grain directory, grain storage and a reminder.</summary>
     private static async Task RunCampaignAsync(HttpClient client)
     {

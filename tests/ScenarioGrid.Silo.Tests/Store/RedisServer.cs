@@ -106,11 +106,17 @@ public sealed class RedisServer : IAsyncLifetime
         Assert.Equal(0, kill.ExitCode);
     }
 
-    private ProcessStartInfo Redis() => new("redis-server",
-    [
-        "--bind", "127.0.0.1", "--port", $"{Port}", "--dir", _folder, "--logfile", "server.log", "--save", "",
-        "--appendonly", "yes", "--appendfsync", "always", .. _options,
-    ]);
+    private ProcessStartInfo Redis()
+    {
+        // A Sentinel requires a configuration file.
+        var configuration = Path.Combine(_folder, "redis.conf");
+        File.WriteAllText(configuration, "");
+        return new("redis-server",
+        [
+            configuration, "--bind", "127.0.0.1", "--port", $"{Port}", "--dir", _folder, "--logfile", "server.log",
+            "--save", "", "--appendonly", "yes", "--appendfsync", "always", .. _options,
+        ]);
+    }
 
     private ProcessStartInfo Garnet() =>
         new("dotnet", [StoreProgram, "--port", $"{Port}", "--folder", _folder]);

@@ -67,7 +67,7 @@ case_F26() {
   grep -q WRONG_RESULTS "$work/silo3.log" || record_failure "silo 3 did not log WRONG_RESULTS"
 }
 
-# A cell kills every process that computes it, and is quarantined after two crashes.
+# A cell kills every process that computes it, and is quarantined after three crashes.
 case_F30() {
   local k plain=$work/plain.yaml poison=$work/poisoned.yaml
   silo_dll=$poison_dll
@@ -90,7 +90,7 @@ case_F30() {
   wait_until "$end_seconds" restart_crashed_silos || abort "the campaign is still running after $faults crashes"
   stop_progress_monitor
   await_silos 1 2 3
-  expect_equal crashes "$faults" 2
+  expect_equal crashes "$faults" 3
   expected_failed_cells=1 check_campaign 1 poisoned any
   grep -q '^30 .*SILO_DEATH' "$work/poisoned.rows" || record_failure "cell 30 is not quarantined with SILO_DEATH"
   submit 1 healthy "$plain"

@@ -28,7 +28,7 @@ internal static class SubmitCommand
         var block = CommonOptions.Block();
         var priority = new Option<string>("--priority")
         {
-            Description = "Priority (low, normal or high), which sets the campaign's share of the workers",
+            Description = "Priority (low, normal or high), which sets the campaign's share of your workers",
             HelpName = "level",
             DefaultValueFactory = _ => "normal",
         };

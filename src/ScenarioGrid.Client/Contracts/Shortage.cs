@@ -1,0 +1,16 @@
+namespace ScenarioGrid.Client.Contracts;
+
+/// <summary>The space whose lack has caused a <see cref="GridErrorCode.Busy"/> error.</summary>
+[GenerateSerializer]
+[Alias("ScenarioGrid.Shortage")]
+public enum Shortage
+{
+    /// <summary>The error is not about space.</summary>
+    None,
+
+    /// <summary>The owner's quota for tables.</summary>
+    TableQuota,
+
+    /// <summary>The memory of the job store.</summary>
+    StoreMemory,
+}

@@ -1,0 +1,99 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Grains.Gateway;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.Gateway;
+
+/// <summary>Tests which runs make room in a quota that holds four tables of the usual size.</summary>
+public sealed class SpaceReclaimerTests : IExpendableRuns
+{
+    private const int TableBytes = 100;
+
+    private static readonly Caller Ann = new("ann", Role.Submitter);
+
+    private readonly ManualTime _time = new();
+    private readonly List<ExpendableRun> _expendable = [];
+    private readonly CampaignRepository _campaigns;
+    private readonly SpaceReclaimer _space;
+
+    public SpaceReclaimerTests()
+    {
+        var limits = new AdmissionLimits { TableBytesPerOwner = 4 * TableBytes };
+        _campaigns = new CampaignRepository(new MemoryStore(_time), limits);
+        _space = new SpaceReclaimer(_campaigns, NullLogger<SpaceReclaimer>.Instance, this);
+    }
+
+    [Theory]
+    [InlineData(1, "alert personal shared second")]
+    [InlineData(2, "alert personal shared")]
+    [InlineData(3, "personal shared")]
+    public async Task Routine_runs_go_first_and_only_those_whose_tables_free_space(int tables, string kept)
+    {
+        await FillQuotaAsync();
+
+        await UploadAsync(CreateTable(seed: 9, tables * TableBytes));
+
+        Assert.Equal(kept, await ListAsync());
+    }
+
+    [Fact]
+    public async Task Nothing_is_removed_for_a_table_that_would_still_not_fit()
+    {
+        await FillQuotaAsync();
+
+        var error = await Assert.ThrowsAsync<GridException>(() => UploadAsync(CreateTable(9, 3 * TableBytes + 1)));
+
+        Assert.Equal((GridErrorCode.Busy, Shortage.TableQuota), (error.Code, error.Shortage));
+        Assert.Equal("alert personal shared first second", await ListAsync());
+    }
+
+    [Theory]
+    [InlineData(Shortage.StoreMemory, "alert personal")]
+    [InlineData(Shortage.None, "alert personal shared first second")]
+    public async Task A_full_store_costs_only_routine_runs_and_another_refusal_costs_none(Shortage lack, string kept)
+    {
+        await FillQuotaAsync();
+        var refusal = new GridException(GridErrorCode.Busy, "refused") { Shortage = lack };
+
+        await Assert.ThrowsAsync<GridException>(() => _space.RunAsync(Ann, 0, () => Task.FromException<int>(refusal)));
+
+        Assert.Equal(kept, await ListAsync());
+    }
+
+    Task<ExpendableRun[]> IExpendableRuns.ListAsync(string owner) => Task.FromResult(_expendable.ToArray());
+
+    private static Table CreateTable(byte seed, int length = TableBytes) =>
+        new(Enumerable.Repeat(seed, length).ToArray());
+
+    private async Task FillQuotaAsync()
+    {
+        await AddRunAsync("alert", CreateTable(seed: 1));
+        await AddRunAsync("personal", CreateTable(seed: 2));
+        await AddRunAsync("shared", CreateTable(seed: 2));
+        await AddRunAsync("first", CreateTable(seed: 3));
+        await AddRunAsync("second", CreateTable(seed: 4));
+        _expendable.Add(new ExpendableRun("alert", IsRoutine: false));
+        string[] routine = ["second", "first", "shared", "removed-earlier"];
+        _expendable.AddRange(routine.Select(id => new ExpendableRun(id, IsRoutine: true)));
+    }
+
+    private async Task AddRunAsync(string id, Table table)
+    {
+        _time.Advance(TimeSpan.FromSeconds(1));
+        await UploadAsync(table);
+        var submission = new CampaignSubmission($"positions: {table.Reference}", BlockPaths: 64, Id: id);
+        await _campaigns.AcceptAsync(submission, id, cells: 1, Ann.Name, engine: "1");
+        await _campaigns.CancelAsync(id, "ended");
+    }
+
+    private Task<int> UploadAsync(Table table)
+    {
+        var chunk = new TableChunk(table.Hash, table.Bytes.Length, Offset: 0, table.Bytes.ToArray());
+        return _space.RunAsync(Ann, chunk.Length, () => _campaigns.Tables.WriteAsync(Ann.Name, chunk));
+    }
+
+    private async Task<string> ListAsync() =>
+        string.Join(' ', (await _campaigns.ListAsync(isActive: false)).Reverse().Select(record => record.Id));
+}

@@ -1,0 +1,101 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Coordination;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+
+namespace ScenarioGrid.Grains.Tests.Scheduling;
+
+public sealed class WorkerPoolTests
+{
+    private const int Unlimited = 1000;
+    private const long WorkerBytes = 100;
+
+    private int _campaigns;
+
+    [Theory]
+    [InlineData(1, "bob", Priority.Low, 1), InlineData(8, "bob", Priority.Low, 4)]
+    [InlineData(1, "ann", Priority.High, 1), InlineData(8, "ann", Priority.High, 6)]
+    [InlineData(8, "ann", Priority.Normal, 4), InlineData(8, "ann", Priority.Low, 1)]
+    [InlineData(1, "ann", Priority.Low, 0)]
+    public void A_campaign_gets_its_part_of_a_busy_silo_at_once(
+        int workers, string owner, Priority priority, int expected)
+    {
+        var pool = new WorkerPool(workers, WorkerBytes);
+        Assert.Equal(workers, pool.Claim(Join(pool, "ann", Priority.Normal)));
+
+        Assert.Equal(expected, pool.Claim(Join(pool, owner, priority)));
+    }
+
+    [Theory]
+    [InlineData(50, 2), InlineData(70, 1), InlineData(100, 0)]
+    public void An_extra_task_starts_only_if_the_memory_of_all_tasks_fits(long bytes, int expected)
+    {
+        var pool = new WorkerPool(workers: 4, WorkerBytes);
+        Assert.Equal(4, pool.Claim(Join(pool, "ann", Priority.Normal, bytes)));
+
+        Assert.Equal(expected, pool.Claim(Join(pool, "bob", Priority.Normal, bytes)));
+    }
+
+    [Fact]
+    public void A_silo_runs_at_most_two_tasks_per_worker()
+    {
+        var pool = new WorkerPool(workers: 2, WorkerBytes);
+
+        var tasks = Enumerable.Range(0, 9).Sum(owner => pool.Claim(Join(pool, $"user{owner}", Priority.Normal)));
+
+        Assert.Equal(4, tasks);
+    }
+
+    [Theory]
+    [InlineData(1, 8), InlineData(2, 8), InlineData(8, 8), InlineData(8, 7), InlineData(3, 3), InlineData(32, 8)]
+    public void An_owner_cannot_take_more_than_half_by_submitting_many_urgent_campaigns(int workers, int campaigns)
+    {
+        const int Turns = 4000;
+        var pool = new WorkerPool(workers, WorkerBytes);
+        var single = Join(pool, "bob", Priority.Low);
+        WorkerPool.Share[] shares =
+            [single, .. Enumerable.Range(0, campaigns).Select(_ => Join(pool, "ann", Priority.High))];
+        var running = new Queue<WorkerPool.Share>();
+        var finished = new List<WorkerPool.Share>();
+        while (finished.Count < Turns)
+        {
+            foreach (var share in shares)
+            {
+                Enumerable.Repeat(share, pool.Claim(share)).ToList().ForEach(running.Enqueue);
+                pool.SetDemand(share, Unlimited);
+            }
+
+            finished.Add(running.Dequeue());
+            pool.Release(finished[^1], TimeSpan.FromSeconds(1));
+        }
+
+        Assert.InRange(finished.Count(share => share == single) / (double)Turns, 0.4, 0.6);
+    }
+
+    [Fact]
+    public void The_status_has_one_line_per_worker_and_names_every_task()
+    {
+        var silo = new LocalSilo("silo", workers: 2, engine: "1", new SiloFence(), new ManualTime());
+        silo.ReportProgress(assignment: 7, "a cell 1");
+        Assert.Equal(["a cell 1", SiloSummary.Idle], silo.Summarise(storeNowMs: 0).Slots);
+
+        silo.ReportProgress(assignment: 8, "a cell 2");
+        silo.ReportProgress(assignment: 9, "b cell 1");
+
+        Assert.Equal(["a cell 1, b cell 1", "a cell 2"], silo.Summarise(storeNowMs: 0).Slots);
+        Assert.Equal(2, silo.BusyWorkers);
+    }
+
+    private WorkerPool.Share Join(WorkerPool pool, string owner, Priority priority, long bytes = 1)
+    {
+        var id = $"job{++_campaigns}";
+        var campaign = new CampaignRecord(id, owner, Engine: "1", Unlimited, priority, id, SubmittedMs: _campaigns)
+        {
+            Size = new CellSize(PathTicks: 20, SlicePathTicks: 1, ResultBytes: 1, bytes),
+        };
+        var share = pool.Join(campaign, new WakeSignal(TimeProvider.System));
+        pool.SetDemand(share, Unlimited);
+        return share;
+    }
+}
