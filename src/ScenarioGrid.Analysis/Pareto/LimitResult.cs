@@ -63,6 +63,7 @@ public sealed record LimitResult(int Limit, Estimate Estimate, LimitVerdict Outc
     public static LimitResult FindSimulated(Campaign campaign, Estimate[] estimates) =>
         FindTightest(campaign, Evaluate(campaign, estimates).Where(result => !campaign.Limits[result.Limit].IsExact))!;
 
-    private static IEnumerable<LimitResult> Evaluate(Campaign campaign, IEnumerable<Estimate> estimates) =>
+    /// <summary>Compares the estimate of each limit in one case with that limit.</summary>
+    public static IEnumerable<LimitResult> Evaluate(Campaign campaign, IEnumerable<Estimate> estimates) =>
         estimates.Select((value, index) => new LimitResult(index, value, campaign.Limits[index].Evaluate(value)));
 }

@@ -88,7 +88,12 @@ public sealed record FirstScreen
     private static IEnumerable<ClauseList> ListBreaks(MemoContext context, MapPanel? map)
     {
         var cell = context.Data.Reported!;
-        var limit = context.Limits.Count == 1 ? "the limit" : "a limit";
+        var limit = map switch
+        {
+            { BreachesExactLimit: true } => "another limit",
+            _ when context.Limits.Count == 1 => "the limit",
+            _ => "a limit",
+        };
         var subject = context.Cells.Count > 1 ? "After the change, with" : "With";
         var edges = map?.DescribeEdges() ?? [];
         if (map is { HoldsAsTested: false })

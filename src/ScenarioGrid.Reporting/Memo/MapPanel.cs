@@ -20,6 +20,9 @@ public sealed class MapPanel
     private readonly StressPhrases _phrases;
     private readonly Criterion _limit;
 
+    /// <summary>The exact limits that the tested square does not meet. They would hide every edge.</summary>
+    private readonly int[] _breachedExact;
+
     /// <summary>Formats a map.</summary>
     /// <param name="campaign">The campaign to which its settings refer.</param>
     /// <param name="map">The map.</param>
@@ -30,6 +33,9 @@ public sealed class MapPanel
         _map = map;
         _phrases = new StressPhrases(new ScenarioInputs(campaign, map.Settings));
         _limit = Criterion.FromLimits(campaign)[map.Limit];
+        var tested = LimitResult.Evaluate(campaign, map.At(TestedRow, map.Columns.Tested));
+        var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
+        _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
         var unit = map.Squares.Any(square => FormatValue(square).EndsWith(" USD", StringComparison.Ordinal));
         Caption = $"{_limit.Label}, estimates{(unit ? " in USD" : "")}{subject}";
@@ -59,15 +65,12 @@ public sealed class MapPanel
     {
         get
         {
-            var others = _map.Squares.Where(square => square.Length > 0 && IsDecidedByOther(square))
-                .Select(square => _campaign.Limits[LimitResult.FindSimulated(_campaign, square).Limit].Measure)
-                .Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
+            var deciding = _map.Squares.Where(square => square.Length > 0 && IsDecidedByOther(square))
+                .Select(square => _campaign.Limits[FindMark(square).Limit].Measure);
+            var others = deciding.Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
             var other = others.Count > 0 ? $", {OtherLimit} the limit on {Prose.List(others)}" : "";
-            var exact = _campaign.Limits.Zip(_map.At(TestedRow, _map.Columns.Tested))
-                .Any(entry => entry.First.IsExact && entry.First.Evaluate(entry.Second).Verdict != Verdict.Pass);
-            var omitted = exact ? " A limit on an exact figure is breached, which the map does not show." : "";
-            var marks = $"[ ] your scenario, ? too close to call, {Over} breach{other}.";
-            return $"{marks} Other inputs and tactics stay fixed.{omitted}";
+            return $"[ ] your scenario, ? too close to call, {Over} breach{other}. "
+                + "Other inputs and tactics stay fixed.";
         }
     }
 
@@ -77,6 +80,9 @@ public sealed class MapPanel
 
     /// <summary>True if the estimates of the tested square meet the simulated limits.</summary>
     internal bool HoldsAsTested => !Breaks(TestedRow, _map.Columns.Tested);
+
+    /// <summary>True if the tested square does not meet a limit on an exact figure.</summary>
+    internal bool BreachesExactLimit => _breachedExact.Length > 0;
 
     private int RowCount => _map.Rows?.Levels.Length ?? 1;
 
@@ -113,8 +119,16 @@ public sealed class MapPanel
         return squares.All(square => square.Verdict == Verdict.Pass) && harshest.Length > 0 ? harshest : null;
     }
 
-    private LimitResult? FindTightest(int row, int column) =>
-        _map.At(row, column) is { Length: > 0 } square ? LimitResult.FindSimulated(_campaign, square) : null;
+    /// <summary>Returns the tightest of all limits, which decides the mark of a square that has estimates.</summary>
+    private LimitResult FindMark(Estimate[] square) =>
+        LimitResult.FindTightest(_campaign, LimitResult.Evaluate(_campaign, square))!;
+
+    /// <summary>Returns the tightest of the limits that the edges describe, or null after an error.</summary>
+    private LimitResult? FindTightest(int row, int column)
+    {
+        var results = LimitResult.Evaluate(_campaign, _map.At(row, column));
+        return LimitResult.FindTightest(_campaign, results.ExceptBy(_breachedExact, result => result.Limit));
+    }
 
     private bool Breaks(int row, int column) =>
         FindTightest(row, column) is { Verdict: Verdict.Fail } or { Outcome.Margin: < 0 };
@@ -160,13 +174,14 @@ public sealed class MapPanel
 
     private MemoValue CreateSquare(int row, int column)
     {
-        if (FindTightest(row, column) is not { } tightest)
+        var square = _map.At(row, column);
+        if (square.Length == 0)
         {
             return new MemoValue("error", Verdict.Undecided);
         }
 
-        var square = _map.At(row, column);
-        var mark = tightest.Verdict switch
+        var verdict = FindMark(square).Verdict;
+        var mark = verdict switch
         {
             Verdict.Pass => "",
             Verdict.Fail => $" {Over}",
@@ -175,11 +190,11 @@ public sealed class MapPanel
         var text = FormatValue(square).Replace(" USD", "", StringComparison.Ordinal) + mark;
         text += IsDecidedByOther(square) ? OtherLimit : "";
         var isTested = row == TestedRow && column == _map.Columns.Tested;
-        return new MemoValue(isTested ? $"[{text}]" : text, tightest.Verdict);
+        return new MemoValue(isTested ? $"[{text}]" : text, verdict);
     }
 
     private bool IsDecidedByOther(Estimate[] square) =>
-        _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != LimitResult.FindSimulated(_campaign, square).Verdict;
+        _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != FindMark(square).Verdict;
 
     private string FormatValue(Estimate[] square) => square.Length == 0 ? "" : _limit.FormatSampled(square[_map.Limit]);
 }

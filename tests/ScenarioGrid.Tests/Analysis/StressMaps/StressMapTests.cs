@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
@@ -18,6 +19,7 @@ public sealed class StressMapTests
     private const string Crash = "{at: 1h, name: crash, shock: price-jump, market: eth, fall: 0s, recovery: 0s";
     private const string Depeg = "{at: 1h, name: depeg, shock: price-jump, market: eth, size: -3 %, recovery: 0s}";
     private const string Flight = "{at: 1h, shock: liquidity-flight, venue: pool, halfLife: 0s}";
+    private const string Bridge = "bridge: {kind: multisig-bridge, tvl: 300M USD}";
 
     public static TheoryData<string> ShockKinds =>
         [.. BuiltInComponents.Catalog.Shocks.Keys];
@@ -95,6 +97,31 @@ public sealed class StressMapTests
         Assert.Equal((Verdict.Pass, Verdict.Fail), (mildest[0].Verdict, mildest[^1].Verdict));
         Assert.EndsWith("\u2020", mildest[^1].Text, StringComparison.Ordinal);
         Assert.Contains("the limit on price (btc)", screen.Map.Legend, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("1M USD", Verdict.Fail)]
+    [InlineData("1B USD", Verdict.Pass)]
+    public async Task Every_square_shows_the_breach_of_an_exact_limit(string bound, Verdict expected)
+    {
+        var screen = await DescribeAsync(
+            $"eth.price.p50 > 1 USD, bridge.quorumLoss < {bound}", $"{Crash}, size: -30 %}}", Bridge);
+
+        var holds = expected == Verdict.Pass;
+        Assert.All(GetSquares(screen.Map!), square => Assert.Equal(expected, square.Verdict));
+        Assert.All(GetSquares(screen.Map!), square => Assert.Equal(holds, !square.Text.Contains("\u2717\u2020")));
+        Assert.Equal(holds, !screen.Map!.Legend.Contains("lost quorum", StringComparison.Ordinal));
+        Assert.Equal(holds, screen.Breaks.Any(list => list.Heading.StartsWith("No square", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task The_breach_of_an_exact_limit_does_not_hide_where_a_simulated_limit_breaks()
+    {
+        var screen = await DescribeAsync(
+            "eth.price.p50 > 650 USD, bridge.quorumLoss < 1M USD", $"{Crash}, size: -30 %}}", Bridge);
+
+        Assert.Equal("With all else as tested, another limit breaks if", screen.Breaks[0].Heading);
+        Assert.Equal(["ETH falls by 40 %"], screen.Breaks[0].Clauses);
     }
 
     [Theory]
@@ -185,15 +212,17 @@ public sealed class StressMapTests
     private static IEnumerable<string> GetHead(DecisionMemo memo) =>
         new ConsoleMemo(memo, "run").LayOutHead().Select(line => line.ToString());
 
-    private static async Task<FirstScreen> DescribeAsync(string limits, string stress)
+    private static IEnumerable<MemoValue> GetSquares(MapPanel map) => map.Rows.SelectMany(row => row.Values.Skip(1));
+
+    private static async Task<FirstScreen> DescribeAsync(string limits, string stress, string instance = "")
     {
-        var outcome = Run(limits, stress);
+        var outcome = CampaignRuns.RunAllCells(Create(limits, stress, instance));
         return DecisionMemo.Create(new ReportData(outcome with { Map = await MapAsync(outcome) })).Screen;
     }
 
     private static RunOutcome Run(string limits, string stress) => CampaignRuns.RunAllCells(Create(limits, stress));
 
-    private static Campaign Create(string limits, string stress) => TestCampaigns.Parse($$"""
+    private static Campaign Create(string limits, string stress, string instance = "") => TestCampaigns.Parse($$"""
         version: 1
         campaign: map
         paths: 16
@@ -203,6 +232,7 @@ public sealed class StressMapTests
             eth: {kind: gbm-market, spot: 1000 USD, volatility: 0 %/yr, drift: 0 /yr}
             btc: {kind: gbm-market, spot: 1000 USD, volatility: 0 %/yr, drift: 0 /yr}
             pool: {kind: constant-product-venue, market: eth}
+            {{instance}}
           stress: [{{stress}}]
         limits: [{{limits}}]
         """);
