@@ -34,10 +34,11 @@ internal sealed class MapCandidate
 
     private double? Neutral { get; init; }
 
-    /// <summary>Returns the shocks that have a size, and the crises.</summary>
+    /// <summary>Returns the crises and the shocks, except those that do not reach their size.</summary>
     public static IEnumerable<MapCandidate> FindShocks(ScenarioInputs inputs, bool holds)
     {
-        var shocks = inputs.ActiveShocks.Select(shock => inputs.GetSize(shock) is { } size
+        var reached = inputs.ActiveShocks.Where(shock => !FallsShort(inputs, shock));
+        var shocks = reached.Select(shock => inputs.GetSize(shock) is { } size
             ? FromSize(inputs, shock, size, holds)
             : FromSeverity(inputs, shock.Name, holds));
         var crises = inputs.ActiveCrises.Select(crisis => FromSeverity(inputs, crisis.Name, holds));
@@ -93,6 +94,16 @@ internal sealed class MapCandidate
         from entry in campaign.StressCases.Axes.Zip(campaign.StressCases.BaseValues)
         where entry.First is { IsGroup: false, Unit: not null, Setting: not null }
         select new UncertainInput("", entry.First, entry.Second, entry.First.Value(entry.First.Levels - 1));
+
+    private static bool FallsShort(ScenarioInputs inputs, ShockSpec shock)
+    {
+        var name = shock.Name;
+        var values = inputs.GetValues(name, shock.Kind, shock.Values);
+        var timing = new EffectiveStress(
+            inputs.GetLatestOnset(name), inputs.GetSeverity(name), inputs.GetTimeScale(name), Jitters: []);
+        return inputs.GetSize(shock) is { } size
+            && !ShockReach.ReachesSize(shock.Kind, values, size, timing, inputs.Horizon);
+    }
 
     private static MapCandidate FromSize(ScenarioInputs inputs, ShockSpec shock, double stated, bool holds)
     {

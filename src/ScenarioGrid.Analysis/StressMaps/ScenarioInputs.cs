@@ -16,6 +16,7 @@ public sealed class ScenarioInputs
     public ScenarioInputs(Campaign campaign, double[] settings)
     {
         Campaign = campaign;
+        Horizon = campaign.Grid.Horizon;
         foreach (var (axis, value) in Axis.Assign(campaign.Sweep.Axes, settings))
         {
             _settings[axis.Name] = value;
@@ -41,6 +42,9 @@ public sealed class ScenarioInputs
 
     /// <summary>The attacks that are staged.</summary>
     public IEnumerable<InstanceSpec> ActiveAttacks => Attacks.Where(attack => GetSeverity(attack.Name) > 0);
+
+    /// <summary>The end of the simulation in seconds. That of a continued case follows the campaign's.</summary>
+    internal double Horizon { get; init; }
 
     private IEnumerable<InstanceSpec> Attacks => Campaign.Instances.Where(instance => instance.Time is not null);
 

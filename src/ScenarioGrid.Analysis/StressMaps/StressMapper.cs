@@ -6,18 +6,14 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
-using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.StressMaps;
 
 /// <summary>The computation of a <see cref="StressMap"/>, for a finished run or for a what-if.</summary>
 /// <remarks>A campaign has no map if all its limits are exact, if it estimates a rare event, or if its horizon cuts
-/// off a price move.</remarks>
+/// off a shock.</remarks>
 public static class StressMapper
 {
-    /// <summary>The share of a price move that must occur within the horizon for a label to be true of it.</summary>
-    private const double MinReachedShare = 0.95;
-
     /// <summary>Maps a configuration of a finished run, with the random numbers of its sweep.</summary>
     /// <returns>The map, or null. A scenario that hides a loss has none, because its squares would hide it too.
     /// </returns>
@@ -32,7 +28,8 @@ public static class StressMapper
         var simulated = LimitResult.List(campaign, cell, result).Where(r => !campaign.Limits[r.Limit].IsExact);
         var limit = LimitResult.FindTightest(campaign, simulated)!.Limit;
         var stated = CreateRequest(campaign, cell, limit);
-        if (stated.Continuation is null && CutsOffPriceMove(campaign, cell.Settings))
+        var horizon = stated.Continuation?.Horizon ?? campaign.Grid.Horizon;
+        if (CutsOffShock(campaign, cell.Settings, horizon))
         {
             return null;
         }
@@ -47,7 +44,8 @@ public static class StressMapper
         var tested = isAsSwept
             ? GetLimits(campaign, result)
             : (await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0];
-        var builder = new MapBuilder(new ScenarioInputs(campaign, cell.Settings), limit, tested, SimulateAsync);
+        var inputs = new ScenarioInputs(campaign, cell.Settings) { Horizon = horizon };
+        var builder = new MapBuilder(inputs, limit, tested, SimulateAsync);
         return tested.Length == 0 ? null : await builder.BuildAsync(cell.Settings).ConfigureAwait(false);
     }
 
@@ -80,7 +78,7 @@ public static class StressMapper
 
         var single = WhatIf.Create(campaign, new WhatIfQuestion([settings]) { Measures = figures }).Campaign;
         var values = new CellGrid(single.Sweep, single.Seed).Settings(0);
-        if (CutsOffPriceMove(single, values))
+        if (CutsOffShock(single, values, single.Grid.Horizon))
         {
             return (null, single);
         }
@@ -103,26 +101,18 @@ public static class StressMapper
         }
     }
 
-    /// <summary>Returns true if a scripted price move is still far from its extreme at the horizon.</summary>
+    /// <summary>Returns true if a shock other than a market condition is still far from its peak at a horizon.
+    /// </summary>
+    /// <remarks>No run awaits the end of a market condition. One that builds up too slowly is merely no axis.</remarks>
     /// <param name="campaign">The campaign.</param>
     /// <param name="settings">The value of each axis of the sweep.</param>
-    public static bool CutsOffPriceMove(Campaign campaign, double[] settings)
+    /// <param name="horizon">The end of the simulation in seconds.</param>
+    public static bool CutsOffShock(Campaign campaign, double[] settings, double horizon)
     {
-        var plan = new ScenarioPlan(campaign with { RareEvent = null });
-        foreach (var shock in plan.GetShocks(settings).Where(s => s.StressInput == WellKnownNames.Ports.LogShift))
-        {
-            var room = campaign.Grid.Horizon - shock.Timing.Onset;
-            var turns = (shock.Shock.GetBreakpoints(shock.Timing.Severity) ?? []).Select(t => t * shock.Timing.Scale);
-            var times = turns.Append(0).ToList();
-            var extreme = times.Max(time => Math.Abs(shock.At(time)));
-            var reached = room < 0 ? 0 : times.Max(time => Math.Abs(shock.At(Math.Min(time, room))));
-            if (reached < MinReachedShare * extreme)
-            {
-                return true;
-            }
-        }
-
-        return false;
+        bool IsCondition(ShockSchedule.Entry shock) => campaign.Instances.Any(instance =>
+            instance.Name == shock.Target && instance.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true });
+        var shocks = new ScenarioPlan(campaign with { RareEvent = null }).GetShocks(settings);
+        return shocks.Any(shock => !IsCondition(shock) && ShockReach.IsCutOff(shock, horizon));
     }
 
     private static bool CanMap(Campaign campaign) =>

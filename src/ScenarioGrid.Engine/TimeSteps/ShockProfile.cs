@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.TimeSteps;
 /// of the stress input from its neutral value. The length is the time for which that distance is at least half the peak
 /// (the full width at half maximum).
 /// </remarks>
-internal sealed class ShockProfile
+public sealed class ShockProfile
 {
     /// <summary>The largest share by which a grid may change the length or the peak of a shock.</summary>
     public const double MaxDistortion = 0.1;
@@ -44,8 +44,8 @@ internal sealed class ShockProfile
         _ends = duration > 0 ? [.. breakpoints.Where(t => t > 0 && t < duration).Distinct().Order(), duration] : [];
         var extremes = GetPieces().SelectMany(piece => (double[])[piece.First, piece.Last]).ToArray();
         _peak = extremes.Select(GetDistance).DefaultIfEmpty().MaxBy(Math.Abs);
-        var largestLevel = extremes.Select(time => Math.Abs(GetLevel(time))).DefaultIfEmpty().Max();
-        MaxChangePerTick = Math.Min(shock.MaxChangePerTick, MaxShareOfPeakPerTick * largestLevel);
+        PeakLevel = extremes.Select(time => Math.Abs(GetLevel(time))).DefaultIfEmpty().Max();
+        MaxChangePerTick = Math.Min(shock.MaxChangePerTick, MaxShareOfPeakPerTick * PeakLevel);
         Periods = FindPeriodsAbove(0.5);
         _nearPeak = FindPeriodsAbove(1 - MaxDistortion);
     }
@@ -55,6 +55,9 @@ internal sealed class ShockProfile
 
     /// <summary>True if the shock changes its stress input by a finite amount within the horizon.</summary>
     public bool HasEffect => _peak != 0 && double.IsFinite(_peak);
+
+    /// <summary>The largest absolute increment, or logarithm of a multiplier, within the horizon.</summary>
+    public double PeakLevel { get; }
 
     /// <summary>The largest change within one tick. For a multiplier, it applies to the logarithm.</summary>
     public double MaxChangePerTick { get; }
@@ -92,7 +95,7 @@ internal sealed class ShockProfile
 
     /// <summary>Returns the periods in which the stress input changes at a nearly constant rate, in order.</summary>
     /// <param name="shortest">The length below which a period is not divided further.</param>
-    public List<ShockPhase> FindPhases(double shortest)
+    internal List<ShockPhase> FindPhases(double shortest)
     {
         var phases = new List<ShockPhase>();
         foreach (var (first, last) in GetPieces())

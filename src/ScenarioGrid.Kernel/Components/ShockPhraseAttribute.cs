@@ -32,6 +32,8 @@ public sealed class ShockPhraseAttribute(string text) : Attribute
     public string? IfNegative { get; init; }
 
     /// <summary>The name of the parameter that gives the size, or null if the shock has none.</summary>
+    /// <remarks>The size is a duration, or it describes the peak of the stress input. The stress map does not vary a
+    /// shock whose simulated peak falls short of it.</remarks>
     public string? Size { get; init; }
 
     /// <summary>The effect of the severity on the size.</summary>

@@ -104,9 +104,9 @@ internal static class WhatIfRoutes
         }
 
         var cells = new CellGrid(whatIf.Campaign.Sweep, campaign.Seed);
-        if (StressMapper.CutsOffPriceMove(whatIf.Campaign, cells.Settings(0)))
+        if (StressMapper.CutsOffShock(whatIf.Campaign, cells.Settings(0), whatIf.Campaign.Grid.Horizon))
         {
-            throw new GridException(GridErrorCode.Invalid, "the horizon ends before a price shock has reached its "
+            throw new GridException(GridErrorCode.Invalid, "the horizon ends before a shock has reached its "
                 + "size, so estimates would miss its losses; lengthen the horizon, or run all checks");
         }
 

@@ -2,9 +2,11 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
@@ -172,10 +174,74 @@ public sealed class StressMapTests
     {
         var campaign = Create("eth.price.p50 > 1 USD", $"{{at: 1h, shock: price-jump, market: eth, fall: {fall}}}");
 
-        var (map, _) = await StressMapper.ComputeAsync(
-            campaign, new Dictionary<string, string>(), WhatIf.CreateLocalSimulator(1), CancellationToken.None);
+        Assert.Equal(hasMap, await MapWhatIfAsync(campaign) is not null);
+    }
+
+    [Theory]
+    [InlineData("5m", true)]
+    [InlineData("12h", false)]
+    [InlineData("5m, scale: 10", false)]
+    [InlineData("5m, jitter: 55m", false)]
+    [InlineData("5m, for: 5m, recovery: 5m", false)]
+    public async Task A_market_condition_is_an_axis_only_if_it_reaches_its_size(string halfLife, bool isAxis)
+    {
+        var flight = $"{{at: 1h, name: flight, shock: liquidity-flight, venue: pool, halfLife: {halfLife}}}";
+        var campaign = Create("eth.price.p50 > 550 USD", $"{Crash}, size: -30 %}}, {flight}");
+
+        var map = (await MapWhatIfAsync(campaign))!;
+
+        Assert.Equal("crash", (map.Rows ?? map.Columns).Name);
+        Assert.Equal(isAxis, map.Columns.Name == "flight");
+    }
+
+    [Fact]
+    public async Task A_run_does_not_map_a_market_condition_that_its_continuation_cuts_off()
+    {
+        const string Slow = "{at: 1h, name: flight, shock: liquidity-flight, venue: pool, halfLife: 12h}";
+
+        var map = await MapAsync(Run("pool.volume.p50 < 1B USD", $"{Crash}, size: -30 %}}, {Slow}"));
+
+        Assert.DoesNotContain([map!.Rows, map.Columns], axis => axis?.Name == "flight");
+    }
+
+    [Theory]
+    [InlineData("30m", true)]
+    [InlineData("24h", false)]
+    public async Task A_rise_of_yields_has_a_map_only_if_it_ends_within_the_horizon(string riseTime, bool hasMap)
+    {
+        var stress = $"{{at: 1h, shock: rate-jump, market: pt, riseTime: {riseTime}}}";
+
+        var map = await MapWhatIfAsync(Create("pt.price.p50 > 0.01 USD", stress, "pt: {kind: principal-token-market}"));
 
         Assert.Equal(hasMap, map is not null);
+    }
+
+    [Theory]
+    [MemberData(nameof(ShockKinds))]
+    public void A_shock_counts_as_reached_only_if_a_dense_sample_shows_its_peak(string name)
+    {
+        const double Onset = 3600;
+        const double Month = 30 * 86_400;
+        var kind = BuiltInComponents.Catalog.Shocks[name];
+        double[] values = [.. kind.Parameters.Select(parameter => parameter.Default)];
+        var shock = kind.CreateShock(values);
+        var timing = new EffectiveStress(Onset, Severity: 1, Scale: 1, Jitters: []);
+        var entry = new ShockSchedule.Entry(shock, "target", kind.Shock!.StressInput, timing, []);
+        double GetLevel(double time) =>
+            Math.Abs(shock.ValueAt(0, severity: 0) == 0 ? entry.At(time) : Math.Log(entry.At(time)));
+        double Sample(double room) => Enumerable.Range(0, 20_000).Max(step => GetLevel(room * step / 20_000));
+
+        foreach (var room in new[] { 10, 1000, 20_000, Month })
+        {
+            var showsPeak = Sample(room) >= 0.95 * Sample(Month);
+            Assert.Equal(showsPeak, !ShockReach.IsCutOff(entry, Onset + room));
+            if (kind.Phrase!.Size is { } size)
+            {
+                var index = kind.IndexOf(size);
+                var expected = kind.Parameters[index].Unit == Second.Info ? entry.At(room) == 0 : showsPeak;
+                Assert.Equal(expected, ShockReach.ReachesSize(kind, values, values[index], timing, Onset + room));
+            }
+        }
     }
 
     [Fact]
@@ -207,6 +273,12 @@ public sealed class StressMapTests
         var cell = outcome.Frontier.FindReported(outcome.Campaign.Current)!;
         var runner = new LocalCaseRunner(outcome.Campaign, new ParallelOptions { MaxDegreeOfParallelism = 1 });
         return StressMapper.ComputeAsync(outcome.Campaign, cell, outcome.Results[(int)cell.Index], runner);
+    }
+
+    private static async Task<StressMap?> MapWhatIfAsync(Campaign campaign, Dictionary<string, string>? settings = null)
+    {
+        var simulator = WhatIf.CreateLocalSimulator(1);
+        return (await StressMapper.ComputeAsync(campaign, settings ?? [], simulator, CancellationToken.None)).Map;
     }
 
     private static IEnumerable<string> GetHead(DecisionMemo memo) =>
