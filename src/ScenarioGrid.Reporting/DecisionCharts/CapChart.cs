@@ -46,7 +46,7 @@ internal static class CapChart
             var cap = context.FormatSetting(sweep.Axis, cell.Settings[sweep.Axis]);
             var verdict = CapSweep.FormatVerdict(context, cell);
             var paint = new VerdictLabel(verdict.Verdict ?? cell.Verdict).TextPaint;
-            var word = verdict.Text == MemoContext.PartlyChecked ? "holds*" : verdict.Text;
+            var word = context.IsPartlyChecked(cell) ? "holds*" : verdict.Text;
             chart.AddTick(
                 GetPosition(row), (BookFigures.RemoveSymbol(cap, unit), Paint.Ink), (word, paint),
                 (CapSweep.GetRole(context, cell), Paint.Accent));

@@ -54,16 +54,10 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
     /// <summary>Returns a verdict. All passes have one colour, so that a smaller cap does not look riskier.</summary>
     public static MemoValue FormatVerdict(MemoContext context, EvaluatedCell cell)
     {
-        var verdict = MemoContext.FormatVerdict(cell);
-        var isQualified = context.FormatQualifiedVerdict(cell).Text != verdict.Text;
-        if (!isQualified)
-        {
-            return verdict;
-        }
-
         // The condition of the reported cap may apply to those that were not checked too.
-        var colour = context.Data.Reported is { IsConditional: true } ? Verdict.Undecided : Verdict.Pass;
-        return new MemoValue(MemoContext.PartlyChecked, colour);
+        var mayPass = !context.Campaign.IsDraft && context.Data.Reported is not { IsConditional: true };
+        var verdict = context.FormatQualifiedVerdict(cell);
+        return mayPass && context.IsPartlyChecked(cell) ? verdict with { Verdict = Verdict.Pass } : verdict;
     }
 
     /// <summary>Returns the first criterion in the worst stress case, or NaN if there is none.</summary>

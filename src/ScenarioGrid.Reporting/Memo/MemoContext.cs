@@ -180,19 +180,16 @@ internal sealed class MemoContext
     }
 
     /// <summary>Returns the verdict. A pass is qualified if the checks after the sweep left the cell out.</summary>
-    public MemoValue FormatQualifiedVerdict(EvaluatedCell cell)
-    {
-        var verdict = FormatVerdict(cell);
-        return verdict.Verdict switch
-        {
-            Verdict.Pass when IsLeftOutOfSearch(cell) || cell.Assumptions is null =>
-                new MemoValue(PartlyChecked, Verdict.Undecided),
-            _ => verdict,
-        };
-    }
+    public MemoValue FormatQualifiedVerdict(EvaluatedCell cell) => IsPartlyChecked(cell)
+        ? new MemoValue(PartlyChecked, Verdict.Undecided)
+        : FormatVerdict(cell, Campaign.IsDraft);
+
+    /// <summary>Returns true if a configuration meets its limits, but the checks after the sweep left it out.</summary>
+    public bool IsPartlyChecked(EvaluatedCell cell) =>
+        FormatVerdict(cell).Verdict == Verdict.Pass && (IsLeftOutOfSearch(cell) || cell.Assumptions is null);
 
     /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>
-    public static MemoValue FormatVerdict(EvaluatedCell cell) => cell switch
+    public static MemoValue FormatVerdict(EvaluatedCell cell, bool isDraft = false) => cell switch
     {
         { Limits.Length: 0 } => new MemoValue(""),
         { AwaitsChecks: true, Verdict: not Verdict.Fail } => FormatVerdict(cell, cell.Verdict),
@@ -203,6 +200,7 @@ internal sealed class MemoContext
         { FailsRequiredCases: true } => FormatStressFailure(cell.Limits),
         { Passes: false } => FormatVerdict(cell.Verdict),
         { IsTested: false } => Open("not tested"),
+        _ when isDraft => Open("draft"),
         _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
             new MemoValue($"pass (fails {Prose.Count(failed, "stress case")})", Verdict.Undecided),
         _ => FormatVerdict(Verdict.Pass),

@@ -120,12 +120,12 @@ internal static class ParametersBlock
         {
             { Reverted: null } => "not tested",
             { Reverted.Passes: false } or { Reason: ChangeReason.Assumptions } =>
-                MemoContext.FormatVerdict(change.Reverted).Text,
+                MemoContext.FormatVerdict(change.Reverted, context.Campaign.IsDraft).Text,
             { StressCase: { } name } => $"fails \"{StressCaseText.GetPhrase(context.Campaign, name)}\"",
             { Reason: ChangeReason.Undecided } => "undecided",
             _ when context.Primary is { } primary =>
                 $"{primary.Label}: {primary.Format(context.GetEstimate(change.Reverted, primary).Value)}",
-            _ => MemoContext.FormatVerdict(change.Reverted).Text,
+            _ => MemoContext.FormatVerdict(change.Reverted, context.Campaign.IsDraft).Text,
         };
     }
 

@@ -295,6 +295,22 @@ public class DecisionMemoTests
         Assert.Matches("Provisional.*Not tested.*Validation", string.Concat(memo.Appendix));
     }
 
+    [Theory]
+    [InlineData(false, "pass")]
+    [InlineData(true, "open (draft)")]
+    public void No_option_of_a_draft_passes(bool isDraft, string ofCurrent)
+    {
+        var held = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Holds);
+        var check = new AssumptionCheck(2, Holds: true);
+        var evidence = new DecisionEvidence { AssumptionChecks = [check], Checks = [new(2, held.Check, [held])] };
+        var outcome = Create([1e6, 2e6, 3e6], evidence: evidence, isDraft: isDraft);
+
+        var verdicts = CreateMemo(outcome).Screen.Options!.Rows.Select(row => row.Verdict).ToList();
+
+        Assert.Equal([MemoContext.PartlyChecked, MemoContext.PartlyChecked, ofCurrent], verdicts.Select(v => v.Text));
+        Assert.All(verdicts, verdict => Assert.Equal(isDraft ? Verdict.Undecided : Verdict.Pass, verdict.Verdict));
+    }
+
     private static DecisionMemo CreateMemo(RunOutcome outcome)
     {
         MemoLimits.AssertMet(outcome);
@@ -318,11 +334,12 @@ public class DecisionMemoTests
     private static RunOutcome Create(
         double[] losses, double stressFactor = 1, DecisionEvidence? evidence = null,
         string uncertainties = "uncertainties: {vaults.debt: [200M USD]}", string objective = "minimise",
-        double firstCellDowntime = 0)
+        double firstCellDowntime = 0, bool isDraft = false)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: memo
+            draft: {{(isDraft ? "true" : "false")}}
             paths: 64
             scenario:
               horizon: 2h
