@@ -47,7 +47,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
                 : $"{Subject} in only some of the {context.Data.Assessment.Counts.Total} circumstances";
         }
 
-        var isObvious = context.GetRole(cell) is "Current" or "Scenario" or "Proposed";
+        var isObvious = context.FindRole(cell) is CellRole.Current or CellRole.Scenario or CellRole.Proposed;
         var subject = isObvious ? Subject : $"{Prose.Capitalise(context.Name(cell))} holds";
         return $"{subject} {ConditionText.Describe(context.Campaign, cell)}";
     }

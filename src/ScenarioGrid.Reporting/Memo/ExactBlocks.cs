@@ -61,7 +61,9 @@ internal static class ExactBlocks
     private static void AddValues(TableBuilder<Row> table)
     {
         table.AddFigures("Current", row => row.Texts.Current);
-        table.AddFigures("Proposed", row => row.Texts.Proposed);
+        table.Add(
+            new MemoColumn("Proposed", IsNumeric: true),
+            row => new MemoValue(row.Texts.Proposed) { IsExactAmount = row.Unit == Usd.Info });
     }
 
     private static IEnumerable<ReserveFigure> SelectFigures(ChangedAsset asset)

@@ -16,7 +16,6 @@ internal static class KeyFigureList
     {
         var cells = ProposalSummary.GetComparedCells(context);
         var exact = memo.ExactFigures.Take(1).SelectMany(block => block.Tables.Take(1)).SelectMany(ListChanges);
-        var others = exact.Skip(1).OrderByDescending(figure => figure.Text.EndsWith("USD", StringComparison.Ordinal));
         MemoNote[] cost = context.HasChangeCost(cells[^1])
             ? [new MemoNote("Liquidatable at once", context.FormatChangeCost(cells[^1])!)]
             : [];
@@ -27,17 +26,20 @@ internal static class KeyFigureList
         var compared = criteria.Select(criterion => Compare(context, criterion, cells)).ToList();
         var hasChange = compared.Exists(figure => figure.IsChanged);
         var shown = compared.Where(figure => figure.IsChanged || !hasChange).Select(figure => figure.Note);
-        List<MemoNote> figures = [.. exact.Take(1), .. others.Take(1), .. cost, .. shown];
+        List<MemoNote> figures = [.. exact, .. cost, .. shown];
         return [.. figures.DistinctBy(figure => figure.Label).Take(MaxFigures)];
     }
 
-    /// <summary>Returns the rows that change in a table of current and proposed values.</summary>
+    /// <summary>Returns the first row that changes in a table of current and proposed values, and one more.</summary>
+    /// <remarks>The second is an amount in dollars if there is one.</remarks>
     private static IEnumerable<MemoNote> ListChanges(MemoTable table)
     {
         MemoNote Describe(IReadOnlyList<MemoValue> row) =>
             new($"{row[0].Text} ({table.Columns[0].Heading})", Figures.Join(row[1].Text, "\u2192", row[2].Text));
         var rows = table.Columns is [_, { IsNumeric: true }, { IsNumeric: true }] ? table.Rows : [];
-        return rows.Select(row => row.Values).Where(row => row[1] != row[2]).Select(Describe);
+        var changed = rows.Select(row => row.Values).Where(row => row[1].Text != row[2].Text).ToList();
+        var others = changed.Skip(1).OrderByDescending(row => row[2].IsExactAmount);
+        return changed.Take(1).Concat(others.Take(1)).Select(Describe);
     }
 
     private static (MemoNote Note, bool IsChanged) Compare(

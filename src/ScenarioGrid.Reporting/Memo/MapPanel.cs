@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -37,8 +38,7 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        var unit = map.Squares.Any(square => FormatValue(square).EndsWith(" USD", StringComparison.Ordinal));
-        Caption = $"{_limit.Label}, estimates{(unit ? " in USD" : "")}{subject}";
+        Caption = $"{_limit.Label}, estimates{(IsInDollars ? " in USD" : "")}{subject}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
@@ -83,6 +83,8 @@ public sealed class MapPanel
 
     /// <summary>True if the tested square does not meet a limit on an exact figure.</summary>
     internal bool BreachesExactLimit => _breachedExact.Length > 0;
+
+    private bool IsInDollars => _limit.Unit == Usd.Info || _limit.Unit == UsdPerToken.Info;
 
     private int RowCount => _map.Rows?.Levels.Length ?? 1;
 
@@ -187,14 +189,13 @@ public sealed class MapPanel
             Verdict.Fail => $" {Over}",
             _ => " ?",
         };
-        var text = FormatValue(square).Replace(" USD", "", StringComparison.Ordinal) + mark;
+        var figure = _limit.FormatSampled(square[_map.Limit]);
+        var text = (IsInDollars ? BookFigures.RemoveSymbol(figure, Usd.Info) : figure) + mark;
         text += IsDecidedByOther(square) ? OtherLimit : "";
         var isTested = row == TestedRow && column == _map.Columns.Tested;
-        return new MemoValue(isTested ? $"[{text}]" : text, verdict);
+        return new MemoValue(isTested ? $"[{text}]" : text, verdict) { IsTested = isTested };
     }
 
     private bool IsDecidedByOther(Estimate[] square) =>
         _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != FindMark(square).Verdict;
-
-    private string FormatValue(Estimate[] square) => square.Length == 0 ? "" : _limit.FormatSampled(square[_map.Limit]);
 }

@@ -56,9 +56,9 @@ public static class MemoAppendix
 
         string[] CreateRow(EvaluatedCell cell)
         {
-            var role = context.Cells.Any(other => other.Index == cell.Index) ? context.GetRole(cell) : null;
+            CellRole? role = context.Cells.Any(other => other.Index == cell.Index) ? context.FindRole(cell) : null;
             var preset = data.Campaign.Sweep.GetPresetLabel(cell.Index);
-            string?[] names = [role?.ToLowerInvariant(), role == "Proposed" ? null : preset];
+            string?[] names = [role?.ToString().ToLowerInvariant(), role == CellRole.Proposed ? null : preset];
             var standing = data.IsOnFrontier(cell.Index) ? "" : " (dominated)";
             return
             [

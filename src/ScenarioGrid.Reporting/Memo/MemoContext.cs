@@ -68,20 +68,22 @@ internal sealed class MemoContext
         [.. Data.Assessment.Findings.Where(finding => codes.Contains(finding.Code))];
 
     /// <summary>Returns the role of a configuration as a column heading, such as "Recommended".</summary>
-    public string GetRole(EvaluatedCell cell) => cell switch
+    public string GetRole(EvaluatedCell cell) => FindRole(cell).ToString();
+
+    public CellRole FindRole(EvaluatedCell cell) => cell switch
     {
-        _ when cell.Index == Current?.Index => "Current",
-        _ when Data.Outcome.Grid.Count == 1 => "Scenario",
-        _ when cell.Index == Campaign.Proposal => "Proposed",
-        _ when IsUnreliable => "Leading",
-        _ when RecommendsChange => "Recommended",
-        _ when Data.Recommendation is null => "Example",
-        _ => "Closest",
+        _ when cell.Index == Current?.Index => CellRole.Current,
+        _ when Data.Outcome.Grid.Count == 1 => CellRole.Scenario,
+        _ when cell.Index == Campaign.Proposal => CellRole.Proposed,
+        _ when IsUnreliable => CellRole.Leading,
+        _ when RecommendsChange => CellRole.Recommended,
+        _ when Data.Recommendation is null => CellRole.Example,
+        _ => CellRole.Closest,
     };
 
     /// <summary>Names a configuration within a sentence, as in "the recommended configuration".</summary>
-    public string Name(EvaluatedCell cell) => GetRole(cell) is not "Scenario" and var role
-        ? $"the {role.ToLowerInvariant()} configuration"
+    public string Name(EvaluatedCell cell) => FindRole(cell) != CellRole.Scenario
+        ? $"the {GetRole(cell).ToLowerInvariant()} configuration"
         : "the scenario";
 
     /// <summary>Names a case within a sentence. Null is the base case.</summary>

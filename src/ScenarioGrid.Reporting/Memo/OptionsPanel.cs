@@ -53,6 +53,10 @@ public sealed class OptionsPanel
         var total = context.Data.Outcome.Grid.Count;
         var shown = cells.Count < total ? $" ({cells.Count} of {total} options)" : "";
         Caption = limit.Label + basis + (hasCases ? " in the worst required case" : "") + shown;
+
+        const string Unchecked = "Holds so far: other assumed inputs or tactics were not tried. ";
+        var open = cells.Exists(context.IsPartlyChecked) ? Unchecked : "";
+        Legend = (open + (cells.Exists(SkipsCases) ? $"{Stopped} The cases not run may be worse." : "")).TrimEnd();
     }
 
     /// <summary>The figure and the case in which it is measured.</summary>
@@ -71,16 +75,7 @@ public sealed class OptionsPanel
     public IReadOnlyList<OptionInterval> Rows { get; }
 
     /// <summary>The explanation of the rows that have not faced every case or check. It may be empty.</summary>
-    public string Legend
-    {
-        get
-        {
-            var hasUnchecked = Rows.Any(row => row.Verdict.Text == MemoContext.PartlyChecked);
-            var hasStopped = Rows.Any(row => row.Interval.Text.EndsWith(Stopped));
-            var open = hasUnchecked ? "Holds so far: other assumed inputs or tactics were not tried. " : "";
-            return (open + (hasStopped ? $"{Stopped} The cases not run may be worse." : "")).TrimEnd();
-        }
-    }
+    public string Legend { get; }
 
     /// <summary>Returns the panel as a table.</summary>
     /// <param name="hasBars">True to draw the intervals with characters, for a font of fixed width.</param>
@@ -135,10 +130,12 @@ public sealed class OptionsPanel
             ? MemoContext.Shorten(preset)
             : string.Join(", ", _varied.Select(axis => _context.FormatSetting(axis, cell.Settings[axis])));
         var role = CapSweep.GetRole(_context, cell) is { Length: > 0 } marked ? $" ({marked})" : "";
-        var skipsCases = cell.IsStopped || cell.StressCases.Count < _context.Campaign.StressCases.All.Count;
-        var interval = new MemoValue(_limit.FormatRange(estimate) + (skipsCases ? Stopped : ""), result.Verdict);
+        var interval = new MemoValue(_limit.FormatRange(estimate) + (SkipsCases(cell) ? Stopped : ""), result.Verdict);
         return new OptionInterval(cell.Index, settings + role, position, interval, Judge(cell, result));
     }
+
+    private bool SkipsCases(EvaluatedCell cell) =>
+        cell.IsStopped || cell.StressCases.Count < _context.Campaign.StressCases.All.Count;
 
     /// <summary>Returns the verdict, which names the limit that fails if that is not the one in the panel.</summary>
     private MemoValue Judge(EvaluatedCell cell, LimitResult shown)

@@ -51,9 +51,9 @@ public sealed class MemoView
     public IEnumerable<LinkView> Menu => (Memo.IsPost ? Memo.BlocksBeforeChart : []).Concat(Memo.BlocksAfterChart)
         .Select(block => new LinkView(block.Title, $"#{GetId(block)}")).Prepend(new LinkView("Verdict", "#verdict"));
 
-    /// <summary>Returns the CSS classes of a value. That of the tested square of a map is in brackets.</summary>
+    /// <summary>Returns the CSS classes of a value.</summary>
     public static string GetStyle(MemoValue value) =>
-        value.Verdict?.ToString().ToLowerInvariant() + (value.Text.StartsWith('[') ? " tested" : "");
+        value.Verdict?.ToString().ToLowerInvariant() + (value.IsTested ? " tested" : "");
 
     /// <summary>Formats a position from 0 to 1 as a percentage for SVG.</summary>
     public static string FormatPosition(double position) => FormattableString.Invariant($"{100 * position:0.#}%");

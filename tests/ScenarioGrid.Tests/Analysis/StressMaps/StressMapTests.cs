@@ -84,7 +84,7 @@ public sealed class StressMapTests
 
         Assert.Contains("would be at most 700 USD", screen.Scenario, StringComparison.Ordinal);
         Assert.Equal(["ETH falls by 15 %"], Assert.Single(screen.Breaks).Clauses);
-        Assert.Equal(Verdict.Fail, screen.Map!.Rows[0].Values.Single(value => value.Text.StartsWith('[')).Verdict);
+        Assert.Equal(Verdict.Fail, screen.Map!.Rows[0].Values.Single(value => value.IsTested).Verdict);
     }
 
     [Fact]
@@ -135,7 +135,9 @@ public sealed class StressMapTests
     {
         var screen = await DescribeAsync(limit, $"{Crash}, size: {size}}}, {Depeg}");
 
-        Assert.Single(screen.Map!.Rows.SelectMany(row => row.Values), value => value.Text.StartsWith('['));
+        var tested = Assert.Single(GetSquares(screen.Map!), square => square.IsTested);
+        Assert.Matches(@"^\[[^U]+\]$", tested.Text);
+        Assert.EndsWith("in USD", screen.Map!.Caption, StringComparison.Ordinal);
         Assert.All(screen.Breaks.SelectMany(list => list.Clauses), Assert.NotEmpty);
     }
 

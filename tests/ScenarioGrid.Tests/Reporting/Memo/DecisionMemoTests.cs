@@ -5,6 +5,8 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.DecisionCharts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
@@ -309,6 +311,31 @@ public class DecisionMemoTests
 
         Assert.Equal([MemoContext.PartlyChecked, MemoContext.PartlyChecked, ofCurrent], verdicts.Select(v => v.Text));
         Assert.All(verdicts, verdict => Assert.Equal(isDraft ? Verdict.Undecided : Verdict.Pass, verdict.Verdict));
+    }
+
+    [Fact]
+    public void Only_the_tested_square_is_outlined_whatever_the_text_of_a_value()
+    {
+        Assert.Equal("pass", MemoView.GetStyle(new MemoValue("[name]", Verdict.Pass)));
+        Assert.Equal("pass tested", MemoView.GetStyle(new MemoValue("1M", Verdict.Pass) { IsTested = true }));
+    }
+
+    [Fact]
+    public void The_key_figures_do_not_mistake_a_token_for_dollars()
+    {
+        var data = new ReportData(Create([1e6, 2e6, 3e6]));
+        MemoRow[] rows =
+        [
+            new(["Usage", "90 %", "50 %"]),
+            new(["Room", "1 crvUSD", "9 crvUSD"]),
+            new(["Credit", "1 USD", new MemoValue("9 USD") { IsExactAmount = true }]),
+        ];
+        var table = new MemoTable([new("Asset"), new("Current", true), new("Proposed", true)], rows);
+        var memo = DecisionMemo.Create(data) with { ExactFigures = [new MemoBlock("exact", "", [table], [])] };
+
+        var figures = KeyFigureList.Create(new MemoContext(data, null), memo, deciding: null);
+
+        Assert.Equal(["Usage (Asset)", "Credit (Asset)"], figures.Take(2).Select(figure => figure.Label));
     }
 
     private static DecisionMemo CreateMemo(RunOutcome outcome)
