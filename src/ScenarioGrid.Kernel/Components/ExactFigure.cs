@@ -64,7 +64,7 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     {
         const string Definition = "The amount that a lost quorum takes in three mean detection times plus the "
             + "response time. It ignores a guardian's pause. If there are signers, it concerns only their quorum.";
-        return new ExactFigure(QuorumLoss, "loss after a lost quorum", Usd.Info, Definition, compute)
+        return new ExactFigure(QuorumLoss, "loss after a lost quorum detected late", Usd.Info, Definition, compute)
         {
             Remedy = "name the holders of the upgrade keys in 'council'",
         };

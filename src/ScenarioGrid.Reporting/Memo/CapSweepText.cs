@@ -48,7 +48,7 @@ internal sealed class CapSweepText(MemoContext context, int axis)
 
         // Only the proposal is checked under other assumptions and tactics.
         var scope = _ladder.Steps.Any(cell => cell.Index == proposal.Index)
-            ? "At the stated inputs"
+            ? "So far"
             : "Without the other changes";
         var holds = _ladder.LargestSafe is { } safe && !proposal.IsConditional
             ? $"the largest tested cap that holds is {Format(safe)}"

@@ -115,7 +115,7 @@ internal sealed class FailuresBlock(MemoContext context)
         if (unstressed.Count > 0)
         {
             var hasOthers = unstressed.Count < context.Cells.Count;
-            items.Add($"Stress beyond the base case{(hasOthers ? $" for {context.Name(unstressed[0])}" : "")}.");
+            items.Add($"Stress beyond this scenario{(hasOthers ? $" for {context.Name(unstressed[0])}" : "")}.");
         }
 
         items.AddRange(attacks.GetUntested());

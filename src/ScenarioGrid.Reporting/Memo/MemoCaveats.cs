@@ -98,7 +98,7 @@ internal static class MemoCaveats
             && rise.After.Value - rise.Before.Value > MaterialDowntimeShare * campaign.Grid.Horizon);
         return material.OrderByDescending(rise => rise.After.Value).Take(1).Select(rise =>
             $"The change raises the mean of {rise.Item.Name} from {Figures.Format(rise.Before.Value, Second.Info)} "
-            + $"to {Figures.Format(rise.After.Value, Second.Info)} in the base case. No limit covers it.");
+            + $"to {Figures.Format(rise.After.Value, Second.Info)} in the tested scenario. No limit covers it.");
     }
 
     /// <summary>Returns an undecided configuration that would be clearly better than the recommended one.</summary>

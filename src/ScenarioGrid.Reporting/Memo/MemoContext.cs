@@ -87,8 +87,9 @@ internal sealed class MemoContext
         : "the scenario";
 
     /// <summary>Names a case within a sentence. Null is the base case.</summary>
-    public string NameCase(string? stressCase) =>
-        stressCase is null ? "the base case" : $"stress case \"{StressCaseText.GetPhrase(Campaign, stressCase)}\"";
+    public string NameCase(string? stressCase) => stressCase is null
+        ? "the tested scenario"
+        : $"stress case \"{StressCaseText.GetPhrase(Campaign, stressCase)}\"";
 
     /// <summary>Shortens a text from the campaign file, so that the sentence that contains it stays short.</summary>
     public static string Shorten(string text, int maxWords = MaxNameWords) => Prose.Shorten(text, maxWords);

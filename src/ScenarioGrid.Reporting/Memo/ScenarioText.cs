@@ -81,9 +81,10 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
     }
 
     /// <summary>Returns the share of paths for which a decided quantile makes a claim, and otherwise null.</summary>
+    /// <remarks>A median has a name of its own.</remarks>
     private static string? DescribeShare(Criterion limit, LimitResult result)
     {
-        if (limit.Statistic is not ['p', >= '0' and <= '9', ..] || result.Verdict == Verdict.Undecided)
+        if (limit.Statistic is "p50" or not ['p', >= '0' and <= '9', ..] || result.Verdict == Verdict.Undecided)
         {
             return null;
         }

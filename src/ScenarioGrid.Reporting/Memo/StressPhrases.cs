@@ -42,7 +42,8 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         var text = level is { } value ? FormatLevel(axis, value) : AnyLevel;
         return axis.Input switch
         {
-            MapInput.ShockSize => DescribeSize(FindShock(axis.Name)!, text),
+            MapInput.ShockSize when FindShock(axis.Name) is { } shock =>
+                DescribeSize(shock, level is { } size ? SpellSize(shock, size) : AnyLevel),
             MapInput.Liquidity => $"liquidity is {text} of the stated amount",
             MapInput.Declared => $"{axis.Name} is {text} of the stated one",
             MapInput.Parameter => $"{DescribeParameter(axis.Name)} is {text}",
@@ -54,7 +55,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     /// <summary>Formats a level of an axis in the unit of its input.</summary>
     public string FormatLevel(MapAxis axis, double level) => axis.Input switch
     {
-        MapInput.ShockSize => FormatSize(FindShock(axis.Name)!, level),
+        MapInput.ShockSize => FormatSize(FindShock(axis.Name)!, level, times: "\u00d7"),
         MapInput.Parameter => Figures.FormatInput(FindParameter(axis.Name), level, axis.Levels.Max()),
         MapInput.Severity when FindResource(axis.Name) is { } resource =>
             Figures.FormatDollars(level * resource.Dollars),
@@ -116,7 +117,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
 
     private string Describe(ShockSpec shock, double? size)
     {
-        var clause = size is { } known ? Fill(shock, FormatSize(shock, known)) : Fill(shock, size: "");
+        var clause = size is { } known ? Fill(shock, SpellSize(shock, known)) : Fill(shock, size: "");
         var severity = size is null ? DescribeSeverity(shock.Name) : "";
         return clause + severity + DescribeChance(shock);
     }
@@ -152,13 +153,17 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         return Token().Replace(text, FormatToken);
     }
 
-    private string FormatSize(ShockSpec shock, double size)
+    /// <summary>Returns a size within a clause, where a multiple precedes a word such as "normal".</summary>
+    private string SpellSize(ShockSpec shock, double size) =>
+        shock.Kind.Phrase!.Scale == SizeScale.Multiple && size == 1 ? "the same as" : FormatSize(shock, size, " times");
+
+    private string FormatSize(ShockSpec shock, double size, string times)
     {
         var phrase = shock.Kind.Phrase!;
         var shown = QuantityFormat.Rounded(phrase.IfNegative is null ? size : Math.Abs(size), 3);
         var index = shock.Kind.IndexOf(phrase.Size!);
         var text = Format(shock, index, shock.Kind.Parameters[index].Unit == Second.Info ? size : shown);
-        return phrase.Scale == SizeScale.Multiple ? $"{text} times" : text;
+        return phrase.Scale == SizeScale.Multiple ? text + times : text;
     }
 
     private string Format(ShockSpec shock, int index, double value) => shock.Kind.Parameters[index] switch

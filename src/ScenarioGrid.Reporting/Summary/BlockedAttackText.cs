@@ -58,7 +58,7 @@ internal static class BlockedAttackText
             + FollowSlots(data.Campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)
             + ".arbitrageTiming: next-tick to test it",
         FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
-        FindingCode.AttackWithoutOpportunity => "it had no opportunity in the base case",
+        FindingCode.AttackWithoutOpportunity => "it had no opportunity in the tested scenario",
         _ => null,
     };
 

@@ -101,7 +101,7 @@ internal static class FindingText
         var cases = new List<string>();
         if (findings.Any(finding => finding.Parent is null))
         {
-            cases.Add("the base case");
+            cases.Add("the tested scenario");
         }
 
         if (stressCases > 0)
@@ -133,7 +133,7 @@ internal static class FindingText
             named.Add("Other terms add the rest.");
         }
 
-        return $"Breakdown of average {sum.Port.DisplayName} in the base case. {string.Join(' ', named)}";
+        return $"Breakdown of average {sum.Port.DisplayName} in the tested scenario. {string.Join(' ', named)}";
     }
 
     private static string GetTermLabel(Campaign campaign, string key) =>

@@ -37,8 +37,8 @@ internal static class PegText
         var tested = peg.TestedDiscount switch
         {
             null => "",
-            0 => "The base case imposes no discount. ",
-            { } discount => $"The base case tests a discount of {Percent(discount)}. ",
+            0 => "The tested scenario imposes no discount. ",
+            { } discount => $"The tested scenario imposes a discount of {Percent(discount)}. ",
         };
         var breach = peg.Failure switch
         {

@@ -66,8 +66,8 @@ public sealed class StressMapTests
         var memo = DecisionMemo.Create(new ReportData(outcome with { Map = await MapAsync(outcome) }));
 
         Assert.StartsWith(
-            "If ETH falls by 30 %, ETH falls by 3 % in 40 minutes and liquidity at the pool falls by 50 %, price would "
-            + "be at least 679 USD", memo.Screen.Scenario, StringComparison.Ordinal);
+            "If ETH falls by 30 %, ETH falls by 3 % in 40 minutes and liquidity at the pool falls by 50 %, the median "
+            + "of price would be at least 679 USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Equal(
             [
                 "ETH falls by 50 % (shock \"crash\") (it holds at 40 %)",
@@ -82,7 +82,7 @@ public sealed class StressMapTests
     {
         var screen = await DescribeAsync("eth.price.p50 > 800 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Contains("would be at most 700 USD", screen.Scenario, StringComparison.Ordinal);
+        Assert.Contains("the median of price would be at most 700 USD.", screen.Scenario, StringComparison.Ordinal);
         Assert.Equal(["ETH falls by 15 %"], Assert.Single(screen.Breaks).Clauses);
         Assert.Equal(Verdict.Fail, screen.Map!.Rows[0].Values.Single(value => value.IsTested).Verdict);
     }
@@ -159,6 +159,18 @@ public sealed class StressMapTests
 
         Assert.Equal("With all else as tested, the limit breaks if", Assert.Single(screen.Breaks).Heading);
         Assert.Equal(["ETH falls by 20 %"], screen.Breaks[0].Clauses);
+    }
+
+    [Theory]
+    [InlineData(1, "1\u00d7", "the volatility of ETH is the same as normal")]
+    [InlineData(3, "3\u00d7", "the volatility of ETH is 3 times normal")]
+    public void A_multiple_has_a_short_label_and_a_plain_clause(double level, string label, string clause)
+    {
+        var campaign = Create("eth.price.p50 > 1 USD", "{at: 1h, name: storm, shock: volatility, market: eth}");
+        var phrases = new StressPhrases(new ScenarioInputs(campaign, []));
+        var axis = new MapAxis(MapInput.ShockSize, "storm", [1, 3], Tested: 1);
+
+        Assert.Equal((label, clause), (phrases.FormatLevel(axis, level), phrases.Describe(axis, level)));
     }
 
     [Fact]

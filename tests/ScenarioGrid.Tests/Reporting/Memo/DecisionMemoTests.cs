@@ -152,7 +152,7 @@ public class DecisionMemoTests
         Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
         Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
         var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
-        Assert.Matches("no profitable tactic.*70 trials in the base case", notes["Attack"].Text);
+        Assert.Matches("no profitable tactic.*70 trials in the tested scenario", notes["Attack"].Text);
         Assert.Contains(memo.Caveats, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
@@ -222,7 +222,7 @@ public class DecisionMemoTests
 
         var warnings = CreateMemo(outcome).Caveats;
 
-        const string Expected = "The change raises the mean of chain.downtime from 0 s to 1 h in the base case.";
+        const string Expected = "The change raises the mean of chain.downtime from 0 s to 1 h in the tested scenario.";
         Assert.Equal(isWarning, warnings.Any(warning => warning.Contains("downtime", StringComparison.Ordinal)));
         Assert.Equal(isWarning, warnings.Any(warning => warning.StartsWith(Expected, StringComparison.Ordinal)));
     }
