@@ -102,13 +102,10 @@ public class GroupDecisionTests
     [InlineData("lend-*.oracle.deviation: 60 %", "seed=1", null)]
     public void A_slot_is_tested_for_each_member(string change, string setting, string? member)
     {
-        static string Fall(string name) =>
-            $"{{name: fall-{name}, at: 10m, shock: price-jump, market: eth, size: -20 %}}";
         string[] scenario =
         [
-            "scenario.instances.twin={kind: optimal-router, venues: [pool-*]}", "scenario.stressTick=1m",
+            "scenario.instances.twin={kind: optimal-router, venues: [pool-*]}",
             "scenario.instances.fixed={kind: fixed-price-oracle, market: eth}",
-            $"scenario.stress=[{Fall("a")}, {Fall("b")}]",
         ];
         var text = Encoding.UTF8.GetBytes(GroupTests.Bind(scenario).Text);
         var source = CampaignSource.Open("groups.yaml", text, BuiltInComponents.Catalog, new())!;

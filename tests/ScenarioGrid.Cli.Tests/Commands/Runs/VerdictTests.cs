@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
@@ -27,7 +26,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("fail", 99, "✗ Fail", "current-fails", "verdict.yaml", "seed=7")]
+    [InlineData("fail", 99, "✗ Fails today", "current-fails", "verdict.yaml", "seed=7")]
     [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
     [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]
     [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
@@ -219,8 +218,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Equal(expected.Finding is null, errors.Count == 0);
         Assert.Superset(new[] { expected.Finding }.OfType<string>().ToHashSet(), errors.OfType<string>().ToHashSet());
         Assert.Equal(expected.Status, GetStatus(Parse(Read("manifest.json"))));
-        Assert.Matches($"{Regex.Escape(expected.Label)}(s today)?: ", Read("summary.md"));
-        Assert.Matches($"<h2>{Regex.Escape(expected.Label)}(s today)?: ", Read("report.html"));
+        Assert.Contains($"{expected.Label}: ", Read("summary.md"), StringComparison.Ordinal);
+        Assert.Contains($"<h2>{expected.Label}: ", Read("report.html"), StringComparison.Ordinal);
         Assert.Contains($",{expected.Status},", Read("cells.csv"), StringComparison.Ordinal);
         Assert.Equal(expected.Status, await GetListedStatusAsync("--runs", Runs));
 

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
@@ -256,6 +257,22 @@ public sealed class StressMapTests
                 Assert.Equal(expected, ShockReach.ReachesSize(kind, values, values[index], timing, Onset + room));
             }
         }
+    }
+
+    [Theory]
+    [InlineData("1m", true)]
+    [InlineData("20m", false)]
+    public async Task An_invalid_level_of_a_what_if_map_is_an_error_only_if_the_caller_chose_it(string tick, bool fits)
+    {
+        // Ticks of 20 minutes cannot resolve the pause of 30 minutes, which is the next level of the map.
+        var campaign = Create("eth.price.p50 > 1 USD", "{at: 1h, shock: pause, target: pool, for: 20m}")
+            .WithOverrides([$"scenario.tick={tick}", $"scenario.stressTick={tick}"]);
+
+        var map = await MapWhatIfAsync(campaign);
+        var error = await Record.ExceptionAsync(() => MapWhatIfAsync(campaign, new() { ["pause.for"] = "30m" }));
+
+        Assert.Equal(fits, map is not null);
+        Assert.Equal(fits ? null : typeof(CampaignException), error?.GetType());
     }
 
     [Fact]
