@@ -205,6 +205,7 @@ internal sealed class ChartContext
                 label = label with { Verdict = isDoubtful ? Verdict.Undecided : Verdict.Pass, Footnote = Unvaried };
             }
 
+            label = Data.Campaign.IsDraft ? label with { Verdict = Verdict.Undecided, Word = "draft" } : label;
             var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : label.Footnote;
             return cell.BrokenCases.Any() ? FailsStress : label with { Footnote = footnote };
         }

@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.DecisionCharts;
+using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Memo;
@@ -308,8 +309,10 @@ public class DecisionMemoTests
         var outcome = Create([1e6, 2e6, 3e6], evidence: evidence, isDraft: isDraft);
 
         var verdicts = CreateMemo(outcome).Screen.Options!.Rows.Select(row => row.Verdict).ToList();
+        var captions = DecisionChart.Create(new ReportData(outcome)).Shapes.OfType<Caption>();
 
         Assert.Equal([MemoContext.PartlyChecked, MemoContext.PartlyChecked, ofCurrent], verdicts.Select(v => v.Text));
+        Assert.Equal(isDraft, !captions.Any(caption => caption.Text.StartsWith("pass", StringComparison.Ordinal)));
         Assert.All(verdicts, verdict => Assert.Equal(isDraft ? Verdict.Undecided : Verdict.Pass, verdict.Verdict));
     }
 
