@@ -35,6 +35,7 @@ public sealed class MakerBacktestTests
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task The_example_has_the_behaviour_that_calibrate_writes()
     {
         string[] command = ["calibrate", FindEvents("maker-ethb"), "--oracle-delay", "1h"];

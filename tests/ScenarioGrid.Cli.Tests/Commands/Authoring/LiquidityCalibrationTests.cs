@@ -185,6 +185,7 @@ public sealed class LiquidityCalibrationTests : IDisposable
 
     // The expected values on real data are from an independent implementation in Python.
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("pool-wbtc-2021-2023", 0.01, 25, 0.44, 41.0)]
     [InlineData("pool-small-tokens-2021-01", 0.02, 221, 0.56, 664.0)]
     [InlineData("pool-small-tokens-2021-01", 0.04, 90, 0.42, 362.0)]
@@ -201,10 +202,12 @@ public sealed class LiquidityCalibrationTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task One_day_of_a_deep_pool_has_too_few_events() =>
         await AssertRefusedAsync(FindRealData("pool-eth-2023-11-10"), "--min-move 0.001", "has 5;");
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("depth-weth-wbtc-2021", "2021-05-19", 0.36, 0.69, 0)]
     [InlineData("depth-eth-polygon-2023-08", "2023-08-17", 0.21, 0.41, 1)]
     public async Task Real_pools_have_the_reference_flight(

@@ -11,6 +11,7 @@ public class DeriveMarginTests
     /// The portfolios are Derive's test cases (v2-core), which may not be redistributed. Each has its own parameters.
     /// </summary>
     [SkippableFact]
+    [Trait("Length", "Long")]
     public void Both_margins_equal_those_of_every_published_portfolio()
     {
         var folder = Environment.GetEnvironmentVariable("SCENARIOGRID_DATA");

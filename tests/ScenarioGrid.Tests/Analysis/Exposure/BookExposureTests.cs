@@ -78,6 +78,7 @@ public class BookExposureTests
         Assert.Throws<FormatException>(() => PriceShock.Parse(Assets, shocks.Split(' ')));
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, "all=0%", 168_201, 89_303)]
     [InlineData(Compound, "all=-10%", 3_583_179, 89_024)]
     [InlineData(Compound, "all=-20%", 34_088_676, 88_997)]
@@ -107,6 +108,7 @@ public class BookExposureTests
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, "ETH", 0.03, 190_362, 424)]
     [InlineData(Compound, "ETH", 0.05, 349_845, 436)]
     [InlineData(Compound, "ETH", 0.1, 1_885_687, 461)]

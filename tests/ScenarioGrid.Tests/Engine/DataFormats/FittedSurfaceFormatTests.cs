@@ -83,6 +83,7 @@ public sealed class FittedSurfaceFormatTests : IDisposable
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("asset: BTC, time: 2026-04-27")]
     [InlineData("asset: BTC, time: 2026-05-21")]
     [InlineData("asset: ETH")]

@@ -138,6 +138,7 @@ public sealed class MarketDepthFormatTests : IDisposable
 
     /// <summary>The expected values are the medians of the quotes within a factor of 1.3 of each size.</summary>
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("WETH", new[] { 0.10, 0.32, 0.54, 0.93, 1.93, 4.57 })]
     [InlineData("WBTC", new[] { 0.25, 0.76, 1.65, 2.94, 6.04, 13.1 })]
     public void Real_quotes_give_the_median_impacts(string token, double[] percent)
@@ -150,6 +151,7 @@ public sealed class MarketDepthFormatTests : IDisposable
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("BTC-USD")]
     [InlineData("CRV-EUR")]
     [InlineData("NMR-EUR")]

@@ -48,12 +48,14 @@ public sealed class PoolTicksFormatTests : IDisposable
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(true)]
     [InlineData(false)]
     public void Swaps_on_the_real_pool_match_an_integer_reference(bool isBaseToken0) =>
         AssertSwapsMatch(_folder.CopyRealData(RealFile), isBaseToken0);
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public void The_default_shape_is_within_31_percent_of_the_real_pool_for_falls_up_to_a_half()
     {
         _folder.CopyRealData(RealFile);

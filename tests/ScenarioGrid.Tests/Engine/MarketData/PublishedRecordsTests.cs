@@ -17,6 +17,7 @@ public class PublishedRecordsTests
         .ToDictionary(r => r.Id, StringComparer.Ordinal);
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public void Returns_of_ether_have_the_published_volatility_extremes_and_tails()
     {
         var bars = ReadHistory("eth");
@@ -45,6 +46,7 @@ public class PublishedRecordsTests
 
     /// <summary>Eleven hours of BTC prices are missing, and the source does not state how it treats them.</summary>
     [SkippableFact]
+    [Trait("Length", "Long")]
     public void Returns_of_bitcoin_and_ether_have_the_published_correlation()
     {
         var ether = ReadHistory("eth");

@@ -94,6 +94,7 @@ public class ReducedBookTests
     public void Threshold_cuts_and_depegs_liquidate_about_the_same_debt() => AssertSingleShocks(Full, Reduced.Book);
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("compound-v2-2023-05-09", 148_368_293)]
     [InlineData("aave-v3-wsteth-2023-06", 39_817_034)]
     public void A_real_book_in_128_rows_meets_the_tolerances(string name, double repaidInJune2022)

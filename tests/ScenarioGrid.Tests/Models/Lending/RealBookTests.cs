@@ -19,6 +19,7 @@ public class RealBookTests(ITestOutputHelper output)
     private const string Aave = "aave-v3-wsteth-2023-06";
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, "all", 0, 47_074, 90_119)]
     [InlineData(Compound, "all", -10, 1_793_515, 89_865)]
     [InlineData(Compound, "all", -20, 18_670_486, 104_539)]
@@ -54,6 +55,7 @@ public class RealBookTests(ITestOutputHelper output)
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, "COMP", BookTerm.SupplyCap, 558_628_478, 60_342_134)]
     [InlineData(Compound, "USDT", BookTerm.BorrowCap, 687_376_086, 73_193_142)]
     public void A_full_cap_that_is_doubled_gives_the_reference_values(
@@ -70,6 +72,7 @@ public class RealBookTests(ITestOutputHelper output)
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public void The_accounts_of_a_partial_book_grow_like_the_whole_reserve()
     {
         var book = Read(Aave);
@@ -82,6 +85,7 @@ public class RealBookTests(ITestOutputHelper output)
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, "ETH", 0, 168_201)]
     [InlineData(Compound, "ETH", 3, 190_362)]
     [InlineData(Compound, "ETH", 5, 349_845)]
@@ -96,6 +100,7 @@ public class RealBookTests(ITestOutputHelper output)
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, 10_000, 148_368_293, 1_769_321.0, 0.01)]
     [InlineData(Aave, 10_000, 39_817_034, 0.0, 0.01)]
     [InlineData(Compound, 128, 148_368_293, null, 0.02)]
@@ -111,6 +116,7 @@ public class RealBookTests(ITestOutputHelper output)
 
     /// <summary>An independent calculation pair by pair also gave 7 % more bad debt.</summary>
     [SkippableFact]
+    [Trait("Length", "Long")]
     public void Pro_rata_liquidation_understates_the_bad_debt_of_June_2022()
     {
         var byPair = RunJune2022(Compound, rows: 10_000, PairChoice.MostProfitable);
@@ -121,6 +127,7 @@ public class RealBookTests(ITestOutputHelper output)
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData(Compound, "ALT")]
     [InlineData(Compound, "BTC")]
     [InlineData(Compound, "ETH")]
