@@ -1,8 +1,10 @@
 // Runs a shared cluster under load, kills and an upgrade, and checks that it can be left alone. See bench/README.md.
+import { execFile } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { LocalCluster, range, root, sleeperFolder, sleeperPlugin, sum } from './local-cluster.mjs';
 
 const usage = `usage: node bench/soak.mjs [MINUTES]
@@ -15,6 +17,7 @@ const minute = 60_000;
 const priorities = { ann: 'low', bob: 'normal', cid: 'high' };
 const owners = Object.keys(priorities);
 const siloCount = 3;
+const commandLine = join(root, 'src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll');
 // A further plug-in changes the engine's version, as a new release does.
 const newPlugin = join(root, 'tests/ScenarioGrid.TestPlugin/bin/Release/net10.0/ScenarioGrid.TestPlugin.dll');
 // The peak of the last quarter may exceed that of the quarter before it by this factor.
@@ -124,14 +127,19 @@ async function repeat(seconds, step, isDone = () => getMinutes() >= minutes) {
   }
 }
 
+// Only the command line converts a book into a table, so it makes the push.
 async function pushSnapshot(owner) {
-  const book = createBook(++counts.snapshots);
-  for (const table of [book, assets]) {
-    await request(owner, 'PUT', `instances/lender/tables/${sha256(table)}?length=${table.length}`, table);
-  }
-  const definition = `kind: cdp-lending\npositions: {file: "table:${sha256(book)}", assets: "table:${sha256(assets)}"}\n`;
-  const pushed = await request(owner, 'POST', 'instances/lender/snapshots', { definition, dataTime: new Date() });
-  lastSnapshots[owner] = pushed.snapshot.version;
+  const cwd = join(cluster.folder, owner);
+  const files = {
+    'positions.csv': createBook(++counts.snapshots), 'assets.csv': assets, token: tokens[owner],
+    'lender.yaml': '{kind: cdp-lending, positions: {file: positions.csv, assets: assets.csv}}',
+  };
+  mkdirSync(cwd, { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text, { mode: 0o600 });
+  const addresses = cluster.silos.map(silo => silo.http).join(',');
+  const command = [commandLine, 'instance', 'push', 'lender', 'lender.yaml', '--time', 'now', '--cluster', addresses];
+  await promisify(execFile)('dotnet', command, { cwd, env: { ...process.env, SCENARIOGRID_TOKEN_FILE: 'token' } });
+  lastSnapshots[owner] = (await request(owner, 'GET', 'instances/lender')).latest.version;
 }
 
 async function submit(owner, create) {
@@ -266,7 +274,7 @@ for (const owner of owners) {
 }
 
 const load = owners.flatMap(owner => [
-  repeat(20, () => pushSnapshot(owner)), repeat(3, () => keepBusy(owner)), repeat(15, () => askWhatIf(owner)),
+  repeat(30, () => pushSnapshot(owner)), repeat(3, () => keepBusy(owner)), repeat(15, () => askWhatIf(owner)),
 ]);
 await Promise.all([...load, operate(), repeat(5, observe), repeat(10, takeSample)]);
 
