@@ -1,5 +1,8 @@
 # Silos watch the pods of their cluster, so they detect a deleted pod immediately instead of waiting for probes to fail.
-# The role grants the verbs that Orleans' Kubernetes hosting uses, on pods in this namespace only.
+# The role only reads the pods of this namespace. With patch, a silo's token could replace the image of Redis.
+#
+# Orleans' Kubernetes hosting deletes pods only if DeleteDefunctSiloPods is set, which it is not. It patches its own pod
+# only if the labels orleans/serviceId and orleans/clusterId differ from its ids, which silo.yaml takes from them.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -15,7 +18,7 @@ metadata:
 rules:
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, delete, patch]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,12 +1,12 @@
-# At least four silos run, and three are protected from voluntary eviction. A node can therefore always be drained
-# without leaving fewer than three silos. With fewer, a single vote could declare a healthy silo dead.
+# Silos are evicted one at a time, however many there are. At least four run, so draining a node never leaves fewer
+# than three. With fewer, a single vote could declare a healthy silo dead.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: silo
   namespace: scenariogrid
 spec:
-  minAvailable: 3
+  maxUnavailable: 1
   selector:
     matchLabels: {app.kubernetes.io/name: silo}
 ---

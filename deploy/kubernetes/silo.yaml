@@ -53,7 +53,8 @@ spec:
             matchLabels: {app.kubernetes.io/name: silo}
       containers:
         - name: silo
-          image: scenariogrid/silo:0.1.0
+          # A placeholder that can never be pulled. Build and push the image as described in docs/operations.md.
+          image: registry.invalid/scenariogrid/silo:0.1.0
           ports:
             - {name: http, containerPort: 8080}
             - {name: silo, containerPort: 11111}
@@ -72,8 +73,13 @@ spec:
             - {name: SCENARIOGRID_SILO_PORT, value: "11111"}
             - {name: SCENARIOGRID_GATEWAY_PORT, value: "30000"}
             - {name: SCENARIOGRID_HTTP, value: "http://0.0.0.0:8080"}
-            # Comma-separated host names that the HTTP server accepts: the service name and any Ingress host.
-            - {name: SCENARIOGRID_HOSTS, value: scenariogrid}
+            # Comma-separated host names that the HTTP server accepts: the service's names and any Ingress host.
+            - name: SCENARIOGRID_HOSTS
+              value: >-
+                scenariogrid,
+                scenariogrid.scenariogrid,
+                scenariogrid.scenariogrid.svc,
+                scenariogrid.scenariogrid.svc.cluster.local
             # Addresses or networks of the ingress controller, comma separated, such as 10.244.0.0/16.
             - {name: SCENARIOGRID_TRUSTED_PROXIES, value: ""}
             - {name: SCENARIOGRID_TOKENS_FILE, value: /etc/scenariogrid/tokens}

@@ -118,6 +118,33 @@ public partial class KubernetesTests
         Assert.Equal(account, Manifests.OfKind("ServiceAccount").Single()["metadata"]["name"].Text);
     }
 
+    [Fact]
+    public void The_role_can_only_read_pods()
+    {
+        var rule = Assert.Single(Manifests.OfKind("Role").Single()["rules"].Items);
+        Assert.Equal(["pods"], rule["resources"].Texts);
+        Assert.Equal(["get", "list", "watch"], rule["verbs"].Texts);
+    }
+
+    [Fact]
+    public void Silos_accept_every_DNS_name_of_their_service()
+    {
+        var service = Manifests.Get("Service", "scenariogrid")["metadata"];
+        var name = service["name"].Text;
+        var qualified = $"{name}.{service["namespace"].Text}";
+        var hosts = Manifests.Environment(Manifests.Get("Deployment", "silo"))["SCENARIOGRID_HOSTS"]["value"].Text;
+        Assert.Equal(
+            [name, qualified, $"{qualified}.svc", $"{qualified}.svc.cluster.local"],
+            hosts.Split(',', StringSplitOptions.TrimEntries));
+    }
+
+    [Fact]
+    public void The_silo_image_cannot_be_pulled_from_a_public_registry()
+    {
+        var image = Manifests.Container(Manifests.Get("Deployment", "silo"))["image"].Text;
+        Assert.StartsWith("registry.invalid/", image, StringComparison.Ordinal);
+    }
+
     private static IEnumerable<YamlValue> Probes(YamlValue workload) =>
         new[] { "startupProbe", "readinessProbe", "livenessProbe" }.Select(p => Manifests.Container(workload)[p]);
 

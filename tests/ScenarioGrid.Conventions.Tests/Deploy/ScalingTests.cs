@@ -31,11 +31,12 @@ public class ScalingTests
     }
 
     [Fact]
-    public void The_minimum_replica_count_exceeds_the_disruption_budget()
+    public void Silos_are_evicted_one_at_a_time_and_at_least_three_remain()
     {
         var budget = Manifests.OfKind("PodDisruptionBudget").Single()["spec"];
-        var minAvailable = int.Parse(budget["minAvailable"].Text);
-        Assert.True(int.Parse(Autoscaler["minReplicas"].Text) > minAvailable);
+        Assert.Equal("1", budget["maxUnavailable"].Text);
+        Assert.False(budget["minAvailable"].Exists);
+        Assert.True(int.Parse(Autoscaler["minReplicas"].Text) >= 4);
         Assert.True(int.Parse(Autoscaler["maxReplicas"].Text) > int.Parse(Autoscaler["minReplicas"].Text));
     }
 }
