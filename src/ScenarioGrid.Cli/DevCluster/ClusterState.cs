@@ -67,7 +67,7 @@ internal sealed record ClusterState
         catch (JsonException)
         {
             throw new CommandException(ExitCode.Usage,
-                $"{path} is damaged; stop the cluster's processes (dotnet, redis-server), then delete it");
+                $"{path} is damaged; stop the cluster's processes (silos, redis-server), then delete it");
         }
     }
 
