@@ -29,3 +29,30 @@ wait_for() {
 }
 
 new_password() { head -c 32 /dev/urandom | sha256sum | cut -c 1-64; }
+
+# require_programs FOLDER PROGRAM:PACKAGE=VERSION...: installs packages from conda-forge into a new folder, and puts
+# their programs on the PATH. Without micromamba or conda, it uses the programs that are already on the PATH.
+require_programs() {
+  local folder=$1 installer program output
+  shift
+  if installer=$(command -v micromamba || command -v conda); then
+    output=$("$installer" create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge \
+      "${@#*:}" 2>&1) || fail "$installer could not install ${*#*:}: $output"
+    PATH=$folder/bin:$PATH
+    return
+  fi
+  for program in "${@%%:*}"; do
+    command -v "$program" >/dev/null ||
+      fail "$program is missing. Put it on the PATH, or install micromamba, with which this test installs ${*#*:}."
+  done
+}
+
+# expect_rejection TEXT COMMAND...: fails unless the command fails with a message that contains the text.
+expect_rejection() {
+  local text=$1 output
+  shift
+  if output=$("$@" 2>&1); then
+    fail "this command should have failed with '$text': $*"
+  fi
+  [[ $output == *"$text"* ]] || fail "'$*' should have failed with '$text', but printed: $output"
+}
