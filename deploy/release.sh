@@ -94,7 +94,9 @@ build_python() {
 # restore_for RUNTIME: restores the locked packages and the runtime packs. deploy/Dockerfile explains the edit.
 restore_for() {
   sed -i -e '\|^, "net10.0/|s|.*|  }|' -e 's|^  }$|, "net10.0/'"$1"'": {} }|' src/*/packages.lock.json
-  quietly dotnet restore src/ScenarioGrid.Cli --locked-mode -r "$1" -p:SelfContained=true -p:PublishReadyToRun=true
+  # With -r in place of the property, the restore would also include the runtime of this machine.
+  quietly dotnet restore src/ScenarioGrid.Cli --locked-mode -p:RuntimeIdentifier="$1" -p:SelfContained=true \
+    -p:PublishReadyToRun=true
 }
 
 # add_licences FOLDER: adds the licences of ScenarioGrid, of its dependencies and of the two .NET runtime packs.
