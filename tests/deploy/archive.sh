@@ -27,7 +27,7 @@ step() { echo "[${SECONDS}s] $*"; }
 
 clean_up() {
   [ -z "$ui" ] || kill "$ui" 2>/dev/null || true
-  (cd "$work/user" && ordinary cluster down && ordinary cluster down --dir ordinary) >/dev/null 2>&1 || true
+  (cd "$work/user" && { ordinary cluster down; ordinary cluster down --dir ordinary; }) >/dev/null 2>&1 || true
   rm -rf "$work"
 }
 trap clean_up EXIT

@@ -99,7 +99,8 @@ internal static class ClusterStatusCommand
         var started = DateTimeOffset.FromUnixTimeMilliseconds(silo.StartedMs).UtcDateTime;
         return
         [
-            silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != SiloSummary.Idle), silo.Slots.Length, silo.Cells,
+            silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != SiloSummary.Idle), silo.Slots.Length,
+            silo.Cells,
             new FormattedValue(silo.PathTicksPerSecond, Terminal.FormatCount(silo.PathTicksPerSecond)),
             silo.ReportAgeMs, silo.Engine,
             new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
