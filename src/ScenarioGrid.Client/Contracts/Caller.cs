@@ -28,4 +28,8 @@ public sealed record Caller([property: Id(0)] string Name, [property: Id(1)] Rol
 {
     /// <summary>The only user of a grid that is embedded in the CLI process.</summary>
     public static Caller Local { get; } = new("local", Role.Operator);
+
+    /// <summary>True if a monitor of the user makes the request. No HTTP request can set this.</summary>
+    [Id(2)]
+    public bool IsMonitor { get; init; }
 }

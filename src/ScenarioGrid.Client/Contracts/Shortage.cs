@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>The space whose lack has caused a <see cref="GridErrorCode.Busy"/> error.</summary>
+/// <summary>The space whose lack has caused an error.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.Shortage")]
 public enum Shortage
@@ -13,4 +13,7 @@ public enum Shortage
 
     /// <summary>The memory of the job store.</summary>
     StoreMemory,
+
+    /// <summary>The memory of a worker on the silo that received the request.</summary>
+    WorkerMemory,
 }

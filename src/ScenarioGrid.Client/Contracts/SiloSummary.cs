@@ -28,6 +28,6 @@ public sealed record SiloSummary(
     /// <summary>The line of a worker without a task.</summary>
     public const string Idle = "idle";
 
-    /// <summary>The text between the tasks of a worker that alternates between two.</summary>
+    /// <summary>The text between the tasks of a worker that alternates between several.</summary>
     public const string TaskSeparator = ", ";
 }

@@ -21,4 +21,8 @@ internal sealed record Assignment(
     /// <summary>True if the silo that held these tasks before had stopped responding.</summary>
     [Id(5)]
     public bool IsTakeover { get; init; }
+
+    /// <summary>True if the death of the silo would quarantine the task.</summary>
+    [Id(6)]
+    public bool IsSuspect { get; init; }
 }

@@ -34,4 +34,8 @@ internal sealed record TakeRequest(
     /// <summary>The path-ticks of the tasks in progress.</summary>
     [Id(8)]
     public long UnfinishedPathTicks { get; init; }
+
+    /// <summary>True if the silo must get no suspect, because it may be running one of any campaign.</summary>
+    [Id(9)]
+    public bool RefusesSuspects { get; init; }
 }

@@ -108,6 +108,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             {
                 IsVerification = shard.Record.Done.Contains(indices[0]),
                 IsTakeover = overdue is { Holder.IsResponsive: false },
+                IsSuspect = shard.GetFailures(indices[0]).IsSuspect,
             };
             var active = Add(silo, assignment);
             if (overdue is not null)

@@ -29,6 +29,7 @@ internal sealed class CompletionAudit(
         CampaignRecord campaign, IReadOnlySet<string> faultySilos, ICaseQueue cases, CancellationToken stop)
     {
         var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
+        var keptBytes = decision?.ShortlistBytes ?? 0;
         var step = cases.Step;
 
         Task<AuditOutcome> StartAsync()
@@ -38,7 +39,7 @@ internal sealed class CompletionAudit(
         }
 
         cases.Step = WaitingStep;
-        return await (memory?.RunAsync(decision?.ShortlistBytes ?? 0, StartAsync, stop) ?? StartAsync());
+        return await (memory?.RunAsync(campaign.Owner, keptBytes, StartAsync, stop) ?? StartAsync());
     }
 
     private async Task<AuditOutcome> AuditAsync(

@@ -63,7 +63,7 @@ internal sealed class TaskSelector(
         [
             shards.SelectMany(shard => FindVerifications(silo, shard)),
             failed[false],
-            suspects.Take(isolated),
+            suspects.Take(silo.Request!.RefusesSuspects ? 0 : isolated),
             FindFreshTasks(silo, shards),
         ];
 

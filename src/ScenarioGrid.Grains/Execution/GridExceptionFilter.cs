@@ -27,6 +27,10 @@ internal sealed class GridExceptionFilter : IIncomingGrainCallFilter
     {
         ScenarioFaultException => new GridException(GridErrorCode.ScenarioFault, e.Message),
         StoreException => new GridException(GridErrorCode.StoreDown, e.Message),
+
+        // The grain has called a silo that was lost. Clients repeat a request after this code.
+        OrleansException or TimeoutException => new GridException(
+            GridErrorCode.Timeout, $"another silo did not complete {call} ({e.GetType().Name}); try again"),
         _ => new GridException(GridErrorCode.Internal, $"{call}: {e.GetType().Name}: {e.Message}"),
     };
 }

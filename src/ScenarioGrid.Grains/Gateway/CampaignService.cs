@@ -50,8 +50,11 @@ internal sealed class CampaignService(
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
             Require(!submission.IsPartitioned || plan.Campaign.RareEvent is null,
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
-            var problem = WorkerMemory.CheckBudget(plan, host.WorkerBytes);
-            Require(problem is null, problem!);
+            if (WorkerMemory.CheckBudget(plan, host.WorkerBytes) is { } problem)
+            {
+                throw new GridException(GridErrorCode.Invalid, problem) { Shortage = Shortage.WorkerMemory };
+            }
+
             var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
             size = submission.IsPartitioned ? size with { MaxHelpers = 0 } : size;
             var layout = ResultLayout.ComputeHash(plan.Campaign);
@@ -60,7 +63,7 @@ internal sealed class CampaignService(
             var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
             response = await StoreAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
-                contentHash, layout, firstCells));
+                contentHash, layout, firstCells, caller.IsMonitor));
             plans.Add(response.Campaign, contentHash, submission, plan);
 
             // From here on, a store that loses the campaign is reported as having lost data.
@@ -175,7 +178,10 @@ internal sealed class CampaignService(
     public async Task RemoveAsync(string campaign, Caller caller)
     {
         RequireRole(caller, Role.Submitter);
-        var id = (await GetRecordAsync(campaign, caller, includeRemoving: true)).Id;
+        var record = await GetRecordAsync(campaign, caller, includeRemoving: true);
+
+        // A person may have reused the id of a run that a monitor still lists.
+        var id = caller.IsMonitor && !record.IsOfMonitor ? throw UnknownCampaign(campaign) : record.Id;
         await GuardAsync(async () =>
         {
             await campaigns.RemoveAsync(id);
@@ -301,7 +307,8 @@ internal sealed class CampaignService(
         return status with
         {
             Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress; after "
-                + $"{StrandedCampaigns.GracePeriod.Minutes} minutes it is submitted again for engine {host.Engine}",
+                + $"{StrandedCampaigns.GracePeriod.Minutes} minutes it is submitted again for engine {host.Engine}, "
+                + "or its log gives the obstacle",
         };
     }
 

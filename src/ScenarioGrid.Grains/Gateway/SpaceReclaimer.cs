@@ -7,9 +7,9 @@ namespace ScenarioGrid.Grains.Gateway;
 /// <summary>Makes room for an owner's new table or campaign by removing old runs of that owner's monitors.</summary>
 /// <param name="campaigns">The stored campaigns.</param>
 /// <param name="log">Receives a line for each removal.</param>
-/// <param name="expendable">The runs that may be removed, or null if the silo has no monitors.</param>
+/// <param name="monitors">The monitors' lists of runs, or null if the silo has no monitors.</param>
 internal sealed class SpaceReclaimer(
-    CampaignRepository campaigns, ILogger<SpaceReclaimer> log, IExpendableRuns? expendable = null)
+    CampaignRepository campaigns, ILogger<SpaceReclaimer> log, IMonitorRunLists? monitors = null)
 {
     /// <summary>Runs a write, and repeats it after each removal for as long as it lacks space.</summary>
     /// <param name="owner">The user for whom it is made.</param>
@@ -23,7 +23,7 @@ internal sealed class SpaceReclaimer(
             {
                 return await write();
             }
-            catch (GridException e) when (e.Shortage != Shortage.None)
+            catch (GridException e) when (e.Shortage is Shortage.TableQuota or Shortage.StoreMemory)
             {
                 if (await ChooseAsync(owner.Name, e.Shortage, tableBytes) is not { } run)
                 {
@@ -39,27 +39,30 @@ internal sealed class SpaceReclaimer(
     /// <summary>Returns the stored id of the oldest run whose removal helps, or null. Routine runs go first.</summary>
     private async Task<string?> ChooseAsync(string owner, Shortage shortage, int tableBytes)
     {
-        var offered = expendable is null ? [] : await expendable.ListAsync(owner);
-        if (offered.Length == 0)
+        var oldestFirst = (await campaigns.ListAsync(isActive: false)).Reverse();
+        var ended = oldestFirst.Where(run => run is { IsOfMonitor: true, IsActive: false } && run.Owner == owner);
+        if (monitors is null || !ended.Any())
         {
             return null;
         }
 
+        // The monitors are read second. An ended run that they no longer need cannot become needed again.
+        var lists = await monitors.ReadAsync(owner);
+        var needed = lists.SelectMany(list => list.Needed).ToHashSet();
+        var routine = lists.SelectMany(list => list.Routine).ToHashSet();
         var caller = new Caller(owner, Role.Submitter);
-        var ended = (await campaigns.ListAsync(isActive: false))
-            .Where(record => record.Owner == owner && !record.IsActive).Reverse();
-        var candidates = ended.Join(
-            offered, record => CampaignIds.ToVisibleId(record.Id, caller), run => run.Id,
-            (record, run) => run with { Id = record.Id }).ToList();
+        var removable = ended.Select(run => run.Id)
+            .Where(id => !needed.Contains(CampaignIds.ToVisibleId(id, caller))).ToList();
+        bool IsRoutine(string id) => routine.Contains(CampaignIds.ToVisibleId(id, caller));
+
         if (shortage == Shortage.StoreMemory)
         {
             // Other owners can fill the store. That must not cost this one the evidence for its alerts.
-            return candidates.Find(run => run.IsRoutine)?.Id;
+            return removable.Find(IsRoutine);
         }
 
-        var holders = await campaigns.Tables.FindHoldersAsync(
-            owner, tableBytes, candidates.Select(run => run.Id).ToHashSet());
-        var helpful = candidates.FindAll(run => holders.Contains(run.Id));
-        return (helpful.Find(run => run.IsRoutine) ?? helpful.FirstOrDefault())?.Id;
+        var holders = await campaigns.Tables.FindHoldersAsync(owner, tableBytes, removable.ToHashSet());
+        var helpful = removable.FindAll(holders.Contains);
+        return helpful.Find(IsRoutine) ?? helpful.FirstOrDefault();
     }
 }

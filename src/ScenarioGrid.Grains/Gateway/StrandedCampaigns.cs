@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
@@ -18,7 +19,13 @@ internal sealed class StrandedCampaigns(
     /// <summary>The time for which a silo of a campaign's engine may still return, as it does in a rollback.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(10);
 
+    /// <summary>The time after which a campaign whose successor finds no room is cancelled without one.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromDays(1);
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(20);
+
+    /// <summary>The campaigns whose log has this silo's reason for their wait.</summary>
+    private readonly HashSet<string> _waiting = [];
 
     /// <summary>The timestamp since which this silo has found no silo of an engine that campaigns need.</summary>
     private Dictionary<string, long> _missingSince = [];
@@ -36,11 +43,17 @@ internal sealed class StrandedCampaigns(
 
         var now = time.GetTimestamp();
         _missingSince = missing.ToDictionary(engine => engine, engine => _missingSince.GetValueOrDefault(engine, now));
-        foreach (var campaign in active.Reverse())
+        _waiting.IntersectWith(active.Select(campaign => campaign.Id));
+        foreach (var campaign in active.Reverse().Where(campaign => missing.Contains(campaign.Engine)))
         {
-            if (_missingSince.TryGetValue(campaign.Engine, out var since) && time.GetElapsedTime(since) >= GracePeriod)
+            var waited = time.GetElapsedTime(_missingSince[campaign.Engine]);
+            try
             {
-                await ReplaceAsync(campaign);
+                await (waited >= GracePeriod ? ReplaceAsync(campaign, mayWait: waited < MaxWait) : Task.CompletedTask);
+            }
+            catch (Exception e) when (e is not StoreException)
+            {
+                log.LogError(e, "campaign {Campaign} of a replaced engine was not submitted again", campaign.Id);
             }
         }
     }
@@ -54,7 +67,7 @@ internal sealed class StrandedCampaigns(
             {
                 await (host.IsDraining || host.Fence.IsFenced ? Task.CompletedTask : CheckAsync());
             }
-            catch (Exception e) when (e is StoreException or GridException { Code: GridErrorCode.StoreDown })
+            catch (StoreException)
             {
                 // The store monitor logs the outage.
             }
@@ -65,7 +78,12 @@ internal sealed class StrandedCampaigns(
         }
     }
 
-    private async Task ReplaceAsync(CampaignRecord stranded)
+    /// <summary>Returns true if this or another silo may accept the same submission later.</summary>
+    private static bool IsTemporary(GridException error) => error.Shortage == Shortage.WorkerMemory
+        || error.Code is GridErrorCode.Busy or GridErrorCode.Timeout or GridErrorCode.StoreDown
+            or GridErrorCode.StoreLost;
+
+    private async Task ReplaceAsync(CampaignRecord stranded, bool mayWait)
     {
         if (await campaigns.FindWithSubmissionAsync(stranded.Id, host.Engine) is not var (current, submission)
             || !current.IsActive || !current.IsSameIncarnation(stranded))
@@ -73,19 +91,24 @@ internal sealed class StrandedCampaigns(
             return;
         }
 
-        string outcome;
+        // A monitor repeats its own runs, and a search stops when the engine changes.
+        var hasReader = !stranded.IsOfMonitor && submission.FollowUp is null or FollowUp.None;
+        var outcome = "nothing waits for its results";
         try
         {
-            var owner = new Caller(stranded.Owner, Role.Submitter);
-            var successor = await service.SubmitAsync(submission with { Id = null }, owner);
-            outcome = $"it was submitted again for engine {host.Engine} as {successor.Campaign}";
+            if (hasReader)
+            {
+                var owner = new Caller(stranded.Owner, Role.Submitter);
+                var successor = await service.SubmitAsync(submission with { Id = null }, owner);
+                outcome = $"it was submitted again for engine {host.Engine} as {successor.Campaign}";
+            }
         }
-        catch (GridException e) when (e.Code == GridErrorCode.Busy)
+        catch (GridException e) when (mayWait && IsTemporary(e))
         {
-            log.LogDebug("campaign {Campaign} waits to be submitted again: {Problem}", stranded.Id, e.Message);
+            await LogWaitAsync(stranded.Id, $"it cannot be submitted again yet: {e.Message}");
             return;
         }
-        catch (GridException e) when (e.Code is not (GridErrorCode.StoreDown or GridErrorCode.StoreLost))
+        catch (GridException e)
         {
             outcome = $"engine {host.Engine} rejects it: {e.Message}";
         }
@@ -93,5 +116,15 @@ internal sealed class StrandedCampaigns(
         var reason = $"no silo runs engine {stranded.Engine} any more, and {outcome}";
         await campaigns.CancelAsync(stranded.Id, reason);
         log.LogWarning("campaign {Campaign} is cancelled: {Reason}", stranded.Id, reason);
+    }
+
+    private async Task LogWaitAsync(string id, string line)
+    {
+        if (_waiting.Add(id))
+        {
+            log.LogWarning("campaign {Campaign}: {Problem}", id, line);
+            await campaigns.UpdateAsync(id, (record, now) =>
+                (record, record.IsActive ? [CampaignRepository.CreateLogEffect(id, now, line)] : []));
+        }
     }
 }

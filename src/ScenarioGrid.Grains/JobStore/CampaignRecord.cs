@@ -21,6 +21,9 @@ public sealed record CampaignRecord(
 {
     public CampaignState State { get; init; }
 
+    /// <summary>True if a monitor has submitted the campaign, and false if a person has.</summary>
+    public bool IsOfMonitor { get; init; }
+
     /// <summary>Size of one cell. It is stored so that cells can be assigned without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 

@@ -39,10 +39,11 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <param name="content">The result of <see cref="ComputeContentHash"/>, or null to compute it here.</param>
     /// <param name="layout">Hash of the layout of the campaign's results.</param>
     /// <param name="firstCells">The cells to compute before all others.</param>
+    /// <param name="isOfMonitor">True if a monitor submits the campaign.</param>
     /// <exception cref="GridException">CONFLICT, BUSY.</exception>
     public async Task<SubmitResponse> AcceptAsync(
         CampaignSubmission submission, string name, long cells, string owner, string engine, CellSize size = default,
-        string? content = null, string? layout = null, long[]? firstCells = null)
+        string? content = null, string? layout = null, long[]? firstCells = null, bool isOfMonitor = false)
     {
         content ??= ComputeContentHash(submission, owner, engine);
         for (var tries = 0; tries < MaxTries; tries++)
@@ -77,6 +78,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
                 Size = size,
                 Layout = layout,
                 FirstCells = firstCells,
+                IsOfMonitor = isOfMonitor,
                 VerifiedShare = limits.VerifiedShare,
             };
             if (await TryCreateAsync(submission, record, lastAdmission))

@@ -145,7 +145,9 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
     /// <returns>No campaign if the table would not fit even without all of them.</returns>
     internal async Task<HashSet<string>> FindHoldersAsync(string owner, int length, IReadOnlySet<string> removable)
     {
-        var tables = (await ReadIndexAsync(owner)).Entries.Values
+        var index = await ReadIndexAsync(owner);
+        RemoveExpired(index, await store.GetTimeAsync());
+        var tables = index.Entries.Values
             .ToLookup(entry => entry.Campaigns.Length > 0 && entry.Campaigns.All(removable.Contains));
         var keptBytes = tables[false].Sum(entry => (long)entry.Length);
         var wouldFit = keptBytes + length <= limits.TableBytesPerOwner;

@@ -1,9 +1,11 @@
+using System.Collections.Concurrent;
+
 namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>The memory budget for the results that the decisions on this silo keep.</summary>
 /// <remarks>
-/// Large decisions wait for their turn, and one that exceeds the budget runs alone. A decision that needs less than a
-/// 64th of the budget never waits, so that no sweep delays the evaluation of a monitor.
+/// Large decisions wait, and their owners take turns. One that exceeds the budget runs alone. A decision that needs
+/// less than a 64th of the budget never waits, so that no sweep delays the evaluation of a monitor.
 /// </remarks>
 /// <param name="maxBytes">The budget in bytes.</param>
 public sealed class DecisionMemoryBudget(long maxBytes) : IDisposable
@@ -15,6 +17,9 @@ public sealed class DecisionMemoryBudget(long maxBytes) : IDisposable
     /// <summary>Lets one decision at a time collect units, so that two cannot each hold a part and wait.</summary>
     private readonly SemaphoreSlim _turn = new(1);
 
+    /// <summary>Lets one decision of each owner wait for <see cref="_turn"/>.</summary>
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _ownerTurns = new();
+
     /// <summary>Creates a budget of an eighth of the process's memory limit.</summary>
     /// <remarks>A decision derives further objects from its results, and the workers may use half of the limit.
     /// </remarks>
@@ -24,10 +29,11 @@ public sealed class DecisionMemoryBudget(long maxBytes) : IDisposable
     }
 
     /// <summary>Runs work once the results that it keeps fit into the budget.</summary>
+    /// <param name="owner">The owner of the campaign.</param>
     /// <param name="bytes">The size of those results.</param>
     /// <param name="work">The work.</param>
     /// <param name="stop">Cancels the wait.</param>
-    public async Task<T> RunAsync<T>(long bytes, Func<Task<T>> work, CancellationToken stop)
+    public async Task<T> RunAsync<T>(string owner, long bytes, Func<Task<T>> work, CancellationToken stop)
     {
         var units = (int)Math.Min(Units, Units * bytes / maxBytes);
         if (units == 0)
@@ -35,7 +41,17 @@ public sealed class DecisionMemoryBudget(long maxBytes) : IDisposable
             return await work();
         }
 
-        await AcquireAsync(units, stop);
+        var ownerTurn = _ownerTurns.GetOrAdd(owner, _ => new SemaphoreSlim(1));
+        await ownerTurn.WaitAsync(stop);
+        try
+        {
+            await AcquireAsync(units, stop);
+        }
+        finally
+        {
+            ownerTurn.Release();
+        }
+
         try
         {
             return await work();

@@ -57,6 +57,9 @@ internal sealed class CoordinatorLink : IDisposable
         _lastResponse = services.Time.GetTimestamp();
     }
 
+    private double AssignmentSeconds =>
+        Math.Clamp(ResponsesPerAssignment * (_responseTimes.Mean ?? 0), MinAssignmentSeconds, MaxAssignmentSeconds);
+
     /// <summary>Works until the campaign ends, the silo has drained or the link is disposed.</summary>
     public async Task RunAsync()
     {
@@ -128,19 +131,28 @@ internal sealed class CoordinatorLink : IDisposable
     {
         var silo = _services.Silo;
         Assignment[] held = _mustHandBack ? [] : [.. _held.Values.Select(entry => entry.Run.Assignment)];
+
+        // Any request that can be granted a task holds the permit, so two coordinators cannot both grant a suspect.
+        var permit = _services.SuspectPermit;
+        var hasPermit = workers > 0 && permit.TryTake();
         var request = new TakeRequest(silo.Name, _services.NextSequence(), workers, held)
         {
             Workers = silo.IsDraining ? 0 : silo.Workers,
             WorkerBytes = silo.WorkerBytes,
+            RefusesSuspects = workers > 0 ? !hasPermit : permit.IsTaken,
             UnfinishedPathTicks = _held.Values.Sum(entry => entry.Run.UnreportedPathTicks),
-            AssignmentSeconds = Math.Clamp(
-                ResponsesPerAssignment * (_responseTimes.Mean ?? 0), MinAssignmentSeconds, MaxAssignmentSeconds),
+            AssignmentSeconds = AssignmentSeconds,
 
             // A request waits only without workers, which other campaigns can use in the meantime.
             WaitsForTasks = _ready == 0 && !silo.IsDraining,
         };
         var response = await TryCallAsync(request);
         var assignments = response?.Assignments ?? [];
+        if (hasPermit && !assignments.Any(assignment => assignment.IsSuspect))
+        {
+            permit.Return();
+        }
+
         _ready = response?.Ready ?? 0;
         _services.Pool.SetDemand(_share, _ready);
         _services.Pool.ReleaseUnused(_share, workers - assignments.Length);
@@ -205,6 +217,11 @@ internal sealed class CoordinatorLink : IDisposable
 
         await run.ComputeAsync(scenario, _closed);
         _idleScenarios.Push(scenario);
+        if (run.Assignment.IsSuspect)
+        {
+            _services.SuspectPermit.Return();
+        }
+
         var stored = _outbox.FlushAsync();
         _services.Pool.Release(_share, _services.Time.GetElapsedTime(start));
         await stored;

@@ -6,8 +6,8 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// <summary>The workers of one silo, which are shared among the campaigns that have tasks ready.</summary>
 /// <remarks>
 /// A task normally starts when a worker is free. A campaign that has less than its part may also start an extra task on
-/// a busy silo, so that it does not wait for whole cells of others. The compute threads then alternate time slices. At
-/// most twice as many tasks run as there are workers, and an extra task starts only if the memory of all tasks fits.
+/// a busy silo, so that it does not wait for whole cells of others. The compute threads then alternate time slices. An
+/// extra task starts only if the memory of all tasks fits. A fixed limit on their number would starve the last owner.
 /// </remarks>
 /// <param name="workers">The number of compute threads.</param>
 /// <param name="workerBytes">The memory that each worker may use.</param>
@@ -15,8 +15,6 @@ internal sealed class WorkerPool(int workers, long workerBytes)
 {
     /// <summary>The nominal length of a time slice, which serves as an estimate before any measurement.</summary>
     private const double SliceSeconds = 0.05;
-
-    private const int MaxTasksPerWorker = 2;
 
     private readonly Lock _lock = new();
     private readonly FairShare _fairShare = new();
@@ -115,15 +113,14 @@ internal sealed class WorkerPool(int workers, long workerBytes)
 
     private bool HasRoom(Share share, double fraction)
     {
-        var tasks = _shares.Sum(other => other.Tasks);
-        if (tasks < workers)
+        if (_shares.Sum(other => other.Tasks) < workers)
         {
             return true;
         }
 
         var usedBytes = _shares.Sum(other => (double)other.Tasks * other.Campaign.Size.WorkerBytes);
         var fitsMemory = usedBytes + share.Campaign.Size.WorkerBytes <= (double)workers * workerBytes;
-        return tasks < MaxTasksPerWorker * workers && fitsMemory && IsBelowPart(share, fraction);
+        return fitsMemory && IsBelowPart(share, fraction);
     }
 
     /// <summary>

@@ -21,6 +21,8 @@ internal sealed class WorkerServices(
 
     public WorkerPool Pool { get; } = new(silo.Workers, silo.WorkerBytes);
 
+    public SuspectPermit SuspectPermit { get; } = new();
+
     /// <summary>Returns a number that is larger than any that this silo has used before.</summary>
     public long NextSequence() => Interlocked.Increment(ref _sequence);
 

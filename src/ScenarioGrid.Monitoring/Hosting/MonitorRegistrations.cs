@@ -15,7 +15,7 @@ internal static class MonitorRegistrations
         services.TryAddSingleton<IAlertSender, WebhookSender>();
         services.AddSingleton<IMonitorInputs, RegistryInputs>();
         services.AddSingleton<IMonitorRuns, CampaignRuns>();
-        services.AddSingleton<IExpendableRuns, ExpendableMonitorRuns>();
+        services.AddSingleton<IMonitorRunLists, MonitorRunLists>();
         services.AddSingleton<MonitorArchive>();
         services.AddSingleton<IMonitorArchive>(provider => provider.GetRequiredService<MonitorArchive>());
         services.AddSingleton<MonitorCampaigns>();

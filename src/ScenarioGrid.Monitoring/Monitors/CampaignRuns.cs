@@ -14,11 +14,11 @@ namespace ScenarioGrid.Monitoring.Monitors;
 /// <summary>The runs of monitors as ordinary campaigns of their owners, to which the same quotas apply.</summary>
 internal sealed class CampaignRuns(
     ICampaignService service, MonitorCampaigns campaigns, MonitorArchive archive, ComponentCatalog catalog,
-    AdmissionLimits limits, DecisionMemoryBudget memory) : IMonitorRuns
+    AdmissionLimits limits, CampaignRepository stored, DecisionMemoryBudget memory) : IMonitorRuns
 {
     private const long MaxResultBytes = 256L << 20;
 
-    /// <summary>A sweep waits while campaigns of low priority use this part of the quota, so that evaluations fit.
+    /// <summary>A sweep waits while those of the owner's monitors use this part of the quota, so that evaluations fit.
     /// </summary>
     private const double MaxSweepShare = 0.25;
 
@@ -41,7 +41,8 @@ internal sealed class CampaignRuns(
         var keptBytes = run.IsSweep && status.HasEnded
             ? new SweepDecision(await BindAsync(monitor, run)).ShortlistBytes
             : 0;
-        return await memory.RunAsync(keptBytes, () => ReadAsync(cluster, status, run), CancellationToken.None);
+        return await memory.RunAsync(
+            monitor.Owner, keptBytes, () => ReadAsync(cluster, status, run), CancellationToken.None);
     });
 
     public async Task<bool> IsDisputedAsync(MonitorRecord monitor, string run) =>
@@ -80,11 +81,17 @@ internal sealed class CampaignRuns(
     private static async Task<RunProgress> ReadResultsAsync(
         RemoteCluster cluster, CampaignStatus status, PlannedRun run)
     {
+        var tooLarge = new RunProgress.Failed("the results are too large to analyse on a silo; fetch the run");
+        if (status.Cells > SweepDecision.MaxRankedCells)
+        {
+            return tooLarge;
+        }
+
         using var folder = await RemoteRun.FetchIntoMemoryAsync(
             cluster, status, earlier: null, MaxResultBytes, CancellationToken.None);
         if (folder.IsLarge)
         {
-            return new RunProgress.Failed("the results are too large to analyse on a silo; fetch the run");
+            return tooLarge;
         }
 
         if (StoredDecision.Read(folder, status.ResultHash!) is not { } evidence)
@@ -138,7 +145,7 @@ internal sealed class CampaignRuns(
     {
         if (run.IsSweep)
         {
-            await CheckRoomForSweepAsync(cluster.Caller);
+            await CheckRoomForSweepAsync(monitor.Owner);
         }
 
         try
@@ -159,12 +166,13 @@ internal sealed class CampaignRuns(
         return await ReadAsync(cluster, await cluster.Client.GetStatusAsync(run.Id), run);
     }
 
-    private async Task CheckRoomForSweepAsync(Caller owner)
+    private async Task CheckRoomForSweepAsync(string owner)
     {
-        var running = (await service.ListAsync(owner)).Count(run => !run.HasEnded && run.Priority == Priority.Low);
+        var active = await stored.ListAsync(isActive: true);
+        var running = active.Count(run => run is { IsOfMonitor: true, Priority: Priority.Low } && run.Owner == owner);
         if (running >= Math.Max(1, MaxSweepShare * limits.MaxCampaignsPerOwner))
         {
-            throw new GridException(GridErrorCode.Busy, "the sweep waits for other campaigns of low priority");
+            throw new GridException(GridErrorCode.Busy, "the sweep waits for those of other monitors");
         }
     }
 }

@@ -33,10 +33,10 @@ internal interface IMonitorGrain : IInstanceSubscriber, IGrainWithStringKey
     [AlwaysInterleave]
     Task<MonitorHistoryPage> GetHistoryAsync(long? before, int count);
 
-    /// <inheritdoc cref="MonitorRecord.GetExpendableRuns"/>
-    [Alias("ExpendableRuns")]
+    /// <inheritdoc cref="MonitorRecord.ListRuns"/>
+    [Alias("ListRuns")]
     [AlwaysInterleave]
-    Task<ExpendableRun[]> GetExpendableRunsAsync();
+    Task<MonitorRunList> ListRunsAsync();
 
     [Alias("SetPaused")]
     Task SetPausedAsync(bool isPaused);
@@ -160,8 +160,8 @@ internal sealed class MonitorGrain(
     public async Task<MonitorHistoryPage> GetHistoryAsync(long? before, int count) =>
         await _process.History.ReadAsync(await GetActiveAsync(), before, count);
 
-    public async Task<ExpendableRun[]> GetExpendableRunsAsync() =>
-        (await _stored.GetAsync())?.GetExpendableRuns() ?? [];
+    public async Task<MonitorRunList> ListRunsAsync() =>
+        (await _stored.GetAsync())?.ListRuns() ?? new MonitorRunList(Needed: [], Routine: []);
 
     public async Task SetPausedAsync(bool isPaused)
     {

@@ -185,17 +185,11 @@ internal sealed record MonitorRecord
     [Id(39)]
     public string[] Interventions { get; init; } = [];
 
-    /// <summary>The latest runs that changed the state or made a recommendation, oldest first.</summary>
-    [Id(40)]
-    public string[] NotableRuns { get; init; } = [];
-
-    /// <summary>Returns the ended runs that may be removed when space is short. The latest results stay.</summary>
-    public ExpendableRun[] GetExpendableRuns()
+    /// <summary>Returns the runs that must stay, and those that go first, when space is short.</summary>
+    public MonitorRunList ListRuns()
     {
-        string?[] latest = [Result?.Run, LastEvaluation?.Run, LastSweep?.Run];
-        var routine = RoutineRuns.Select(run => new ExpendableRun(run, IsRoutine: true));
-        var notable = NotableRuns.Select(run => new ExpendableRun(run, IsRoutine: false));
-        return [.. routine.Concat(notable).Where(run => !latest.Contains(run.Id))];
+        string?[] needed = [Evaluation?.Id, Sweep?.Id, Result?.Run, LastEvaluation?.Run, LastSweep?.Run];
+        return new MonitorRunList([.. needed.OfType<string>()], RoutineRuns);
     }
 
     /// <summary>Returns the verdict that the latest evaluation reported, or a pass before the first.</summary>
@@ -203,7 +197,7 @@ internal sealed record MonitorRecord
 
     /// <summary>Returns the identity under which the monitor works. It has no rights to the data of other owners.
     /// </summary>
-    public Caller GetCaller() => new(Owner, Role.Submitter);
+    public Caller GetCaller() => new(Owner, Role.Submitter) { IsMonitor = true };
 }
 
 /// <summary>A reading of the registered instances that a campaign refers to.</summary>

@@ -18,9 +18,6 @@ internal static class MonitorRules
     private const string AwaitsEvaluation = "the newest data has not been evaluated yet";
     private const int HeartbeatsPerGap = 4;
 
-    /// <summary>The number of notable runs that a monitor lists. Only retention removes older ones.</summary>
-    private const int MaxNotableRuns = 64;
-
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
 
     /// <summary>Returns the state that a record implies at a given time. Nothing else decides on a pass.</summary>
@@ -169,7 +166,6 @@ internal static class MonitorRules
             return next with { RoutineRuns = [.. next.RoutineRuns, run.Id] };
         }
 
-        next = next.AddNotableRun(run.Id);
         if (outcome.Status == RunStatus.Pass)
         {
             return next.CancelSweep("a later evaluation has passed", now);
@@ -252,8 +248,7 @@ internal static class MonitorRules
             RunStatus = completed?.Status,
             Inputs = monitor.Sweep!.Inputs,
         };
-        var next = monitor.AddNotableRun(entry.Run).Append(entry, alwaysAlerts: true);
-        return next with { Sweep = null, LastSweep = entry };
+        return monitor.Append(entry, alwaysAlerts: true) with { Sweep = null, LastSweep = entry };
     }
 
     public static MonitorRecord Pause(this MonitorRecord monitor, DateTimeOffset now)
@@ -380,10 +375,6 @@ internal static class MonitorRules
         var entry = monitor.CreateEntry(MonitorEntryKind.Sweep, monitor.State, reason, now);
         return monitor.Append(entry with { Inputs = sweep.Inputs }).Discard(sweep.Id) with { Sweep = null };
     }
-
-    private static MonitorRecord AddNotableRun(this MonitorRecord monitor, string? run) => run is null
-        ? monitor
-        : monitor with { NotableRuns = [.. monitor.NotableRuns.TakeLast(MaxNotableRuns - 1), run] };
 
     private static MonitorEntry CreateEntry(
         this MonitorRecord monitor, MonitorEntryKind kind, MonitorState state, string reason, DateTimeOffset now) =>

@@ -100,6 +100,19 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         await small.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64), Caller.Local);
     }
 
+    [Theory]
+    [InlineData(true), InlineData(false)]
+    public async Task A_monitor_removes_only_runs_that_a_monitor_has_submitted(bool isOfMonitor)
+    {
+        var person = new Caller("ann", Role.Submitter);
+        var submission = new CampaignSubmission(Text, BlockPaths: 64, Id: "run");
+        await _cluster.Service.SubmitAsync(submission, person with { IsMonitor = isOfMonitor });
+
+        await new CampaignClient(_cluster.Service, person with { IsMonitor = true }).DiscardAsync("run", "obsolete");
+
+        Assert.Equal(isOfMonitor ? 0 : 1, (await _cluster.Service.ListAsync(person)).Length);
+    }
+
     [Fact]
     public async Task The_status_explains_that_no_silo_runs_the_engine_of_a_campaign()
     {

@@ -7,16 +7,18 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Grains.Tests.Gateway;
 
 /// <summary>Tests which runs make room in a quota that holds four tables of the usual size.</summary>
-public sealed class SpaceReclaimerTests : IExpendableRuns
+public sealed class SpaceReclaimerTests : IMonitorRunLists
 {
     private const int TableBytes = 100;
 
     private static readonly Caller Ann = new("ann", Role.Submitter);
 
     private readonly ManualTime _time = new();
-    private readonly List<ExpendableRun> _expendable = [];
     private readonly CampaignRepository _campaigns;
     private readonly SpaceReclaimer _space;
+
+    /// <summary>The monitor still lists a run whose id a person has reused.</summary>
+    private MonitorRunList[] _lists = [new(Needed: [], Routine: ["second", "first", "shared", "personal"])];
 
     public SpaceReclaimerTests()
     {
@@ -34,6 +36,18 @@ public sealed class SpaceReclaimerTests : IExpendableRuns
         await FillQuotaAsync();
 
         await UploadAsync(CreateTable(seed: 9, tables * TableBytes));
+
+        Assert.Equal(kept, await ListAsync());
+    }
+
+    [Theory]
+    [InlineData(true, "alert personal shared second"), InlineData(false, "personal shared first second")]
+    public async Task The_latest_run_of_a_monitor_stays_until_the_monitor_is_removed(bool hasMonitor, string kept)
+    {
+        await FillQuotaAsync();
+        _lists = hasMonitor ? [new(Needed: ["alert"], Routine: [])] : [];
+
+        await UploadAsync(CreateTable(seed: 9));
 
         Assert.Equal(kept, await ListAsync());
     }
@@ -62,7 +76,7 @@ public sealed class SpaceReclaimerTests : IExpendableRuns
         Assert.Equal(kept, await ListAsync());
     }
 
-    Task<ExpendableRun[]> IExpendableRuns.ListAsync(string owner) => Task.FromResult(_expendable.ToArray());
+    Task<MonitorRunList[]> IMonitorRunLists.ReadAsync(string owner) => Task.FromResult(_lists);
 
     private static Table CreateTable(byte seed, int length = TableBytes) =>
         new(Enumerable.Repeat(seed, length).ToArray());
@@ -74,9 +88,6 @@ public sealed class SpaceReclaimerTests : IExpendableRuns
         await AddRunAsync("shared", CreateTable(seed: 2));
         await AddRunAsync("first", CreateTable(seed: 3));
         await AddRunAsync("second", CreateTable(seed: 4));
-        _expendable.Add(new ExpendableRun("alert", IsRoutine: false));
-        string[] routine = ["second", "first", "shared", "removed-earlier"];
-        _expendable.AddRange(routine.Select(id => new ExpendableRun(id, IsRoutine: true)));
     }
 
     private async Task AddRunAsync(string id, Table table)
@@ -84,7 +95,7 @@ public sealed class SpaceReclaimerTests : IExpendableRuns
         _time.Advance(TimeSpan.FromSeconds(1));
         await UploadAsync(table);
         var submission = new CampaignSubmission($"positions: {table.Reference}", BlockPaths: 64, Id: id);
-        await _campaigns.AcceptAsync(submission, id, cells: 1, Ann.Name, engine: "1");
+        await _campaigns.AcceptAsync(submission, id, cells: 1, Ann.Name, engine: "1", isOfMonitor: id != "personal");
         await _campaigns.CancelAsync(id, "ended");
     }
 

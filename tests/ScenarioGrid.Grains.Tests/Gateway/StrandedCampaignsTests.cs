@@ -65,6 +65,25 @@ public sealed class StrandedCampaignsTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_silo_with_too_little_memory_leaves_the_campaign_to_others_for_a_day()
+    {
+        await _cluster.DisposeAsync();
+        _cluster = await TestCluster.Start(silos: 1, limits: new(WorkerBytes: 1), workers: 0);
+        await AcceptAsync(Text);
+        using var service = CreateService();
+        await CheckAfterAsync(minutes: 0, service);
+        await CheckAfterAsync(minutes: 10, service);
+        await CheckAfterAsync(minutes: 10, service);
+        var log = await _cluster.Service.GetLogAsync("old", from: 0, Ann);
+        Assert.Single(log.Lines, line => line.Text.Contains("MEMORY", StringComparison.Ordinal));
+        Assert.False((await _cluster.Service.GetStatusAsync("old", Ann)).HasEnded);
+
+        await CheckAfterAsync(minutes: 24 * 60, service);
+
+        Assert.Equal(CampaignState.Cancelled, Assert.Single(await _cluster.Service.ListAsync(Ann)).State);
+    }
+
+    [Fact]
     public async Task A_campaign_waits_for_room_in_the_quota_of_its_owner()
     {
         await AcceptAsync(Text);

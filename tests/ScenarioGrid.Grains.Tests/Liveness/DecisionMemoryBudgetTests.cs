@@ -14,7 +14,7 @@ public sealed class DecisionMemoryBudgetTests : IDisposable
     [InlineData(99_000, 99, true)]
     public async Task A_decision_waits_only_if_it_is_large_and_does_not_fit(long first, long second, bool startsAtOnce)
     {
-        var running = _budget.RunAsync(first, () => _end.Task, CancellationToken.None);
+        var running = _budget.RunAsync("ann", first, () => _end.Task, CancellationToken.None);
 
         var next = RunAsync(second);
 
@@ -27,7 +27,7 @@ public sealed class DecisionMemoryBudgetTests : IDisposable
     public async Task A_cancelled_wait_and_a_failed_decision_free_their_memory()
     {
         using var stop = new CancellationTokenSource();
-        var failing = _budget.RunAsync(4000, () => _end.Task, CancellationToken.None);
+        var failing = _budget.RunAsync("ann", 4000, () => _end.Task, CancellationToken.None);
         var waiting = RunAsync(4000, stop.Token);
 
         await stop.CancelAsync();
@@ -38,6 +38,23 @@ public sealed class DecisionMemoryBudgetTests : IDisposable
         Assert.True(RunAsync(6400).IsCompleted);
     }
 
+    [Fact]
+    public async Task Owners_take_turns()
+    {
+        var order = new List<string>();
+        Task<int> Queue(string owner) => _budget.RunAsync(owner, 6400, () =>
+        {
+            order.Add(owner);
+            return _end.Task;
+        }, CancellationToken.None);
+        Task<int>[] decisions = [Queue("ann"), Queue("ann"), Queue("ann"), Queue("ann"), Queue("bob")];
+
+        _end.SetResult(0);
+        await Task.WhenAll(decisions);
+
+        Assert.Equal(["ann", "ann", "bob", "ann", "ann"], order);
+    }
+
     private Task<int> RunAsync(long bytes, CancellationToken stop = default) =>
-        _budget.RunAsync(bytes, () => Task.FromResult(0), stop);
+        _budget.RunAsync("ann", bytes, () => Task.FromResult(0), stop);
 }

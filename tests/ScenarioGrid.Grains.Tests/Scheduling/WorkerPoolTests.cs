@@ -38,13 +38,13 @@ public sealed class WorkerPoolTests
     }
 
     [Fact]
-    public void A_silo_runs_at_most_two_tasks_per_worker()
+    public void Every_owner_gets_a_task_even_if_there_are_more_owners_than_workers()
     {
         var pool = new WorkerPool(workers: 2, WorkerBytes);
 
-        var tasks = Enumerable.Range(0, 9).Sum(owner => pool.Claim(Join(pool, $"user{owner}", Priority.Normal)));
+        var tasks = Enumerable.Range(0, 6).Select(owner => pool.Claim(Join(pool, $"user{owner}", Priority.Low)));
 
-        Assert.Equal(4, tasks);
+        Assert.Equal([2, 1, 1, 1, 1, 1], tasks);
     }
 
     [Theory]

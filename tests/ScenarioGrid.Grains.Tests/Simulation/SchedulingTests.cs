@@ -121,6 +121,22 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void The_suspects_of_two_owners_do_not_run_together_on_the_only_silo()
+    {
+        var options = Sweep with
+        {
+            Silos = 1, Slots = 8, Clients = 2, MinCells = 3, MaxCells = 3, CellSeconds = 30, SliceSeconds = 2,
+            PoisonCell = 0,
+        };
+        for (var seed = 1; seed <= 4; seed++)
+        {
+            var simulation = new Simulation(seed, options);
+            Assert.Null(simulation.Run());
+            Assert.Equal((3, 0), (simulation.PoisonCrashes, simulation.Store.Checker.HealthyQuarantined));
+        }
+    }
+
+    [Fact]
     public void The_coordinator_leaves_a_slow_silo()
     {
         var simulation = Start(1, Sweep with { MinCells = 1500, MaxCells = 1500 }, tasks: 1);
