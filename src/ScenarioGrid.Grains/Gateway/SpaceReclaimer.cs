@@ -25,7 +25,7 @@ internal sealed class SpaceReclaimer(
             }
             catch (GridException e) when (e.Shortage is Shortage.TableQuota or Shortage.StoreMemory)
             {
-                if (await ChooseAsync(owner.Name, e.Shortage, tableBytes) is not { } run)
+                if (await ChooseAsync(owner, e.Shortage, tableBytes) is not { } run)
                 {
                     throw;
                 }
@@ -37,8 +37,9 @@ internal sealed class SpaceReclaimer(
     }
 
     /// <summary>Returns the stored id of the oldest run whose removal helps, or null. Routine runs go first.</summary>
-    private async Task<string?> ChooseAsync(string owner, Shortage shortage, int tableBytes)
+    private async Task<string?> ChooseAsync(Caller caller, Shortage shortage, int tableBytes)
     {
+        var owner = caller.Name;
         var oldestFirst = (await campaigns.ListAsync(isActive: false)).Reverse();
         var ended = oldestFirst.Where(run => run is { IsOfMonitor: true, IsActive: false } && run.Owner == owner);
         if (monitors is null || !ended.Any())
@@ -50,18 +51,19 @@ internal sealed class SpaceReclaimer(
         var lists = await monitors.ReadAsync(owner);
         var needed = lists.SelectMany(list => list.Needed).ToHashSet();
         var routine = lists.SelectMany(list => list.Routine).ToHashSet();
-        var caller = new Caller(owner, Role.Submitter);
+        var viewer = new Caller(owner, Role.Viewer);
         var removable = ended.Select(run => run.Id)
-            .Where(id => !needed.Contains(CampaignIds.ToVisibleId(id, caller))).ToList();
-        bool IsRoutine(string id) => routine.Contains(CampaignIds.ToVisibleId(id, caller));
+            .Where(id => !needed.Contains(CampaignIds.ToVisibleId(id, viewer))).ToList();
+        bool IsRoutine(string id) => routine.Contains(CampaignIds.ToVisibleId(id, viewer));
 
+        // The other runs are the evidence for alerts. They yield only to a monitor that would otherwise stop for good.
         if (shortage == Shortage.StoreMemory)
         {
-            // Other owners can fill the store. That must not cost this one the evidence for its alerts.
             return removable.Find(IsRoutine);
         }
 
-        var holders = await campaigns.Tables.FindHoldersAsync(owner, tableBytes, removable.ToHashSet());
+        var candidates = caller.IsMonitor ? removable : removable.FindAll(IsRoutine);
+        var holders = await campaigns.Tables.FindHoldersAsync(owner, tableBytes, candidates.ToHashSet());
         var helpful = removable.FindAll(holders.Contains);
         return helpful.Find(IsRoutine) ?? helpful.FirstOrDefault();
     }

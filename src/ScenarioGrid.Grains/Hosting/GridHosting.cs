@@ -24,6 +24,9 @@ public static class GridHosting
     /// <summary>The name of the grain directory that <see cref="AddDurableCampaigns"/> needs.</summary>
     public const string CampaignDirectory = "campaigns";
 
+    /// <summary>Each campaign has new grains, so the default of a million entries would fill for weeks.</summary>
+    private const int DirectoryCacheSize = 20_000;
+
     /// <summary>Time after which a time slice counts as stuck. A normal slice takes about 50 ms.</summary>
     public static readonly TimeSpan DefaultSliceTimeout = TimeSpan.FromSeconds(60);
 
@@ -46,6 +49,7 @@ public static class GridHosting
         silo.AddGrainDirectory(SiloDirectory.Name, (_, _) => new SiloDirectory());
         silo.AddGrainService<SiloReportService>();
         silo.Configure<SiloMessagingOptions>(o => o.ResponseTimeout = TimeSpan.FromSeconds(10));
+        silo.Configure<GrainDirectoryOptions>(o => o.CacheSize = DirectoryCacheSize);
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<IJobStore, MemoryStore>();
         services.TryAddSingleton(new AdmissionLimits(int.MaxValue, long.MaxValue));

@@ -274,7 +274,7 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
         if (used + length > limits.TableBytesPerOwner || index.Entries.Count >= MaxTablesPerOwner)
         {
             throw new GridException(
-                GridErrorCode.Busy, $"{owner} has {index.Entries.Count} tables of {used} bytes and needs "
+                GridErrorCode.Busy, $"{owner} has {index.Entries.Count} tables with {used} bytes in total and needs "
                 + $"{length} more; the quota is {MaxTablesPerOwner} tables and {limits.TableBytesPerOwner} bytes; "
                 + "remove campaigns that have ended, or wait an hour for unused uploads to expire")
             {

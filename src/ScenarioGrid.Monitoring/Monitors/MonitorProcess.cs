@@ -139,7 +139,12 @@ internal sealed class MonitorProcess
             Inputs = monitor.Observed.Inputs,
             Entries = monitor.Entries,
         };
-        return AddResults(status, monitor);
+        status = AddResults(status, monitor);
+
+        // A run that a quota keeps out has an id, but does not exist yet.
+        return _failure is { IsBusy: true } wait && monitor is { Evaluation: not null, Outage: null }
+            ? status with { Reason = $"{reason}; {wait.Reason}", ActiveRun = null }
+            : status;
     }
 
     private static MonitorStatus AddResults(MonitorStatus status, MonitorRecord monitor)

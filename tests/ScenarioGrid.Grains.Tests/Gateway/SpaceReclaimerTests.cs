@@ -11,7 +11,7 @@ public sealed class SpaceReclaimerTests : IMonitorRunLists
 {
     private const int TableBytes = 100;
 
-    private static readonly Caller Ann = new("ann", Role.Submitter);
+    private static readonly Caller Ann = new("ann", Role.Submitter) { IsMonitor = true };
 
     private readonly ManualTime _time = new();
     private readonly CampaignRepository _campaigns;
@@ -50,6 +50,18 @@ public sealed class SpaceReclaimerTests : IMonitorRunLists
         await UploadAsync(CreateTable(seed: 9));
 
         Assert.Equal(kept, await ListAsync());
+    }
+
+    [Fact]
+    public async Task The_table_of_a_person_displaces_only_routine_runs()
+    {
+        await FillQuotaAsync();
+        var person = Ann with { IsMonitor = false };
+
+        await Assert.ThrowsAsync<GridException>(() => UploadAsync(CreateTable(seed: 9, 3 * TableBytes), person));
+        await UploadAsync(CreateTable(seed: 9), person);
+
+        Assert.Equal("alert personal shared second", await ListAsync());
     }
 
     [Fact]
@@ -99,10 +111,10 @@ public sealed class SpaceReclaimerTests : IMonitorRunLists
         await _campaigns.CancelAsync(id, "ended");
     }
 
-    private Task<int> UploadAsync(Table table)
+    private Task<int> UploadAsync(Table table, Caller? caller = null)
     {
         var chunk = new TableChunk(table.Hash, table.Bytes.Length, Offset: 0, table.Bytes.ToArray());
-        return _space.RunAsync(Ann, chunk.Length, () => _campaigns.Tables.WriteAsync(Ann.Name, chunk));
+        return _space.RunAsync(caller ?? Ann, chunk.Length, () => _campaigns.Tables.WriteAsync(Ann.Name, chunk));
     }
 
     private async Task<string> ListAsync() =>

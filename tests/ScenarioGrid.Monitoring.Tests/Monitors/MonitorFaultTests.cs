@@ -113,7 +113,9 @@ public class MonitorFaultTests
         var monitor = await CreateWithEntriesAsync(1);
         monitor.GridError = GridErrorCode.Busy;
         await monitor.PushAndRunAsync(RunStatus.Fail);
-        Assert.Equal(MonitorState.Pending, await monitor.GetStateAsync());
+        var waiting = await monitor.Process.GetStatusAsync(monitor.Stored.Value!);
+        Assert.Equal((MonitorState.Pending, null), (waiting.State, waiting.ActiveRun));
+        Assert.Contains("cannot do its work", waiting.Reason, StringComparison.Ordinal);
         await monitor.RunAfterAsync(monitor.Services.Options.MaxOutage);
         monitor.GridError = null;
         await monitor.RunAsync();
