@@ -20,11 +20,12 @@ const siloCount = 3;
 const commandLine = join(root, 'src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll');
 // A further plug-in changes the engine's version, as a new release does.
 const newPlugin = join(root, 'tests/ScenarioGrid.TestPlugin/bin/Release/net10.0/ScenarioGrid.TestPlugin.dll');
-// The peak of the last quarter may exceed that of the quarter before it by this factor.
-const maxGrowth = 1.15;
+// The peak of the last quarter may exceed that of the quarter before it by these factors. Running decisions add keys.
+const maxGrowth = { siloMiB: 1.04, storeMiB: 1.04, storeKeys: 1.15 };
+// The quotas and the cache of recordings are small, so that they fill in the first minutes.
 const settings = {
   workers: 4, 'tokens-file': 'tokens', 'retention-days': 0.002, 'min-interval-seconds': 5,
-  'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1,
+  'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1, 'sharing-megabytes': 8,
 };
 // This is the heap of the supplied containers, 768 MiB.
 const variables = { DOTNET_GCHeapHardLimit: '30000000', SCENARIOGRID_PLUGINS: sleeperPlugin };
@@ -244,10 +245,11 @@ function check(isMet, text) {
 }
 
 function report(unfinished) {
-  for (const figure of ['siloMiB', 'storeMiB', 'storeKeys']) {
+  for (const figure of Object.keys(maxGrowth)) {
     const getQuarter = sample => Math.min(3, Math.floor(4 * sample.minutes / minutes));
     const peaks = range(4).map(n => Math.max(...samples.filter(s => getQuarter(s) === n).map(s => s[figure])));
-    check(peaks[3] <= maxGrowth * peaks[2], `${figure} levels off: ${peaks.map(peak => peak.toFixed(1)).join(', ')}`);
+    check(peaks[3] <= maxGrowth[figure] * peaks[2],
+      `${figure} levels off: ${peaks.map(peak => peak.toFixed(1)).join(', ')}`);
   }
   const statuses = [...campaigns.values()];
   const completed = statuses.filter(status => status.state === 'completed');
