@@ -17,7 +17,7 @@ case_F16() {
   await_end
   check_reference_campaign 3
   for k in 1 2 3; do check_silo_computed "$k"; done
-  grep -hi 'warn' "$work"/silo[12].log | grep -qi 'clock' || record_failure "no silo logged a warning about clock skew"
+  grep -qi 'warn.*clock' "$work"/silo[12].log || record_failure "no silo logged a warning about clock skew"
 }
 
 # use_cgroups CONTROLLER...: makes the silos that start next join these cgroups.
