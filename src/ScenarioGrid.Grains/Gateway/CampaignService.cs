@@ -308,7 +308,7 @@ internal sealed class CampaignService(
         {
             Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress; after "
                 + $"{StrandedCampaigns.GracePeriod.Minutes} minutes it is submitted again for engine {host.Engine}, "
-                + "or its log gives the obstacle",
+                + "and its log reports any delay",
         };
     }
 

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Grains.Gateway;
 
-/// <summary>The runs of a monitor that are removed never or first when space is short, by their visible ids.</summary>
+/// <summary>The runs that a monitor still lists, by the ids that its owner sees.</summary>
 /// <param name="Needed">The runs in progress, and those of the latest evaluation and sweep.</param>
 /// <param name="Routine">The runs that the monitor removes by itself once they are old enough.</param>
 [GenerateSerializer]

@@ -56,7 +56,7 @@ internal sealed class SpaceReclaimer(
             .Where(id => !needed.Contains(CampaignIds.ToVisibleId(id, viewer))).ToList();
         bool IsRoutine(string id) => routine.Contains(CampaignIds.ToVisibleId(id, viewer));
 
-        // The other runs are the evidence for alerts. They yield only to a monitor that would otherwise stop for good.
+        // The other runs are the evidence for alerts. Only a monitor's own table may displace them.
         if (shortage == Shortage.StoreMemory)
         {
             return removable.Find(IsRoutine);

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Grains.Gateway;
 
 /// <summary>The service that submits a campaign again if an upgrade has removed all silos of its engine.</summary>
 /// <remarks>
-/// The successor starts from nothing, so the results of two engines are never mixed. Every silo runs this service. An
+/// The successor starts afresh, so the results of two engines are never mixed. Every silo runs this service. An
 /// identical submission returns the same campaign, so a step can be repeated, or taken by several silos at once.
 /// </remarks>
 internal sealed class StrandedCampaigns(
@@ -24,7 +24,7 @@ internal sealed class StrandedCampaigns(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(20);
 
-    /// <summary>The campaigns whose log has this silo's reason for their wait.</summary>
+    /// <summary>The campaigns whose delay this silo has already logged.</summary>
     private readonly HashSet<string> _waiting = [];
 
     /// <summary>The timestamp since which this silo has found no silo of an engine that campaigns need.</summary>
@@ -92,11 +92,11 @@ internal sealed class StrandedCampaigns(
         }
 
         // A monitor repeats its own runs, and a search stops when the engine changes.
-        var hasReader = !stranded.IsOfMonitor && submission.FollowUp is null or FollowUp.None;
-        var outcome = "nothing waits for its results";
+        var isOfSearch = submission.FollowUp is not (null or FollowUp.None);
+        var outcome = "its monitor or search no longer needs it";
         try
         {
-            if (hasReader)
+            if (!stranded.IsOfMonitor && !isOfSearch)
             {
                 var owner = new Caller(stranded.Owner, Role.Submitter);
                 var successor = await service.SubmitAsync(submission with { Id = null }, owner);
