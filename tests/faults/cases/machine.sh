@@ -1,7 +1,8 @@
 # Machine faults: clock skew, a memory limit and a CPU limit.
 
+# The library's "monotonic fix" ends every timed wait early. The idle threads of a silo would then spin.
 fake_clock=(env "LD_PRELOAD=$(find /usr/lib -name libfaketime.so.1 -path '*faketime*' 2>/dev/null | head -n 1)"
-  FAKETIME_DONT_FAKE_MONOTONIC=1)
+  FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0)
 
 # One silo's clock is 10 minutes ahead, and another's is 7 minutes behind.
 case_F16() {
