@@ -22,7 +22,7 @@ internal sealed record Assignment(
     [Id(5)]
     public bool IsTakeover { get; init; }
 
-    /// <summary>True if the death of the silo would quarantine the task.</summary>
+    /// <summary>True if the death of the silo could quarantine the task.</summary>
     [Id(6)]
     public bool IsSuspect { get; init; }
 }

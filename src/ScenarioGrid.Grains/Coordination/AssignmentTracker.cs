@@ -101,14 +101,15 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
         const int BitsPerRequest = 16;
 
         var granted = new Assignment[offers.Count];
-        foreach (var (position, (shard, indices, overdue)) in offers.Index())
+        foreach (var (position, offer) in offers.Index())
         {
+            var (shard, indices, overdue) = offer;
             var id = (silo.Request!.Sequence << BitsPerRequest) + position;
             var assignment = new Assignment(id, shard.Number, Array.ConvertAll(indices, shard.GetCell))
             {
                 IsVerification = shard.Record.Done.Contains(indices[0]),
-                IsTakeover = overdue is { Holder.IsResponsive: false },
-                IsSuspect = shard.GetFailures(indices[0]).IsSuspect,
+                IsTakeover = offer.IsTakeover,
+                IsSuspect = offer.IsSuspect,
             };
             var active = Add(silo, assignment);
             if (overdue is not null)

@@ -7,7 +7,16 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <param name="Shard">The shard.</param>
 /// <param name="Indices">The indices of the tasks, in ascending order.</param>
 /// <param name="Overdue">The assignment that already includes the tasks, or null if they are free.</param>
-internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignment? Overdue = null);
+internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignment? Overdue = null)
+{
+    /// <summary>True if the silo that holds the tasks has stopped responding, and may have crashed.</summary>
+    public bool IsTakeover { get; } = Overdue is { Holder.IsResponsive: false };
+
+    /// <summary>True if the death of the silo that accepts the offer could quarantine its task.</summary>
+    /// <remarks>A takeover starts before the death of the previous holder is recorded, so it counts that one too.
+    /// </remarks>
+    public bool IsSuspect => Shard.GetFailures(Indices[0]).Deaths + (IsTakeover ? 1 : 0) >= TaskFailures.MaxDeaths - 1;
+}
 
 /// <summary>The scheduling policy, which chooses the next tasks for a silo.</summary>
 /// <remarks>
@@ -54,23 +63,25 @@ internal sealed class TaskSelector(
         var shards = ledger.Shards.Where(shard => (!shard.IsCase || shard.Assignments is []) && shard.HasWork).ToList();
         var failed = shards.Where(shard => shard.Failures.Count > 0)
             .SelectMany(shard => FindFailedTasks(silo, shard, capable))
-            .ToLookup(offer => offer.Shard.GetFailures(offer.Indices[0]).IsSuspect);
+            .ToLookup(offer => offer.IsSuspect);
 
         // Another crash quarantines every suspect on its silo, so a silo runs one suspect at a time.
         var suspects = failed[true].ToList();
         var isolated = silo.Assignments.Values.Any(active => active.IsSuspect || active.Granted.IsTakeover) ? 0 : 1;
+        bool IsAccepted(TaskOffer offer) => !offer.IsSuspect || !silo.Request!.RefusesSuspects;
+
         IEnumerable<TaskOffer>[] byPriority =
         [
             shards.SelectMany(shard => FindVerifications(silo, shard)),
             failed[false],
-            suspects.Take(silo.Request!.RefusesSuspects ? 0 : isolated),
+            suspects.Where(IsAccepted).Take(isolated),
             FindFreshTasks(silo, shards),
         ];
 
         // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
         var hedges = mayHedge ? ledger.ShardsWithWork.SelectMany(shard => FindHedges(silo, shard, capable)) : [];
-        var takeovers = hedges.Where(offer => !offer.Overdue!.Holder.IsResponsive).Take(isolated - suspects.Count);
-        var duplicates = hedges.Where(offer => offer.Overdue!.Holder.IsResponsive);
+        var takeovers = hedges.Where(offer => offer.IsTakeover && IsAccepted(offer)).Take(isolated - suspects.Count);
+        var duplicates = hedges.Where(offer => !offer.IsTakeover);
         return byPriority.SelectMany(offers => offers).Concat(takeovers).Concat(duplicates);
     }
 

@@ -217,14 +217,16 @@ internal sealed class CoordinatorLink : IDisposable
 
         await run.ComputeAsync(scenario, _closed);
         _idleScenarios.Push(scenario);
+        var stored = _outbox.FlushAsync();
+        _services.Pool.Release(_share, _services.Time.GetElapsedTime(start));
+        await stored;
+
+        // Until its result is stored, a suspect would still be blamed for a crash that the next one causes.
         if (run.Assignment.IsSuspect)
         {
             _services.SuspectPermit.Return();
         }
 
-        var stored = _outbox.FlushAsync();
-        _services.Pool.Release(_share, _services.Time.GetElapsedTime(start));
-        await stored;
         run.IsReported = true;
         _wake.Set();
     }

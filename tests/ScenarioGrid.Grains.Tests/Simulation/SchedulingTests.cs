@@ -120,15 +120,17 @@ public sealed class SchedulingTests(ITestOutputHelper output)
         }
     }
 
-    [Fact]
-    public void The_suspects_of_two_owners_do_not_run_together_on_the_only_silo()
+    /// <summary>With several silos, a task is taken over before the death of its previous silo is recorded.</summary>
+    [Theory]
+    [InlineData(1, 4), InlineData(2, 12), InlineData(3, 12), InlineData(4, 12)]
+    public void The_suspects_of_two_owners_do_not_run_together(int silos, int seeds)
     {
         var options = Sweep with
         {
-            Silos = 1, Slots = 8, Clients = 2, MinCells = 3, MaxCells = 3, CellSeconds = 30, SliceSeconds = 2,
+            Silos = silos, Slots = 8, Clients = 2, MinCells = 3, MaxCells = 3, CellSeconds = 30, SliceSeconds = 2,
             PoisonCell = 0,
         };
-        for (var seed = 1; seed <= 4; seed++)
+        for (var seed = 1; seed <= seeds; seed++)
         {
             var simulation = new Simulation(seed, options);
             Assert.Null(simulation.Run());
