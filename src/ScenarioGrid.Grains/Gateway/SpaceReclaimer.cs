@@ -62,9 +62,9 @@ internal sealed class SpaceReclaimer(
             return removable.Find(IsRoutine);
         }
 
-        var candidates = caller.IsMonitor ? removable : removable.FindAll(IsRoutine);
-        var holders = await campaigns.Tables.FindHoldersAsync(owner, tableBytes, candidates.ToHashSet());
-        var helpful = removable.FindAll(holders.Contains);
-        return helpful.Find(IsRoutine) ?? helpful.FirstOrDefault();
+        var evidence = removable.FindAll(id => caller.IsMonitor && !IsRoutine(id));
+        List<string> candidates = [.. removable.FindAll(IsRoutine), .. evidence];
+        var holders = await campaigns.Tables.FindHoldersAsync(owner, tableBytes, candidates);
+        return candidates.Find(holders.Contains);
     }
 }

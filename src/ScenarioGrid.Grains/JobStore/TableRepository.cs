@@ -138,20 +138,41 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
         }
     }
 
-    /// <summary>Returns those campaigns whose removal helps to make room for a table in the owner's quota.</summary>
+    /// <summary>Returns campaigns whose removal makes room for a table in the owner's quota.</summary>
     /// <param name="owner">The owner.</param>
     /// <param name="length">The size of the new table in bytes.</param>
-    /// <param name="removable">The IDs of the campaigns that may be removed.</param>
+    /// <param name="removable">The IDs of the campaigns that may be removed, with the least valuable first.</param>
     /// <returns>No campaign if the table would not fit even without all of them.</returns>
-    internal async Task<HashSet<string>> FindHoldersAsync(string owner, int length, IReadOnlySet<string> removable)
+    internal async Task<HashSet<string>> FindHoldersAsync(string owner, int length, List<string> removable)
     {
         var index = await ReadIndexAsync(owner);
         RemoveExpired(index, await store.GetTimeAsync());
+        var ranks = removable.Index().ToDictionary(run => run.Item, run => run.Index);
         var tables = index.Entries.Values
-            .ToLookup(entry => entry.Campaigns.Length > 0 && entry.Campaigns.All(removable.Contains));
-        var keptBytes = tables[false].Sum(entry => (long)entry.Length);
-        var wouldFit = keptBytes + length <= limits.TableBytesPerOwner;
-        return wouldFit ? [.. tables[true].SelectMany(entry => entry.Campaigns)] : [];
+            .ToLookup(entry => entry.Campaigns.Length > 0 && entry.Campaigns.All(ranks.ContainsKey));
+        var freeBytes = limits.TableBytesPerOwner - length - tables[false].Sum(entry => (long)entry.Length);
+        var freePlaces = MaxTablesPerOwner - 1 - tables[false].Count();
+        var holders = new HashSet<string>();
+        if (freeBytes < 0 || freePlaces < 0)
+        {
+            return holders;
+        }
+
+        // Every table that still fits is kept, starting with the most valuable. So none is removed in vain.
+        foreach (var table in tables[true].OrderByDescending(entry => entry.Campaigns.Max(id => ranks[id])))
+        {
+            if (table.Length <= freeBytes && freePlaces > 0)
+            {
+                freeBytes -= table.Length;
+                freePlaces--;
+            }
+            else
+            {
+                holders.UnionWith(table.Campaigns);
+            }
+        }
+
+        return holders;
     }
 
     /// <summary>

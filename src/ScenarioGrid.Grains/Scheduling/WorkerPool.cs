@@ -97,12 +97,8 @@ internal sealed class WorkerPool(int workers, long workerBytes)
 
         var competing = _shares.Where(share => share.Demand + share.Running > 0).Select(share => share.Campaign);
         var fractions = FairShare.GetFractions([.. competing]);
-        bool MayStart(Share share) => share.IsWaiting && HasRoom(share, fractions[share.Campaign.Id]);
-
-        while (_shares.FindAll(MayStart) is [_, ..] candidates)
+        while (FindNext(fractions) is { } next)
         {
-            var order = _fairShare.Order(_shares.ConvertAll(share => share.Campaign));
-            var next = order.SelectMany(campaign => candidates.Where(share => share.Campaign == campaign)).First();
             var size = next.Campaign.Size;
             var nominalSeconds = SliceSeconds * size.PathTicks / Math.Max(1, size.SlicePathTicks);
             _fairShare.Charge(next.Campaign, next.Durations.Mean ?? nominalSeconds, fractions[next.Campaign.Id]);
@@ -111,16 +107,36 @@ internal sealed class WorkerPool(int workers, long workerBytes)
         }
     }
 
-    private bool HasRoom(Share share, double fraction)
+    /// <summary>Returns the campaign that starts the next task, or null if all must wait.</summary>
+    private Share? FindNext(Dictionary<string, double> fractions)
     {
-        if (_shares.Sum(other => other.Tasks) < workers)
+        var order = _fairShare.Order(_shares.ConvertAll(share => share.Campaign));
+        var inOrder = order.SelectMany(campaign => _shares.Where(share => share.Campaign == campaign));
+        var waiting = inOrder.Where(share => share.IsWaiting);
+        if (_shares.Sum(share => share.Tasks) < workers)
         {
-            return true;
+            return waiting.FirstOrDefault();
         }
 
-        var usedBytes = _shares.Sum(other => (double)other.Tasks * other.Campaign.Size.WorkerBytes);
-        var fitsMemory = usedBytes + share.Campaign.Size.WorkerBytes <= (double)workers * workerBytes;
-        return fitsMemory && IsBelowPart(share, fraction);
+        var totalBytes = (double)workers * workerBytes;
+        var freeBytes = totalBytes - _shares.Sum(share => share.Tasks * share.TaskBytes);
+        var entitled = waiting.Where(share => IsBelowPart(share, fractions[share.Campaign.Id])).ToList();
+        if (entitled is not [var first, ..])
+        {
+            return null;
+        }
+
+        if (first.TaskBytes <= freeBytes)
+        {
+            return first;
+        }
+
+        // Campaigns that overtake the first share the memory that it leaves, so it fits once the earlier tasks end.
+        var spareBytes = totalBytes - first.TaskBytes;
+        bool MayOvertake(Share share) =>
+            (share.Tasks + 1) * share.TaskBytes <= spareBytes * fractions[share.Campaign.Id];
+
+        return entitled.Find(share => share.TaskBytes <= freeBytes && MayOvertake(share));
     }
 
     /// <summary>
@@ -155,6 +171,9 @@ internal sealed class WorkerPool(int workers, long workerBytes)
         public int Running { get; set; }
 
         public int Tasks => Reserved + Running;
+
+        /// <summary>The memory that one task needs.</summary>
+        public double TaskBytes => campaign.Size.WorkerBytes;
 
         public bool IsWaiting => Reserved < Demand;
     }

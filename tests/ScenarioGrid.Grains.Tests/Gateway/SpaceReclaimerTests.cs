@@ -65,6 +65,18 @@ public sealed class SpaceReclaimerTests : IMonitorRunLists
     }
 
     [Fact]
+    public async Task Older_runs_stay_if_a_large_one_must_go_anyway()
+    {
+        await AddRunAsync("old", CreateTable(seed: 1, length: 5));
+        await AddRunAsync("alert", CreateTable(seed: 2, length: 5));
+        await AddRunAsync("large", CreateTable(seed: 3, 3 * TableBytes));
+
+        await UploadAsync(CreateTable(seed: 9, 3 * TableBytes));
+
+        Assert.Equal("old alert", await ListAsync());
+    }
+
+    [Fact]
     public async Task Nothing_is_removed_for_a_table_that_would_still_not_fit()
     {
         await FillQuotaAsync();

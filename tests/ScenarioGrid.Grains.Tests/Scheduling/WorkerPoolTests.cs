@@ -37,6 +37,48 @@ public sealed class WorkerPoolTests
         Assert.Equal(expected, pool.Claim(Join(pool, "bob", Priority.Normal, bytes)));
     }
 
+    [Theory]
+    [InlineData(2, 3, 60, 90), InlineData(1, 2, 30, 80), InlineData(4, 6, 55, 100), InlineData(1, 9, 5, 100)]
+    public void A_campaign_with_large_cells_is_not_starved_by_smaller_ones(
+        int workers, int owners, long smallBytes, long largeBytes)
+    {
+        var pool = new WorkerPool(workers, WorkerBytes);
+        var running = new Queue<WorkerPool.Share>();
+        var small = Enumerable.Range(0, owners).Select(k => Join(pool, $"user{k}", Priority.High, smallBytes)).ToList();
+        void StartSmallTasks() =>
+            small.ForEach(share => Enumerable.Repeat(share, pool.Claim(share)).ToList().ForEach(running.Enqueue));
+        void EndTask()
+        {
+            StartSmallTasks();
+            pool.Release(running.Dequeue(), TimeSpan.FromSeconds(1));
+        }
+
+        for (var turn = 0; turn < 20; turn++)
+        {
+            EndTask();
+        }
+
+        var large = Join(pool, "eve", Priority.Low, largeBytes);
+        var turns = 0;
+        for (; turns < 100 && pool.Claim(large) == 0; turns++)
+        {
+            EndTask();
+        }
+
+        Assert.InRange(turns, 1, 3 * owners);
+    }
+
+    [Theory]
+    [InlineData(1, 1), InlineData(40, 0)]
+    public void Only_a_small_task_overtakes_one_that_waits_for_memory(long bytes, int expected)
+    {
+        var pool = new WorkerPool(workers: 2, WorkerBytes);
+        Assert.Equal(2, pool.Claim(Join(pool, "ann", Priority.Normal, bytes: 60)));
+        Assert.Equal(0, pool.Claim(Join(pool, "eve", Priority.Normal, bytes: 90)));
+
+        Assert.Equal(expected, pool.Claim(Join(pool, "bob", Priority.Normal, bytes)));
+    }
+
     [Fact]
     public void Every_owner_gets_a_task_even_if_there_are_more_owners_than_workers()
     {
