@@ -22,8 +22,13 @@ public sealed class RetryingMonitorService(IMonitorService inner, RetryPolicy re
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) =>
         retries.CallAsync(() => inner.PauseAsync(monitor, caller));
 
-    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) =>
-        retries.CallAsync(() => inner.ResumeAsync(monitor, caller));
+    public async Task<MonitorStatus> ResumeAsync(string monitor, Caller caller)
+    {
+        // A repeated call would confirm data that the user has not seen, so a harmless call waits for the cluster.
+        await GetStatusAsync(monitor, caller);
+        var advice = $"check with 'scenariogrid monitor show {monitor}' whether the command took effect";
+        return await retries.CallAtMostOnceAsync(() => inner.ResumeAsync(monitor, caller), advice);
+    }
 
     public Task RemoveAsync(string monitor, Caller caller) =>
         retries.RemoveAsync(() => inner.RemoveAsync(monitor, caller), GridErrorCode.UnknownMonitor);

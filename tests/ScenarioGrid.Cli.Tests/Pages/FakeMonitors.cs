@@ -10,6 +10,9 @@ internal sealed class FakeMonitors : IMonitorService
     /// <summary>A text that adds an image to a page unless it is encoded.</summary>
     public const string Markup = "\"><img src=x>";
 
+    /// <summary>Runs on each call to resume a monitor, and may throw.</summary>
+    public Action BeforeResume { get; init; } = () => throw new NotSupportedException();
+
     public FakeMonitors(DateTimeOffset now)
     {
         var start = now.AddHours(-48);
@@ -85,7 +88,11 @@ internal sealed class FakeMonitors : IMonitorService
 
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) => throw new NotSupportedException();
 
-    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => throw new NotSupportedException();
+    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller)
+    {
+        BeforeResume();
+        return GetStatusAsync(monitor, caller);
+    }
 
     public Task RemoveAsync(string monitor, Caller caller) => throw new NotSupportedException();
 
