@@ -24,8 +24,8 @@ internal sealed class TailEstimateStep : IDecisionStep
 
     private const int MaxScreenedPaths = 15_360;
 
-    /// <summary>The number of configurations that are revised, apart from the reported ones (assumed).</summary>
-    private const int MaxCells = 12;
+    /// <summary>The number of configurations that are revised at first, apart from reported ones (assumed).</summary>
+    private const int FirstCells = 12;
 
     /// <summary>The number of a configuration's largest losses by which the scores are compared.</summary>
     private const int ComparedLosses = 4;
@@ -58,9 +58,11 @@ internal sealed class TailEstimateStep : IDecisionStep
             return null;
         }
 
-        var results = SelectCells(state).Select(state.GetResult)
-            .Where(result => 2 * result.Paths <= screenedPaths && _done.Add((result.Cell, result.Paths)))
-            .ToList();
+        bool IsDue(CellResult result) =>
+            2 * result.Paths <= screenedPaths && !_done.Contains((result.Cell, result.Paths));
+
+        var results = SelectCells(state, IsDue).Select(state.GetResult).Where(IsDue).ToList();
+        _done.UnionWith(results.Select(result => (result.Cell, result.Paths)));
         var ordinary = ReadOrdinaryPaths(state, results, runner);
         if (ordinary.Count > 0 && _stratum is null)
         {
@@ -97,14 +99,23 @@ internal sealed class TailEstimateStep : IDecisionStep
     }
 
     /// <summary>Returns the reported configurations, and the most promising others while there is room.</summary>
-    private IEnumerable<long> SelectCells(DecisionState state)
+    /// <remarks>
+    /// A revision often raises the leader's estimate, so that a configuration without one takes the lead. The room then
+    /// doubles each time, because revising one after the other would keep a cluster idle.
+    /// </remarks>
+    private IEnumerable<long> SelectCells(DecisionState state, Func<CellResult, bool> isDue)
     {
+        var reported = state.Frontier.FindAssessed(state.Campaign).Where(cell => !cell.IsStopped).ToList();
+        var hasNewLeader = reported.Exists(
+            cell => !_selected.ContainsKey(cell.Index) && isDue(state.GetResult(cell.Index)));
+        var firstRoom = FirstCells - _selected.Count;
+        var laterRoom = hasNewLeader ? _selected.Count - FirstCells : 0;
+
         var goal = new Goal(state.Frontier.Objectives);
         var complete = state.Frontier.Cells.Where(cell => !cell.IsStopped);
         var promising = complete.Where(cell => !_selected.ContainsKey(cell.Index))
             .OrderBy(Frontier.Rank).ThenBy(CellRanking.GetFragility).ThenBy(goal.GetCost)
-            .Take(MaxCells - _selected.Count);
-        var reported = state.Frontier.FindAssessed(state.Campaign).Where(cell => !cell.IsStopped);
+            .Take(Math.Max(firstRoom, laterRoom));
         var earlier = complete.Where(cell => _selected.ContainsKey(cell.Index));
         return reported.Concat(earlier).Concat(promising).Select(cell => cell.Index).Distinct();
     }

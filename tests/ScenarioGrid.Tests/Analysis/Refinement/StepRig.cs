@@ -14,12 +14,16 @@ internal sealed class StepRig(Campaign campaign) : ICaseRunner
 
     public List<CaseRequest> Requests { get; } = [];
 
+    /// <summary>The number of batches with any request. Each is a round trip to a cluster.</summary>
+    public int Batches { get; private set; }
+
     /// <summary>The error that every request returns, or null to simulate.</summary>
     public string? Error { get; init; }
 
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
     {
         Requests.AddRange(requests);
+        Batches += requests.Count > 0 ? 1 : 0;
         return [.. requests.Select(r => Error is null ? CaseSimulator.Run(campaign, r) : new CellResult(0, [], Error))];
     }
 

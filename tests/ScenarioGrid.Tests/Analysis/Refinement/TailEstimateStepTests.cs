@@ -47,6 +47,19 @@ public sealed class TailEstimateStepTests
         Assert.Equal(all[..1001], screened.PathValues[1]);
     }
 
+    /// <summary>The second seed understates the tail, so every revision gives the lead to another cell.</summary>
+    [Fact]
+    public void A_lead_that_changes_with_every_revision_takes_few_batches()
+    {
+        var campaign = Create("sweep: {feed.deviation: {from: 1 %, to: 5 %, steps: 60}}\n" + Shortfall);
+        var rigs = Enumerable.Range(1, 2).Select(seed => new StepRig(campaign with { Seed = (ulong)seed })).ToList();
+
+        var states = rigs.ConvertAll(rig => rig.Apply(new TailEstimateStep()));
+
+        Assert.Equal([12, 60], states.Select(state => state.Evidence.TailSampling!.Cells.Count));
+        Assert.All(rigs, rig => Assert.InRange(rig.Batches, 3, 17));
+    }
+
     [Fact]
     public void A_figure_with_a_limit_is_left_alone()
     {
