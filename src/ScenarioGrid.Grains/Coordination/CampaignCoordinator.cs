@@ -209,7 +209,11 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         // Results are written before the schedule, which forgets the failures of the tasks that have ended.
         if (isCheckDue || _writer.HasChanges || _ledger.ChangedShards.Any())
         {
-            await _ledger.WriteAsync(_lifecycle.GetProgress(_tracker.Count, _tracker.UnfinishedPathTicks));
+            var writing = _ledger.WriteAsync(_lifecycle.GetProgress(_tracker.Count, _tracker.UnfinishedPathTicks));
+
+            // Every response waits for the store, so this read shares the round trip of the write.
+            var reading = isCheckDue ? _ledger.RefreshFaultySilosAsync() : Task.CompletedTask;
+            await Task.WhenAll(writing, reading);
         }
 
         if (_tracker.MustSave && storage is not null)
@@ -247,7 +251,6 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
             await _tracker.RecordAsync(report.Silo, report.Outcomes);
         }
 
-        await (isCheckDue ? _ledger.RefreshFaultySilosAsync() : Task.CompletedTask);
         await _ledger.OpenCellsAsync(_selector.CellsWanted);
         if (services.Time.GetElapsedTime(_checkedAt) > MinInterruption)
         {

@@ -34,9 +34,9 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
             await store.ApplyAsync(new StoreChange(StoreKeys.Admission, ExpectedVersion: 0, lastAdmission));
         }
 
-        var active = await ListActiveAsync(campaigns, engine);
-        await CheckQuotaAsync(owner, active);
-        var (queuedCells, reservedBytes) = await campaigns.GetBacklogAsync(active);
+        var workload = await ReadWorkloadAsync(campaigns, engine);
+        CheckQuota(owner, workload);
+        var (queuedCells, reservedBytes) = await campaigns.GetBacklogAsync(workload.Campaigns);
         if (queuedCells + cells > limits.MaxQueuedCells)
         {
             throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
@@ -62,10 +62,31 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         }
     }
 
+    /// <summary>Reads the work that counts against the limits.</summary>
+    /// <remarks>Campaigns of a replaced engine do not count, because they would keep out their successors.</remarks>
+    public async Task<Workload> ReadWorkloadAsync(CampaignRepository campaigns, string engine)
+    {
+        var active = campaigns.ListAsync(isActive: true);
+        var checks = CheckRepository.ListAsync(store);
+        await Task.WhenAll(active, checks);
+        return new Workload(
+            [.. (await active).Where(record => record.Engine == engine)],
+            [.. (await checks).Where(check => check.IsRunning)]);
+    }
+
     /// <summary>Checks whether an owner may start another campaign.</summary>
     /// <exception cref="GridException">BUSY.</exception>
-    public async Task CheckOwnerAsync(CampaignRepository campaigns, string owner, string engine) =>
-        await CheckQuotaAsync(owner, await ListActiveAsync(campaigns, engine));
+    public void CheckQuota(string owner, Workload workload)
+    {
+        var campaigns = workload.Campaigns.Count(record => record.Owner == owner);
+        var checks = workload.Checks.Count(check => check.Job.Owner == owner);
+        if (campaigns + checks >= limits.MaxCampaignsPerOwner)
+        {
+            var checksText = checks == 0 ? "" : $" and {checks} running model checks";
+            throw new GridException(GridErrorCode.Busy, $"{owner} has {campaigns} running campaigns{checksText}, "
+                + $"and the limit is {limits.MaxCampaignsPerOwner}: wait or cancel one");
+        }
+    }
 
     /// <summary>
     /// Checks whether the new results fit into the store, in addition to the stored results and those that running
@@ -94,24 +115,6 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     private static GridException LacksMemory(string message) =>
         new(GridErrorCode.Busy, message) { Shortage = Shortage.StoreMemory };
 
-    /// <summary>
-    /// Lists the active campaigns of one engine version. Campaigns of a replaced engine must not count against the
-    /// limits, because they would keep out their own successors.
-    /// </summary>
-    private static async Task<IReadOnlyList<CampaignRecord>> ListActiveAsync(
-        CampaignRepository campaigns, string engine) =>
-        [.. (await campaigns.ListAsync(isActive: true)).Where(r => r.Engine == engine)];
-
-    private async Task CheckQuotaAsync(string owner, IReadOnlyList<CampaignRecord> active)
-    {
-        var campaigns = active.Count(record => record.Owner == owner);
-        var allChecks = await CheckRepository.ListAsync(store);
-        var checks = allChecks.Count(check => check.IsRunning && check.Job.Owner == owner);
-        if (campaigns + checks >= limits.MaxCampaignsPerOwner)
-        {
-            var checksText = checks == 0 ? "" : $" and {checks} running model checks";
-            throw new GridException(GridErrorCode.Busy, $"{owner} has {campaigns} running campaigns{checksText}, "
-                + $"and the limit is {limits.MaxCampaignsPerOwner}: wait or cancel one");
-        }
-    }
+    /// <summary>The campaigns and model checks that have not ended.</summary>
+    internal sealed record Workload(IReadOnlyList<CampaignRecord> Campaigns, IReadOnlyList<CheckRecord> Checks);
 }

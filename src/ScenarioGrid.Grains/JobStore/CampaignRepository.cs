@@ -101,10 +101,14 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <exception cref="GridException">BUSY.</exception>
     public async Task<SubmitResponse?> PrecheckAsync(string content, string owner, string engine)
     {
-        var response = GetExistingResponse((await LookUpAsync(content, null)).Campaign, content);
+        // The reads share their round trips, so that a flood is rejected quickly although the store is busy.
+        var lookup = LookUpAsync(content, null);
+        var workload = Admission.ReadWorkloadAsync(this, engine);
+        await Task.WhenAll(lookup, workload);
+        var response = GetExistingResponse((await lookup).Campaign, content);
         if (response is null)
         {
-            await Admission.CheckOwnerAsync(this, owner, engine);
+            Admission.CheckQuota(owner, await workload);
             await Admission.CheckStoreAsync();
         }
 

@@ -16,6 +16,9 @@ namespace ScenarioGrid.Silo.Hosting;
 /// </summary>
 public static class SiloProgram
 {
+    /// <summary>The pool's threads that start without delay. The runtime's default is one per core.</summary>
+    private const int MinPoolThreads = 16;
+
     private const string Usage = """
         usage: scenariogrid silo [settings]     run a silo until it receives SIGTERM
                scenariogrid silo --show-config  print the settings and their origins
@@ -77,6 +80,10 @@ public static class SiloProgram
     private static async Task<int> StartAsync(
         SiloSettings settings, ComponentCatalog catalog, IServerFeatures? features)
     {
+        // Parsing a campaign occupies a thread of the pool, and must not delay requests, probes or the store's replies.
+        ThreadPool.GetMinThreads(out var poolThreads, out var completionThreads);
+        ThreadPool.SetMinThreads(Math.Max(poolThreads, MinPoolThreads), completionThreads);
+
         var options = settings.CreateRedisOptions();
         var redis = await RedisStartupWait.ConnectAsync(options, TimeProvider.System, Console.Error.WriteLine);
         if (redis is null)
