@@ -78,10 +78,18 @@ public static class SettingLabels
         campaign.Assumptions.FirstOrDefault(
             axis => axis.Group?.Count == owners.Count && owners.All(owner => axis.Sets($"{owner}.{field}")));
 
-    private static string Qualify(string owner, string kind, string name) =>
-        name.Split(' ').Length > MaxWordsAfterOwner || NamePattern.IsGroup(owner)
-            ? $"{ToSentenceCase(name)} ({owner})"
-            : ToSentenceCase($"{SplitName(owner)} {kind} {name}");
+    private static string Qualify(string owner, string kind, string name)
+    {
+        var words = name.Split(' ');
+        if (words.Length > MaxWordsAfterOwner || NamePattern.IsGroup(owner))
+        {
+            return $"{ToSentenceCase(name)} ({owner})";
+        }
+
+        // The "prover speed" of the instance "prover" already names its owner.
+        var namesOwner = kind.Length == 0 && (words[0] == owner || words[0] == owner + "s");
+        return ToSentenceCase(namesOwner ? name : $"{SplitName(owner)} {kind} {name}");
+    }
 
     private static string SplitName(string name) => name.Replace('.', ' ').Replace('-', ' ').Replace('_', ' ');
 

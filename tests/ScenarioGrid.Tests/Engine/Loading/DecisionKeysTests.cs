@@ -112,6 +112,12 @@ public class DecisionKeysTests
         Assert.Equal([null, 0.03, null], axes.Select(axis => axis.MaxStep));
     }
 
+    [Theory]
+    [InlineData("prover", "proverSpeed", "Prover speed"), InlineData("prover", "provers", "Provers")]
+    [InlineData("backup", "proverSpeed", "Backup prover speed"), InlineData("pro", "provers", "Pro provers")]
+    public void A_label_names_its_owner_once(string owner, string field, string expected) =>
+        Assert.Equal(expected, SettingLabels.Get(Parse(""), [owner], field, parameter: null));
+
     [Fact]
     public void Step_limits_and_labels_can_be_overridden_and_do_not_prevent_removing_the_sweep()
     {
