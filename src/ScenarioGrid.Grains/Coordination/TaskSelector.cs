@@ -12,10 +12,13 @@ internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignmen
     /// <summary>True if the silo that holds the tasks has stopped responding, and may have crashed.</summary>
     public bool IsTakeover { get; } = Overdue is { Holder.IsResponsive: false };
 
+    /// <summary>The number of silos that died while they held the task. Such a task is offered alone.</summary>
+    public int Deaths => Shard.GetFailures(Indices[0]).Deaths;
+
     /// <summary>True if the death of the silo that accepts the offer could quarantine its task.</summary>
     /// <remarks>A takeover starts before the death of the previous holder is recorded, so it counts that one too.
     /// </remarks>
-    public bool IsSuspect => Shard.GetFailures(Indices[0]).Deaths + (IsTakeover ? 1 : 0) >= TaskFailures.MaxDeaths - 1;
+    public bool IsSuspect => Deaths + (IsTakeover ? 1 : 0) >= TaskFailures.MaxDeaths - 1;
 }
 
 /// <summary>The scheduling policy, which chooses the next tasks for a silo.</summary>
@@ -81,7 +84,9 @@ internal sealed class TaskSelector(
         // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
         var hedges = mayHedge ? ledger.ShardsWithWork.SelectMany(shard => FindHedges(silo, shard, capable)) : [];
         var takeovers = hedges.Where(offer => offer.IsTakeover && IsAccepted(offer)).Take(isolated - suspects.Count);
-        var duplicates = hedges.Where(offer => !offer.IsTakeover);
+
+        // After one death, the death of either holder would leave the other with a suspect that is not isolated.
+        var duplicates = hedges.Where(offer => offer is { IsTakeover: false, Deaths: 0 });
         return byPriority.SelectMany(offers => offers).Concat(takeovers).Concat(duplicates);
     }
 

@@ -147,28 +147,31 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
     {
         var index = await ReadIndexAsync(owner);
         RemoveExpired(index, await store.GetTimeAsync());
-        var ranks = removable.Index().ToDictionary(run => run.Item, run => run.Index);
-        var tables = index.Entries.Values
-            .ToLookup(entry => entry.Campaigns.Length > 0 && entry.Campaigns.All(ranks.ContainsKey));
-        var freeBytes = limits.TableBytesPerOwner - length - tables[false].Sum(entry => (long)entry.Length);
-        var freePlaces = MaxTablesPerOwner - 1 - tables[false].Count();
+        var tables = index.Entries;
+        HashSet<string> FindTables(Func<string[], bool> isHeldBy) =>
+            [.. tables.Keys.Where(hash => isHeldBy(tables[hash].Campaigns))];
+        bool LeavesRoom(HashSet<string> hashes) => hashes.Count < MaxTablesPerOwner
+            && hashes.Sum(hash => (long)tables[hash].Length) + length <= limits.TableBytesPerOwner;
+
         var holders = new HashSet<string>();
-        if (freeBytes < 0 || freePlaces < 0)
+        var mayGo = removable.ToHashSet();
+        var kept = FindTables(campaigns => campaigns.Length == 0 || !campaigns.All(mayGo.Contains));
+        if (!LeavesRoom(kept))
         {
             return holders;
         }
 
-        // Every table that still fits is kept, starting with the most valuable. So none is removed in vain.
-        foreach (var table in tables[true].OrderByDescending(entry => entry.Campaigns.Max(id => ranks[id])))
+        // Every campaign whose tables still fit is kept, starting with the most valuable. So none is removed in vain.
+        foreach (var campaign in Enumerable.Reverse(removable))
         {
-            if (table.Length <= freeBytes && freePlaces > 0)
+            HashSet<string> needed = [.. kept, .. FindTables(campaigns => campaigns.Contains(campaign))];
+            if (LeavesRoom(needed))
             {
-                freeBytes -= table.Length;
-                freePlaces--;
+                kept = needed;
             }
             else
             {
-                holders.UnionWith(table.Campaigns);
+                holders.Add(campaign);
             }
         }
 

@@ -136,7 +136,11 @@ internal sealed class WorkerPool(int workers, long workerBytes)
         bool MayOvertake(Share share) =>
             (share.Tasks + 1) * share.TaskBytes <= spareBytes * fractions[share.Campaign.Id];
 
-        return entitled.Find(share => share.TaskBytes <= freeBytes && MayOvertake(share));
+        // A task of the same owner would use up the first one's turn, so it needs a higher priority.
+        bool TakesTurn(Share share) =>
+            share.Campaign.Owner == first.Campaign.Owner && share.Campaign.Priority <= first.Campaign.Priority;
+
+        return entitled.Find(share => share.TaskBytes <= freeBytes && MayOvertake(share) && !TakesTurn(share));
     }
 
     /// <summary>

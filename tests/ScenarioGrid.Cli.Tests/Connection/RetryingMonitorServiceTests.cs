@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
@@ -30,6 +32,22 @@ public sealed class RetryingMonitorServiceTests
         await service.ResumeAsync("lender", Caller.Local);
 
         Assert.Equal(2, _calls);
+    }
+
+    [Fact]
+    public async Task The_HTTP_client_does_not_repeat_a_resumption_when_the_connection_closes()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var http = new HttpTransport([new Uri($"http://{listener.LocalEndpoint}")], token: null);
+        var resuming = new HttpMonitorService(http).ResumeAsync("lender", Caller.Local);
+
+        using var connection = await listener.AcceptSocketAsync();
+        await connection.ReceiveAsync(new byte[4096]);
+        connection.Shutdown(SocketShutdown.Send);
+
+        await Assert.ThrowsAsync<LostConnectionException>(() => resuming);
+        Assert.False(listener.Pending());
     }
 
     private RetryingMonitorService FailOnce(LostConnectionException failure)

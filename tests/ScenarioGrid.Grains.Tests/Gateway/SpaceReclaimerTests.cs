@@ -77,6 +77,17 @@ public sealed class SpaceReclaimerTests : IMonitorRunLists
     }
 
     [Fact]
+    public async Task A_run_that_must_go_frees_all_of_its_tables()
+    {
+        await AddRunAsync("alert", CreateTable(seed: 1, length: 80));
+        await AddRunAsync("large", CreateTable(seed: 2, length: 160), CreateTable(seed: 3, length: 160));
+
+        await UploadAsync(CreateTable(seed: 9, length: 240));
+
+        Assert.Equal("alert", await ListAsync());
+    }
+
+    [Fact]
     public async Task Nothing_is_removed_for_a_table_that_would_still_not_fit()
     {
         await FillQuotaAsync();
@@ -114,11 +125,16 @@ public sealed class SpaceReclaimerTests : IMonitorRunLists
         await AddRunAsync("second", CreateTable(seed: 4));
     }
 
-    private async Task AddRunAsync(string id, Table table)
+    private async Task AddRunAsync(string id, params Table[] tables)
     {
         _time.Advance(TimeSpan.FromSeconds(1));
-        await UploadAsync(table);
-        var submission = new CampaignSubmission($"positions: {table.Reference}", BlockPaths: 64, Id: id);
+        foreach (var table in tables)
+        {
+            await UploadAsync(table);
+        }
+
+        var references = string.Join(", ", tables.Select(table => table.Reference));
+        var submission = new CampaignSubmission($"positions: [{references}]", BlockPaths: 64, Id: id);
         await _campaigns.AcceptAsync(submission, id, cells: 1, Ann.Name, engine: "1", isOfMonitor: id != "personal");
         await _campaigns.CancelAsync(id, "ended");
     }

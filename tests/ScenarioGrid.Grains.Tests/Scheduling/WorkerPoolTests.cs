@@ -69,14 +69,16 @@ public sealed class WorkerPoolTests
     }
 
     [Theory]
-    [InlineData(1, 1), InlineData(40, 0)]
-    public void Only_a_small_task_overtakes_one_that_waits_for_memory(long bytes, int expected)
+    [InlineData("bob", Priority.Normal, 1, 1), InlineData("bob", Priority.Normal, 40, 0)]
+    [InlineData("eve", Priority.High, 1, 1), InlineData("eve", Priority.Normal, 1, 0)]
+    public void Only_a_small_task_of_another_owner_or_a_higher_priority_overtakes_one_that_waits_for_memory(
+        string owner, Priority priority, long bytes, int expected)
     {
         var pool = new WorkerPool(workers: 2, WorkerBytes);
         Assert.Equal(2, pool.Claim(Join(pool, "ann", Priority.Normal, bytes: 60)));
         Assert.Equal(0, pool.Claim(Join(pool, "eve", Priority.Normal, bytes: 90)));
 
-        Assert.Equal(expected, pool.Claim(Join(pool, "bob", Priority.Normal, bytes)));
+        Assert.Equal(expected, pool.Claim(Join(pool, owner, priority, bytes)));
     }
 
     [Fact]
