@@ -191,6 +191,7 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_shortfall_from_latency_equals_a_put_struck_at_the_bankruptcy_price()
     {
         const double Trigger = 54683.544303797;

@@ -16,6 +16,7 @@ public class SuccessRunsTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_mean_time_is_the_sum_of_the_survival_probabilities() =>
         Gen.Select(Gen.Double[0.2, 0.8], Gen.Int[1, 3]).Sample((share, length) =>
         {

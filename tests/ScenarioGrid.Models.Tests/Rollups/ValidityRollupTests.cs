@@ -114,6 +114,7 @@ public class ValidityRollupTests
     /// Without a council, 40 forgeries a year each steal a hundredth of the value. A path has at most one.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Cheap_forgeries_occur_at_the_configured_rate_and_size()
     {
         const int Paths = 4096;

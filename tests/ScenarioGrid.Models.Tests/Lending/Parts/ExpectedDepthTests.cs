@@ -96,6 +96,7 @@ public class ExpectedDepthTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_dollars_that_keepers_order_buy_the_tokens_that_they_need()
     {
         const double Tokens = 1.55 * Depth / Price;

@@ -11,6 +11,7 @@ public class BackstopVaultTests
     private const double NoDepth = 1e-9;
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(false)]
     [InlineData(true)]
     public void The_exchange_agrees_with_an_account_by_account_reference(bool isCrossMargined)

@@ -26,6 +26,7 @@ public partial class NoiseTradersTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(0)]
     [InlineData(0.6)]
     public void Mean_noise_volume_does_not_depend_on_self_excitation(double excitation)
@@ -39,6 +40,7 @@ public partial class NoiseTradersTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Self_excitation_increases_the_variance_of_volume()
     {
         // Over periods much longer than the excitation time, the variance of the count is 1/(1 - 0.6)^2 = 6.25 times

@@ -79,6 +79,7 @@ public class AdmissionGateTests
     /// The default gateway runs with a rate limit equal to its normal load, and with ticks of one block.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void A_load_within_the_rate_limit_is_not_rejected()
     {
         var pool = new ServicePool(new()
@@ -91,6 +92,7 @@ public class AdmissionGateTests
 
     /// <summary>Random bursts empty a small bucket, although the mean load is within the limit.</summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(100, 10)]
     [InlineData(96, 20)]
     [InlineData(110, 5)]
@@ -116,6 +118,7 @@ public class AdmissionGateTests
 
     /// <summary>A fifth of the load is critical and needs no tokens.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Critical_requests_do_not_count_towards_the_rate_limit()
     {
         var pool = new ServicePool(new()
@@ -128,6 +131,7 @@ public class AdmissionGateTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_throttle_shortens_the_queues_under_extreme_overload()
     {
         double Waiting(bool throttle)

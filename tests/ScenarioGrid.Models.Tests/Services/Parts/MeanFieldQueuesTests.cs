@@ -133,6 +133,7 @@ public class MeanFieldQueuesTests
     /// times out and each request is attempted four times.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Retries_settle_at_the_stable_equilibrium_or_overload_the_server()
     {
         var p = LargePool with

@@ -17,6 +17,7 @@ public class RequestQueuesTests
 
     /// <summary>By Little's law, the mean number of requests is the arrival rate times (wait + service time).</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void The_central_queue_matches_Erlang_C() => AssertMeanRequests(
         3.2 * (1 + Erlang.MeanWait(4, 3.2, 1)), Steady with
         {
@@ -24,6 +25,7 @@ public class RequestQueuesTests
         });
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Random_selection_matches_independent_single_server_queues() => AssertMeanRequests(
         3.2 * SingleServer.MeanTime(0.8, 1), Steady with
         {
@@ -31,6 +33,7 @@ public class RequestQueuesTests
         });
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Round_robin_matches_queues_with_Erlang_arrivals() => AssertMeanRequests(
         3.2 * RoundRobinQueue.MeanTime(0.8, 4, 1), Steady with
         {

@@ -68,6 +68,7 @@ public class TrafficTests
                 BurstGap = new(100),
                 BurstLength = new(50),
             },
+            Resolution = ServicePool.QueueModel.MeanField,
         });
         var harness = Run(pool, paths: 128, seconds: 20);
         Assert.Equal(10 * (1 + 4.0 / 3), Total(pool, harness.Step(50), ticks: 400, s => s.Arrivals) / (400 * 128), 1.0);
