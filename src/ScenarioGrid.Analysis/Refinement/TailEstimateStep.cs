@@ -100,8 +100,8 @@ internal sealed class TailEstimateStep : IDecisionStep
 
     /// <summary>Returns the reported configurations, and the most promising others while there is room.</summary>
     /// <remarks>
-    /// A revision often raises the leader's estimate, so that a configuration without one takes the lead. The room then
-    /// doubles each time, because revising one after the other would keep a cluster idle.
+    /// A revision often raises the leader's estimate, so an unrevised configuration takes the lead. The batch then
+    /// doubles each time, because revising one configuration at a time would keep a cluster idle.
     /// </remarks>
     private IEnumerable<long> SelectCells(DecisionState state, Func<CellResult, bool> isDue)
     {

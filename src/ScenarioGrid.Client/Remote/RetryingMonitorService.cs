@@ -24,7 +24,7 @@ public sealed class RetryingMonitorService(IMonitorService inner, RetryPolicy re
 
     public async Task<MonitorStatus> ResumeAsync(string monitor, Caller caller)
     {
-        // A repeated call would confirm data that the user has not seen, so a harmless call waits for the cluster.
+        // Resuming twice would confirm unseen data. Only this read is retried until the cluster responds.
         await GetStatusAsync(monitor, caller);
         var advice = $"check with 'scenariogrid monitor show {monitor}' whether the command took effect";
         return await retries.CallAtMostOnceAsync(() => inner.ResumeAsync(monitor, caller), advice);

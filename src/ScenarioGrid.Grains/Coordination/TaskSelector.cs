@@ -85,7 +85,7 @@ internal sealed class TaskSelector(
         var hedges = mayHedge ? ledger.ShardsWithWork.SelectMany(shard => FindHedges(silo, shard, capable)) : [];
         var takeovers = hedges.Where(offer => offer.IsTakeover && IsAccepted(offer)).Take(isolated - suspects.Count);
 
-        // After one death, the death of either holder would leave the other with a suspect that is not isolated.
+        // A task that has seen a crash is not duplicated. Another crash would make its copy an unisolated suspect.
         var duplicates = hedges.Where(offer => offer is { IsTakeover: false, Deaths: 0 });
         return byPriority.SelectMany(offers => offers).Concat(takeovers).Concat(duplicates);
     }

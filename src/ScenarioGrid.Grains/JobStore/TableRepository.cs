@@ -161,7 +161,7 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
             return holders;
         }
 
-        // Every campaign whose tables still fit is kept, starting with the most valuable. So none is removed in vain.
+        // Keep every campaign whose tables still fit, starting with the most valuable.
         foreach (var campaign in Enumerable.Reverse(removable))
         {
             HashSet<string> needed = [.. kept, .. FindTables(campaigns => campaigns.Contains(campaign))];

@@ -131,12 +131,12 @@ internal sealed class WorkerPool(int workers, long workerBytes)
             return first;
         }
 
-        // Campaigns that overtake the first share the memory that it leaves, so it fits once the earlier tasks end.
+        // The first campaign lacks memory. Others may overtake it only if it still fits once the running tasks end.
         var spareBytes = totalBytes - first.TaskBytes;
         bool MayOvertake(Share share) =>
             (share.Tasks + 1) * share.TaskBytes <= spareBytes * fractions[share.Campaign.Id];
 
-        // A task of the same owner would use up the first one's turn, so it needs a higher priority.
+        // A task of the same owner would use up that owner's turn, so it may overtake only with a higher priority.
         bool TakesTurn(Share share) =>
             share.Campaign.Owner == first.Campaign.Owner && share.Campaign.Priority <= first.Campaign.Priority;
 
