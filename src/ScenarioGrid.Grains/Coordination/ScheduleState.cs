@@ -37,11 +37,14 @@ internal sealed record TaskFailures(
     /// <summary>The number of silo deaths after which a task is quarantined.</summary>
     public const int MaxDeaths = 3;
 
+    /// <summary>The number of deaths after which a task must run in isolation.</summary>
+    public const int SuspectDeaths = MaxDeaths - 1;
+
     /// <summary>The number of engine errors after which a task is quarantined.</summary>
     public const int MaxErrors = 3;
 
     /// <summary>True if another death of a silo would quarantine the task.</summary>
-    public bool IsSuspect => Deaths >= MaxDeaths - 1;
+    public bool IsSuspect => Deaths >= SuspectDeaths;
 
     /// <summary>The smallest number of further failures after which the task is quarantined.</summary>
     public int AttemptsLeft => Math.Min(MaxDeaths - Deaths, MaxErrors - FailedOn.Length);

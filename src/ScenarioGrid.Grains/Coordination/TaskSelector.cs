@@ -18,7 +18,7 @@ internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignmen
     /// <summary>True if the death of the silo that accepts the offer could quarantine its task.</summary>
     /// <remarks>A takeover starts before the death of the previous holder is recorded, so it counts that one too.
     /// </remarks>
-    public bool IsSuspect => Deaths + (IsTakeover ? 1 : 0) >= TaskFailures.MaxDeaths - 1;
+    public bool IsSuspect => Deaths + (IsTakeover ? 1 : 0) >= TaskFailures.SuspectDeaths;
 }
 
 /// <summary>The scheduling policy, which chooses the next tasks for a silo.</summary>
