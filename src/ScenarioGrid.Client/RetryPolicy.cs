@@ -55,22 +55,6 @@ public sealed class RetryPolicy(
         });
     }
 
-    /// <summary>Makes a call that must not take effect twice. Only a rejection by a rate limit is retried.</summary>
-    /// <param name="call">The call.</param>
-    /// <param name="advice">Says how to find out whether a call without a response has taken effect.</param>
-    internal Task<T> CallAtMostOnceAsync<T>(Func<Task<T>> call, string advice) => CallAsync(async () =>
-    {
-        try
-        {
-            return await call();
-        }
-        catch (LostConnectionException e) when (!e.IsBusy)
-        {
-            throw new ClusterConnectionException(
-                ConnectionFailure.Unreachable, $"no response from {address} ({e.Message.TrimEnd('.')}); {advice}");
-        }
-    });
-
     /// <summary>Makes a call that is safe to repeat.</summary>
     internal async Task<T> CallAsync<T>(Func<Task<T>> call)
     {

@@ -54,12 +54,22 @@ public interface IMonitorService
     Task<MonitorStatus> PauseAsync(string monitor, Caller caller);
 
     /// <summary>
-    /// Resumes a paused monitor, which is pending until it has a new result. For a running monitor, it confirms the
-    /// jumps and new warnings in the snapshots of the latest evaluation.
+    /// Resumes a paused monitor, which is pending until it has a new result. Does nothing if the monitor is running.
     /// </summary>
     /// <exception cref="GridException">UNKNOWN_MONITOR, FORBIDDEN.</exception>
     [Alias("ResumeMonitor")]
     Task<MonitorStatus> ResumeAsync(string monitor, Caller caller);
+
+    /// <summary>
+    /// Confirms the jumps, depegs and new warnings in the snapshots of one evaluation. Does nothing if none awaits
+    /// confirmation. Repeating the call cannot confirm later data.
+    /// </summary>
+    /// <param name="monitor">The name of the monitor.</param>
+    /// <param name="evaluation">The <see cref="MonitorEntry.Number"/> of the latest evaluation.</param>
+    /// <param name="caller">The user who confirms the data.</param>
+    /// <exception cref="GridException">UNKNOWN_MONITOR, FORBIDDEN, or CONFLICT if it is not the latest.</exception>
+    [Alias("ConfirmMonitor")]
+    Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller);
 
     /// <summary>
     /// Deletes a monitor with its history and its undelivered alerts, and cancels its runs. Completed runs remain.

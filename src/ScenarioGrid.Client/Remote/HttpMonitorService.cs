@@ -36,9 +36,12 @@ public sealed class HttpMonitorService(HttpTransport http) : IMonitorService
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) =>
         http.RequestJsonAsync<MonitorStatus>(HttpMethod.Post, $"{MonitorPath(monitor)}/pause");
 
-    // HttpClient repeats a request without content if the connection closes. A repetition would confirm unseen data.
-    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => http.RequestJsonAsync<MonitorStatus>(
-        HttpMethod.Post, $"{MonitorPath(monitor)}/resume", () => new ByteArrayContent([]));
+    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) =>
+        http.RequestJsonAsync<MonitorStatus>(HttpMethod.Post, $"{MonitorPath(monitor)}/resume");
+
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
+        http.RequestJsonAsync<MonitorStatus>(
+            HttpMethod.Post, $"{MonitorPath(monitor)}/confirm{FormatQuery(("evaluation", evaluation))}");
 
     public Task RemoveAsync(string monitor, Caller caller) => http.SendAsync(HttpMethod.Delete, MonitorPath(monitor));
 

@@ -22,13 +22,11 @@ public sealed class RetryingMonitorService(IMonitorService inner, RetryPolicy re
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) =>
         retries.CallAsync(() => inner.PauseAsync(monitor, caller));
 
-    public async Task<MonitorStatus> ResumeAsync(string monitor, Caller caller)
-    {
-        // Resuming twice would confirm unseen data. Only this read is retried until the cluster responds.
-        await GetStatusAsync(monitor, caller);
-        var advice = $"check with 'scenariogrid monitor show {monitor}' whether the command took effect";
-        return await retries.CallAtMostOnceAsync(() => inner.ResumeAsync(monitor, caller), advice);
-    }
+    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) =>
+        retries.CallAsync(() => inner.ResumeAsync(monitor, caller));
+
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
+        retries.CallAsync(() => inner.ConfirmAsync(monitor, evaluation, caller));
 
     public Task RemoveAsync(string monitor, Caller caller) =>
         retries.RemoveAsync(() => inner.RemoveAsync(monitor, caller), GridErrorCode.UnknownMonitor);

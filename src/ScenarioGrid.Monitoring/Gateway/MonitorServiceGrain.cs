@@ -24,5 +24,8 @@ internal sealed class MonitorServiceGrain(IMonitorService service) : Grain, IMon
 
     public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => service.ResumeAsync(monitor, caller);
 
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
+        service.ConfirmAsync(monitor, evaluation, caller);
+
     public Task RemoveAsync(string monitor, Caller caller) => service.RemoveAsync(monitor, caller);
 }

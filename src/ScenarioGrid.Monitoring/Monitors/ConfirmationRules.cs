@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
@@ -66,8 +67,16 @@ internal static class ConfirmationRules
     }
 
     /// <summary>Accepts the snapshots of the latest evaluation, but no later ones, and makes another one due.</summary>
-    public static MonitorRecord Confirm(this MonitorRecord monitor, DateTimeOffset now)
+    /// <exception cref="GridException">CONFLICT if the history entry is not the latest evaluation.</exception>
+    public static MonitorRecord Confirm(this MonitorRecord monitor, long evaluation, DateTimeOffset now)
     {
+        if (monitor.LastEvaluation?.Number != evaluation)
+        {
+            var name = monitor.Definition.Name;
+            throw new GridException(GridErrorCode.Conflict, $"entry {evaluation} is not the latest evaluation of "
+                + $"monitor '{name}'; review the latest with 'scenariogrid monitor show {name}' before you confirm it");
+        }
+
         var confirmed = monitor.Unconfirmed;
         var others = monitor.Baselines.Where(old => confirmed.All(baseline => baseline.Instance != old.Instance));
         var next = monitor with { Baselines = [.. others, .. confirmed], Unconfirmed = [], Doubts = [] };

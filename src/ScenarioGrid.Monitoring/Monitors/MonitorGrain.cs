@@ -38,8 +38,15 @@ internal interface IMonitorGrain : IInstanceSubscriber, IGrainWithStringKey
     [AlwaysInterleave]
     Task<MonitorRunList> ListRunsAsync();
 
-    [Alias("SetPaused")]
-    Task SetPausedAsync(bool isPaused);
+    [Alias("Pause")]
+    Task PauseAsync();
+
+    [Alias("Resume")]
+    Task ResumeAsync();
+
+    /// <inheritdoc cref="ConfirmationRules.Confirm"/>
+    [Alias("Confirm")]
+    Task ConfirmAsync(long evaluation);
 
     [Alias("Remove")]
     Task RemoveAsync();
@@ -163,25 +170,22 @@ internal sealed class MonitorGrain(
     public async Task<MonitorRunList> ListRunsAsync() =>
         (await _stored.GetAsync())?.ListRuns() ?? new MonitorRunList(Needed: [], Routine: []);
 
-    public async Task SetPausedAsync(bool isPaused)
+    public Task PauseAsync() => _stored.UpdateAsync(current => RequireActive(current).Pause(services.Time.GetUtcNow()));
+
+    public async Task ResumeAsync()
     {
         var monitor = RequireActive(await _stored.GetAsync());
-        if (isPaused)
-        {
-            await _stored.UpdateAsync(current => RequireActive(current).Pause(services.Time.GetUtcNow()));
-        }
-        else if (monitor.IsPaused)
+        if (monitor.IsPaused)
         {
             // The last reading is from before the pause, and would make fresh data look stale.
             var observed = await services.Inputs.ObserveAsync(monitor);
             await _stored.UpdateAsync(
                 current => RequireActive(current).Observe(observed).Resume(services.Time.GetUtcNow()));
         }
-        else
-        {
-            await _stored.UpdateAsync(current => RequireActive(current).Confirm(services.Time.GetUtcNow()));
-        }
     }
+
+    public Task ConfirmAsync(long evaluation) =>
+        _stored.UpdateAsync(current => RequireActive(current).Confirm(evaluation, services.Time.GetUtcNow()));
 
     public async Task RemoveAsync()
     {

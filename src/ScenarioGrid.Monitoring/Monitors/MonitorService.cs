@@ -71,10 +71,13 @@ internal sealed class MonitorService(
         });
 
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) =>
-        SetPausedAsync(monitor, isPaused: true, caller);
+        ChangeAsync(monitor, caller, grain => grain.PauseAsync());
 
     public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) =>
-        SetPausedAsync(monitor, isPaused: false, caller);
+        ChangeAsync(monitor, caller, grain => grain.ResumeAsync());
+
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
+        ChangeAsync(monitor, caller, grain => grain.ConfirmAsync(evaluation));
 
     public Task RemoveAsync(string monitor, Caller caller) => GuardAsync(async () =>
     {
@@ -164,11 +167,12 @@ internal sealed class MonitorService(
         }
     }
 
-    private Task<MonitorStatus> SetPausedAsync(string monitor, bool isPaused, Caller caller) => GuardAsync(async () =>
-    {
-        RequireSubmitter(caller);
-        var key = Resolve(monitor, caller);
-        await GetGrain(key).SetPausedAsync(isPaused);
-        return await GetStatusAsync(key, caller);
-    });
+    private Task<MonitorStatus> ChangeAsync(string monitor, Caller caller, Func<IMonitorGrain, Task> change) =>
+        GuardAsync(async () =>
+        {
+            RequireSubmitter(caller);
+            var key = Resolve(monitor, caller);
+            await change(GetGrain(key));
+            return await GetStatusAsync(key, caller);
+        });
 }

@@ -37,7 +37,11 @@ internal static class MonitorRoutes
         changing.MapPost("{id}/pause", PauseAsync).ProducesErrors(404).WithName("pauseMonitor")
             .WithSummary("Pauses a monitor and cancels its runs.");
         changing.MapPost("{id}/resume", ResumeAsync).ProducesErrors(404).WithName("resumeMonitor")
-            .WithSummary("Resumes a paused monitor, or confirms the doubtful data of a running one.")
+            .WithSummary("Resumes a paused monitor.")
+            .RequireRateLimiting(RequestLimits.Submit);
+        changing.MapPost("{id}/confirm", ConfirmAsync).ProducesErrors(400, 404, 409).WithName("confirmMonitor")
+            .WithSummary("Confirms the doubtful data of the latest evaluation, which is named by its number in the "
+                + "history.")
             .RequireRateLimiting(RequestLimits.Submit);
         changing.MapDelete("{id}", RemoveAsync).Produces(204).ProducesErrors(404).WithName("removeMonitor")
             .WithSummary("Deletes a monitor with its history and its undelivered alerts.");
@@ -85,6 +89,14 @@ internal static class MonitorRoutes
     {
         var status = service.ResumeAsync(id, http.Caller());
         await audit.LogMonitorChangeAsync(http, "resume", id, status);
+        return await status;
+    }
+
+    private static async Task<MonitorStatus> ConfirmAsync(
+        string id, long evaluation, HttpContext http, [FromServices] IMonitorService service, AuditLog audit)
+    {
+        var status = service.ConfirmAsync(id, evaluation, http.Caller());
+        await audit.LogMonitorChangeAsync(http, "confirm", id, status);
         return await status;
     }
 

@@ -10,9 +10,6 @@ internal sealed class FakeMonitors : IMonitorService
     /// <summary>A text that adds an image to a page unless it is encoded.</summary>
     public const string Markup = "\"><img src=x>";
 
-    /// <summary>Runs on each call to resume a monitor, and may throw.</summary>
-    public Action BeforeResume { get; init; } = () => throw new NotSupportedException();
-
     public FakeMonitors(DateTimeOffset now)
     {
         var start = now.AddHours(-48);
@@ -88,11 +85,10 @@ internal sealed class FakeMonitors : IMonitorService
 
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) => throw new NotSupportedException();
 
-    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller)
-    {
-        BeforeResume();
-        return GetStatusAsync(monitor, caller);
-    }
+    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => throw new NotSupportedException();
+
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
+        throw new NotSupportedException();
 
     public Task RemoveAsync(string monitor, Caller caller) => throw new NotSupportedException();
 

@@ -293,7 +293,7 @@ public class BadNewsTests
 
     private async Task ConfirmAsync()
     {
-        await _monitor.Stored.UpdateAsync(record => record!.Confirm(_monitor.Now));
+        await _monitor.Stored.UpdateAsync(record => record!.Confirm(record!.LastEvaluation!.Number, _monitor.Now));
         await _monitor.RunAsync();
     }
 

@@ -222,7 +222,13 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await PushLenderAsync(1, "0 USD");
         var withheld = (await ReceiveAsync()).Data.Entry;
         Assert.Equal((MonitorState.Fail, Verdict.Pass), (withheld.State, withheld.Limits[0].Verdict));
-        await Monitors.ResumeAsync("risk", Ann);
+
+        // A repeated or delayed request must not confirm data that its sender has not seen.
+        Assert.Equal(MonitorState.Fail, (await Monitors.ResumeAsync("risk", Ann)).State);
+        await AssertCodeAsync(GridErrorCode.Conflict, Monitors.ConfirmAsync("risk", failure.Number, Ann));
+        Assert.Equal(MonitorState.Fail, (await Monitors.GetStatusAsync("risk", Ann)).State);
+
+        await Monitors.ConfirmAsync("risk", withheld.Number, Ann);
         Assert.Equal(MonitorState.Pass, (await ReceiveAsync()).Data.Entry.State);
     }
 

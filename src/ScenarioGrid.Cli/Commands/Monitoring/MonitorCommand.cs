@@ -25,8 +25,7 @@ internal static class MonitorCommand
             CreateShow(),
             CreateChange("pause", "Pause a monitor and cancel its runs.",
                 (connection, name) => connection.Monitors.PauseAsync(name, connection.Caller)),
-            CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.",
-                (connection, name) => connection.Monitors.ResumeAsync(name, connection.Caller)),
+            CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.", ResumeOrConfirmAsync),
             new MonitoringArguments().CreateRemoveCommand(
                 "Delete a monitor with its history. Its completed runs remain.", Subject, "its history",
                 (connection, name) => connection.Monitors.RemoveAsync(name, connection.Caller)),
@@ -138,6 +137,14 @@ internal static class MonitorCommand
             return ExitCode.FromState(status.State);
         });
         return command;
+    }
+
+    private static async Task<MonitorStatus> ResumeOrConfirmAsync(MonitoringConnection connection, string name)
+    {
+        var status = await connection.Monitors.GetStatusAsync(name, connection.Caller);
+        return status is { State: not MonitorState.Paused, LastEvaluation: { } evaluation }
+            ? await connection.Monitors.ConfirmAsync(name, evaluation.Number, connection.Caller)
+            : await connection.Monitors.ResumeAsync(name, connection.Caller);
     }
 
     private static Command CreateChange(

@@ -69,6 +69,8 @@ public sealed class MonitoringCommandTests : IDisposable
         (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.Undecided);
         var paused = ParseJson(await RunAsync("monitor", "pause", "watched", "-o", "json"));
         Assert.Equal("paused", paused.GetProperty("state").GetString());
+        var resumed = ParseJson(await RunAsync("monitor", "resume", "watched", "-o", "json"));
+        Assert.Equal("pending", resumed.GetProperty("state").GetString());
         (await RunAsync("monitor", "rm", "watched", "--yes")).Expect(ExitCode.Ok);
         (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.NotFound);
     }

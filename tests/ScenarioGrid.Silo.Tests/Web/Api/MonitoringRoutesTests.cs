@@ -205,6 +205,7 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         await AssertFailsAsync(GridErrorCode.Conflict, () => registry.RemoveInstanceAsync("logged", Ignored));
         await monitors.PauseAsync("logged", Ignored);
         await monitors.ResumeAsync("logged", Ignored);
+        await AssertFailsAsync(GridErrorCode.Conflict, () => monitors.ConfirmAsync("logged", evaluation: 0, Ignored));
         await monitors.RemoveAsync("logged", Ignored);
         await registry.RemoveInstanceAsync("logged", Ignored);
         await registry.SetRefreshAsync("safe", new RefreshSchedule("node", "safe", Contract, 3600), Ignored);
