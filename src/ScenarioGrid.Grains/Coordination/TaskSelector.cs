@@ -84,9 +84,7 @@ internal sealed class TaskSelector(
         // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
         var hedges = mayHedge ? ledger.ShardsWithWork.SelectMany(shard => FindHedges(silo, shard, capable)) : [];
         var takeovers = hedges.Where(offer => offer.IsTakeover && IsAccepted(offer)).Take(isolated - suspects.Count);
-
-        // A task that has seen a crash is not duplicated. Another crash would make its copy an unisolated suspect.
-        var duplicates = hedges.Where(offer => offer is { IsTakeover: false, Deaths: 0 });
+        var duplicates = hedges.Where(offer => !offer.IsTakeover);
         return byPriority.SelectMany(offers => offers).Concat(takeovers).Concat(duplicates);
     }
 
@@ -196,9 +194,13 @@ internal sealed class TaskSelector(
             // The holder may have crashed on one of these tasks, so this silo takes only one of them at a time.
             var isHelping = shard.Assignments.Any(
                 active => active.Holder == silo && !active.Remaining.IsDisjointFrom(overdue.Remaining));
-            if (!isHelping && overdue.Remaining.Indices.Reverse().FirstOrDefault(MayHedge, -1) is >= 0 and var index)
+
+            // A task that has seen a crash is not duplicated. Another crash would make its copy an unisolated suspect.
+            var candidates = overdue.Remaining.Indices.Reverse()
+                .Where(index => !overdue.Holder.IsResponsive || shard.GetFailures(index).Deaths == 0);
+            if (!isHelping && candidates.FirstOrDefault(MayHedge, -1) is >= 0 and var chosen)
             {
-                yield return new TaskOffer(shard, [index], overdue);
+                yield return new TaskOffer(shard, [chosen], overdue);
             }
         }
     }

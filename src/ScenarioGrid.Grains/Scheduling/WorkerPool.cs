@@ -103,6 +103,7 @@ internal sealed class WorkerPool(int workers, long workerBytes)
             var nominalSeconds = SliceSeconds * size.PathTicks / Math.Max(1, size.SlicePathTicks);
             _fairShare.Charge(next.Campaign, next.Durations.Mean ?? nominalSeconds, fractions[next.Campaign.Id]);
             next.Reserved++;
+            next.IsOwedTurn = false;
             next.Signal.Set();
         }
     }
@@ -120,7 +121,8 @@ internal sealed class WorkerPool(int workers, long workerBytes)
 
         var totalBytes = (double)workers * workerBytes;
         var freeBytes = totalBytes - _shares.Sum(share => share.Tasks * share.TaskBytes);
-        var entitled = waiting.Where(share => IsBelowPart(share, fractions[share.Campaign.Id])).ToList();
+        var entitled = waiting.Where(share => share.IsOwedTurn || IsBelowPart(share, fractions[share.Campaign.Id]))
+            .ToList();
         if (entitled is not [var first, ..])
         {
             return null;
@@ -140,7 +142,10 @@ internal sealed class WorkerPool(int workers, long workerBytes)
         bool TakesTurn(Share share) =>
             share.Campaign.Owner == first.Campaign.Owner && share.Campaign.Priority <= first.Campaign.Priority;
 
-        return entitled.Find(share => share.TaskBytes <= freeBytes && MayOvertake(share) && !TakesTurn(share));
+        var fitting = entitled.Where(share => share.TaskBytes <= freeBytes);
+        var overtaking = fitting.FirstOrDefault(share => MayOvertake(share) && !TakesTurn(share));
+        first.IsOwedTurn |= overtaking is not null;
+        return overtaking;
     }
 
     /// <summary>
@@ -173,6 +178,9 @@ internal sealed class WorkerPool(int workers, long workerBytes)
         public int Reserved { get; set; }
 
         public int Running { get; set; }
+
+        /// <summary>True if a smaller task has started in its place. It stays entitled until it starts one.</summary>
+        public bool IsOwedTurn { get; set; }
 
         public int Tasks => Reserved + Running;
 

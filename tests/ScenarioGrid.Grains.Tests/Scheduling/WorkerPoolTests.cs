@@ -82,6 +82,20 @@ public sealed class WorkerPoolTests
     }
 
     [Fact]
+    public void A_task_that_its_owner_has_overtaken_starts_once_its_memory_is_free()
+    {
+        var pool = new WorkerPool(workers: 2, WorkerBytes);
+        var ann = Join(pool, "ann", Priority.Normal, bytes: 60);
+        Assert.Equal(2, pool.Claim(ann));
+        var large = Join(pool, "eve", Priority.Normal, bytes: 90);
+        Assert.Equal(1, pool.Claim(Join(pool, "eve", Priority.High, bytes: 1)));
+
+        pool.Release(ann, TimeSpan.FromSeconds(1));
+
+        Assert.Equal(1, pool.Claim(large));
+    }
+
+    [Fact]
     public void Every_owner_gets_a_task_even_if_there_are_more_owners_than_workers()
     {
         var pool = new WorkerPool(workers: 2, WorkerBytes);
