@@ -47,6 +47,8 @@ internal sealed class FakeMonitors : IMonitorService
 
     public List<MonitorStatus> Statuses { get; }
 
+    public long? ConfirmedEvaluation { get; private set; }
+
     /// <summary>The history of the monitor "lender", oldest entry first.</summary>
     public List<MonitorEntry> History { get; } = [];
 
@@ -85,10 +87,13 @@ internal sealed class FakeMonitors : IMonitorService
 
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) => throw new NotSupportedException();
 
-    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => throw new NotSupportedException();
+    public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => GetStatusAsync(monitor, caller);
 
-    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
-        throw new NotSupportedException();
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller)
+    {
+        ConfirmedEvaluation = evaluation;
+        return GetStatusAsync(monitor, caller);
+    }
 
     public Task RemoveAsync(string monitor, Caller caller) => throw new NotSupportedException();
 

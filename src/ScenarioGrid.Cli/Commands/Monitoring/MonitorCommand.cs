@@ -25,11 +25,21 @@ internal static class MonitorCommand
             CreateShow(),
             CreateChange("pause", "Pause a monitor and cancel its runs.",
                 (connection, name) => connection.Monitors.PauseAsync(name, connection.Caller)),
-            CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.", ResumeOrConfirmAsync),
+            CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.",
+                (connection, name) => ResumeOrConfirmAsync(connection.Monitors, name, connection.Caller)),
             new MonitoringArguments().CreateRemoveCommand(
                 "Delete a monitor with its history. Its completed runs remain.", Subject, "its history",
                 (connection, name) => connection.Monitors.RemoveAsync(name, connection.Caller)),
         };
+
+    /// <summary>Resumes a paused monitor, or confirms the data of the latest evaluation of a running one.</summary>
+    public static async Task<MonitorStatus> ResumeOrConfirmAsync(IMonitorService monitors, string name, Caller caller)
+    {
+        var status = await monitors.GetStatusAsync(name, caller);
+        return status is { State: not MonitorState.Paused, LastEvaluation: { } evaluation }
+            ? await monitors.ConfirmAsync(name, evaluation.Number, caller)
+            : await monitors.ResumeAsync(name, caller);
+    }
 
     private static Command CreateAdd()
     {
@@ -137,14 +147,6 @@ internal static class MonitorCommand
             return ExitCode.FromState(status.State);
         });
         return command;
-    }
-
-    private static async Task<MonitorStatus> ResumeOrConfirmAsync(MonitoringConnection connection, string name)
-    {
-        var status = await connection.Monitors.GetStatusAsync(name, connection.Caller);
-        return status is { State: not MonitorState.Paused, LastEvaluation: { } evaluation }
-            ? await connection.Monitors.ConfirmAsync(name, evaluation.Number, connection.Caller)
-            : await connection.Monitors.ResumeAsync(name, connection.Caller);
     }
 
     private static Command CreateChange(

@@ -1,5 +1,8 @@
 using System.Text.Json;
+using ScenarioGrid.Cli.Commands.Monitoring;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Pages;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Monitoring;
@@ -73,6 +76,20 @@ public sealed class MonitoringCommandTests : IDisposable
         Assert.Equal("pending", resumed.GetProperty("state").GetString());
         (await RunAsync("monitor", "rm", "watched", "--yes")).Expect(ExitCode.Ok);
         (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.NotFound);
+    }
+
+    [Theory]
+    [InlineData(MonitorState.Conditional, true), InlineData(MonitorState.Paused, false)]
+    public async Task Resume_confirms_the_latest_evaluation_unless_the_monitor_is_paused(
+        MonitorState state, bool isConfirmed)
+    {
+        var monitors = new FakeMonitors(DateTimeOffset.UnixEpoch.AddYears(50));
+        var status = monitors.Statuses[0] with { State = state };
+        monitors.Statuses[0] = status;
+
+        await MonitorCommand.ResumeOrConfirmAsync(monitors, status.Name, Caller.Local);
+
+        Assert.Equal(isConfirmed ? status.LastEvaluation!.Number : null, monitors.ConfirmedEvaluation);
     }
 
     [Fact]
