@@ -61,7 +61,7 @@ public sealed class RoleTableTests
         ("/api/v1/monitors/mine/history", "GET", Role.Viewer, 200),
         ("/api/v1/monitors/mine/pause", "POST", Role.Submitter, 200),
         ("/api/v1/monitors/mine/resume", "POST", Role.Submitter, 200),
-        ("/api/v1/monitors/mine/confirm?evaluation=0", "POST", Role.Submitter, 409),
+        ("/api/v1/monitors/mine/confirm", "POST", Role.Submitter, 400),
         ("/api/v1/what-if", "POST", Role.Submitter, 400),
         ("/api/v1/openapi.json", "GET", Role.Viewer, 200),
         ("/metrics", "GET", Role.Viewer, 200),
