@@ -46,11 +46,10 @@ internal sealed class EveryParameterMatters : ComponentProperty
 
         if (p.Choices is null)
         {
-            var isUsed = attempts.Any(attempt => AffectsOutputs(attempt, parameter));
-
             // A campaign that sets a parameter which is always overridden is rejected, so nothing is ignored.
             bool IsOverridden(Trial trial) => kind.GetOverridden(trial.Case.Values).Any(o => o.Parameter == p.Name);
-            return isUsed || attempts.All(IsOverridden) ? [] : [$"parameter {p.Name} affects no output or push"];
+            var isUsed = attempts.All(IsOverridden) || attempts.Any(attempt => AffectsOutputs(attempt, parameter));
+            return isUsed ? [] : [$"parameter {p.Name} affects no output or push"];
         }
 
         // A choice that needs input data is rejected in every scenario, so it is not ignored either.

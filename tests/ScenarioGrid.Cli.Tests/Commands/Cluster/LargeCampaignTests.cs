@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
@@ -20,6 +21,9 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 public class LargeCampaignTests
 {
     private const int MaxMemoryMegabytes = 300;
+
+    /// <summary>The limit of the CLI's heap, which the estimates of all cells together would exceed.</summary>
+    private const long HeapBytes = 96 << 20;
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The number of values of each of the two swept parameters. Its square is the number of cells.</summary>
@@ -55,8 +59,10 @@ public class LargeCampaignTests
             };
             return made;
         };
-        using var child = CliProcess.Start("submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs",
-            folder["runs"], "--id", "big");
+        Assert.True(grid.Count * estimates * Unsafe.SizeOf<Estimate>() > HeapBytes);
+        var limit = new Dictionary<string, string> { ["DOTNET_GCHeapHardLimit"] = $"{HeapBytes:x}" };
+        using var child = CliProcess.StartWith(
+            limit, "submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs", folder["runs"], "--id", "big");
         var peak = MeasurePeakMemoryAsync(child);
         var ended = (await child.WaitForExitAsync(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
 
@@ -120,10 +126,10 @@ public class LargeCampaignTests
           tick: 1m
           instances:
             eth: {kind: merton-jump-market, spot: 2000 USD}
-            pool: {kind: constant-product-venue, market: eth}
+            host: {kind: shared-host}
         sweep:
-          pool.fee: {from: 1 bps, to: 100 bps, steps: {{levels}}}
-          pool.liquidity: {from: 1M USD, to: 100M USD, steps: {{levels}}}
+          host.fee: {from: 100 USD/d, to: 1000 USD/d, steps: {{levels}}}
+          host.detectionTime: {from: 1h, to: 10h, steps: {{levels}}}
         objectives:
           price: maximise eth.price.mean
 
