@@ -29,6 +29,7 @@ public class ExampleTests
     public static TheoryData<string> Examples { get; } = [.. Names];
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Examples))]
     public Task An_example_reproduces_its_snapshot_and_has_a_short_memo(string example)
     {

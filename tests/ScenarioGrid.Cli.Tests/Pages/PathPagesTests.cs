@@ -62,6 +62,7 @@ public sealed partial class PathPagesTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_page_opens_on_the_tightest_case_and_replays_the_combined_case()
     {
         const string Limits = "limits=[vaults.liquidated.mean < 900M USD, vaults.badDebt.mean < 400M USD]";

@@ -82,6 +82,7 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("-20 %", "event: page.*event: estimates.*event: map.*event: end")]
     [InlineData("-700 %", "event: page[^\\n]*\\n[^\\n]*-700[^\\n]*\\n\\nevent: end")]
     public async Task Only_valid_values_are_simulated(string size, string events)

@@ -106,6 +106,7 @@ public sealed class WorkerPoolTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1, 8), InlineData(2, 8), InlineData(8, 8), InlineData(8, 7), InlineData(3, 3), InlineData(32, 8)]
     public void An_owner_cannot_take_more_than_half_by_submitting_many_urgent_campaigns(int workers, int campaigns)
     {

@@ -16,6 +16,7 @@ public sealed class StoredCaseRunnerTests : IDisposable
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_decision_that_is_interrupted_within_a_batch_resumes_with_the_same_evidence()
     {
         using var whole = Sweep("whole");

@@ -96,6 +96,7 @@ public sealed class LendingRuleTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("aave-v3")]
     [InlineData("compound")]
     public async Task The_loss_rates_of_a_book_with_one_pair_equal_its_share_of_bad_debt(string protocol)

@@ -109,6 +109,7 @@ public sealed class StarterCampaignTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("BTC", "btc: .*assetClass: major}  # ASSUMED", "7M")]
     [InlineData("WBTC", "wbtc: .*assetClass: major}", "7M")]
     [InlineData("ETHFI", "ethfi: .*assetClass: long-tail}", "40k")]
@@ -175,6 +176,7 @@ public sealed class StarterCampaignTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("STETH=market", "steth-feed: {kind: push-feed", false)]
     [InlineData("STETH=fixed", "fixed-price-oracle, market: steth", false)]
     [InlineData("STETH=exchange-rate", "exchange-rate-oracle, market: steth, underlying: eth-feed", false)]

@@ -37,6 +37,7 @@ public sealed class ConvergenceCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_run_whose_stored_check_is_damaged_is_checked_again()
     {
         var run = await ConsoleRun.RunAsync("run", CampaignFile, "--runs", _folder.Path, "--id", "a");

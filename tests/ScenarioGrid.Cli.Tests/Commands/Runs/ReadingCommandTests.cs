@@ -93,6 +93,7 @@ public class ReadingCommandTests(SmallRun run)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_long_export_has_a_stress_case_with_the_figures_of_a_scenario_with_its_values()
     {
         using var folder = new TempFolder();

@@ -22,6 +22,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Adding_paths_gives_the_same_files_as_a_new_run_with_that_many_paths()
     {
         using var copy = Copy();

@@ -80,6 +80,7 @@ public class RunCommandTests(SmallRun run)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_run_for_a_program_has_no_stress_map_until_a_reader_resumes_it()
     {
         using var folder = new TempFolder();

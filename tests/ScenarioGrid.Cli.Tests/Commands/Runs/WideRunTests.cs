@@ -31,6 +31,7 @@ public sealed class WideRunTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Results_are_stored_in_few_columns_and_read_back_bit_for_bit()
     {
         using var run = await RunFolder.OpenAsync(_folder["wide"], BuiltInComponents.Catalog);

@@ -15,6 +15,7 @@ namespace ScenarioGrid.Tests.Analysis.Assessment;
 public class PeakBadDebtTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void An_insolvency_that_a_recovery_erases_is_reported_with_both_figures()
     {
         var file = Path.Combine(Corpus.Root, "tests", "cases", "short-squeeze", "campaign.yaml");

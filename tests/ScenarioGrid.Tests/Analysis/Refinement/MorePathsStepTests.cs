@@ -95,6 +95,7 @@ public sealed class MorePathsStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_percentile_at_its_limit_passes_no_more_often_than_a_single_test_allows()
     {
         // The exact p95 is 1000 * exp(1.644854 * s - s * s / 2), with s = sqrt(88 / 8760).

@@ -17,6 +17,7 @@ public sealed class TailEstimateStepTests
     private const double Exact = 3389.9;
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Stratified_estimates_are_centred_have_a_fifth_of_the_variance_and_true_intervals()
     {
         var campaign = Create(Shortfall);

@@ -166,6 +166,7 @@ public sealed class LosingAttackStepTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("pump.maxLoss: [100M USD]", false)]
     [InlineData("pump.rational: [false]", false)]
     [InlineData("pump.maxLoss: [1k USD]", true)]

@@ -75,6 +75,7 @@ public sealed class SharingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_repeated_case_steps_only_the_plug_in()
     {
         var store = CreateStore();

@@ -12,6 +12,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class RouteScenarioTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void Selling_pressure_reaches_the_last_pool_of_a_route()
     {
         string[] measures =

@@ -108,6 +108,7 @@ public partial class HtmlReportTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Outcomes))]
     public void Every_format_is_deterministic(string outcome)
     {
@@ -138,6 +139,7 @@ public partial class HtmlReportTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_large_run_is_sampled_and_the_report_notes_it()
     {
         var page = Page(SampleOutcome.Large());

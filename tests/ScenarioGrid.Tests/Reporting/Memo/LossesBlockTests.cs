@@ -41,6 +41,7 @@ public class LossesBlockTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("md")]
     [InlineData("html")]
     public void A_report_has_the_ranking_but_no_grand_total(string format)
