@@ -27,8 +27,8 @@ const settings = {
   workers: 4, 'tokens-file': 'tokens', 'retention-days': 0.002, 'min-interval-seconds': 5,
   'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1, 'sharing-megabytes': 8,
 };
-// This is the heap of the supplied containers, 768 MiB.
-const variables = { DOTNET_GCHeapHardLimit: '30000000', SCENARIOGRID_PLUGINS: sleeperPlugin };
+// These are the heap of the supplied containers, 768 MiB, and their allocator.
+const variables = { DOTNET_GCHeapHardLimit: '30000000', MALLOC_ARENA_MAX: '2', SCENARIOGRID_PLUGINS: sleeperPlugin };
 
 const createLender = (name, lending) => `version: 1
 campaign: ${name}

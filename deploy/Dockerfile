@@ -48,6 +48,8 @@ ENV DOTNET_EnableDiagnostics=0
 # By default, .NET limits Vector<T> to 256 bits.
 ENV DOTNET_MaxVectorTBitWidth=512
 ENV DOTNET_PreferredVectorBitWidth=512
+# By default, glibc keeps the freed memory of up to eight arenas per core of the node.
+ENV MALLOC_ARENA_MAX=2
 EXPOSE 8080 11111 30000
 STOPSIGNAL SIGTERM
 USER $APP_UID
