@@ -27,7 +27,7 @@ const settings = {
   workers: 4, 'tokens-file': 'tokens', 'retention-days': 0.002, 'min-interval-seconds': 5,
   'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1, 'sharing-megabytes': 8,
 };
-// These are the heap of the supplied containers, 768 MiB, and their allocator.
+// The heap limit (768 MiB) and the number of malloc arenas are those of the supplied containers.
 const variables = { DOTNET_GCHeapHardLimit: '30000000', MALLOC_ARENA_MAX: '2', SCENARIOGRID_PLUGINS: sleeperPlugin };
 
 const createLender = (name, lending) => `version: 1
