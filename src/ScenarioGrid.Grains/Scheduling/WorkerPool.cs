@@ -179,7 +179,7 @@ internal sealed class WorkerPool(int workers, long workerBytes)
 
         public int Running { get; set; }
 
-        /// <summary>True if a smaller task has started in its place. It stays entitled until it starts one.</summary>
+        /// <summary>True from when a smaller task overtakes the campaign until the campaign starts a task.</summary>
         public bool IsOwedTurn { get; set; }
 
         public int Tasks => Reserved + Running;
