@@ -17,10 +17,13 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
     private const double MinLoss = 1;
 
     /// <summary>Returns the uncovered losses of a configuration, with the largest expected shortfall first.</summary>
-    public static IReadOnlyList<UncoveredLoss> Find(ResultLookup results, EvaluatedCell cell)
+    public static IReadOnlyList<UncoveredLoss> Find(ScenarioPlan plan, ResultLookup results, EvaluatedCell cell)
     {
-        var measures = results.Campaign.Measures.Where(measure => measure is { IsSum: false, Slot: null }
-            && !IsOutsideVenue(results.Campaign, measure.Instance));
+        var campaign = results.Campaign;
+        var unused = UnusedAlternatives.Find(plan, cell.Index);
+        var measures = campaign.Measures.Where(measure => measure is { IsSum: false, Slot: null }
+            && !unused.Contains(campaign.Instances[measure.Instance].Name)
+            && !IsOutsideVenue(campaign, measure.Instance));
         var losses = measures.Select(measure => Evaluate(results, cell, measure)).OfType<UncoveredLoss>();
         return [.. losses.OrderByDescending(loss => loss.ExpectedShortfall)];
     }

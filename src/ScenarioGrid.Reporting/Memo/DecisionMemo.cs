@@ -248,7 +248,7 @@ public sealed record DecisionMemo
         var proposal = ProposalSummary.Find(context);
         var all = proposal is null
             ? context.Data.UncoveredLosses
-            : Analysis.Assessment.UncoveredLoss.Find(context.Data, proposal);
+            : Analysis.Assessment.UncoveredLoss.Find(context.Data.Plan, context.Data, proposal);
         var losses = all.DistinctBy(loss => loss.Bearer).Take(2).Select(loss =>
             $"{Figures.FormatDollars(loss.ExpectedShortfall)} for {loss.Bearer} ({GetLabel(loss)})").ToList();
         var owner = proposal is null && context.Cells is [_, var reported] ? $" of {context.Name(reported)}" : "";

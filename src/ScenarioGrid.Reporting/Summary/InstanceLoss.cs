@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -48,21 +49,8 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
     /// <remarks>An attack reports the losses of others. An alternative counts only if it is used or judged.</remarks>
     public static IEnumerable<int> FindBearers(ScenarioPlan plan, long cell)
     {
-        var campaign = plan.Campaign;
-        var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(cell));
-
-        // The other possible targets of an attack or a defence remain part of the system.
-        bool HasAlternatives(Axis axis) => axis.Target is AxisTarget.Slot or AxisTarget.Substitute
-            && !instances.Any(spec => axis.HasOwner(spec.Name)
-                && spec.Kind.Family is Family.Attacks or Family.Defences);
-        var unused = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Where(HasAlternatives)
-            .SelectMany(axis => axis.ExtraLabels.Values.Concat(axis.LevelLabels ?? []).Except([axis.Owner]))
-            .ToHashSet();
-        var judged = campaign.CriterionStatistics()
-            .SelectMany(criterion => campaign.Measures[criterion.Measure].GetMeasuredTerms(criterion.Measure))
-            .Select(term => campaign.Measures[term]).Where(measure => measure.Slot is null);
-        unused.ExceptWith(judged.Select(measure => instances[measure.Instance].Name));
-        unused.ExceptWith(instances.SelectMany(spec => spec.Slots.Values).SelectMany(names => names));
+        var instances = plan.Campaign.Instances;
+        var unused = UnusedAlternatives.Find(plan, cell);
         return Enumerable.Range(0, instances.Count)
             .Where(index => !instances[index].Kind.IsAttack && !unused.Contains(instances[index].Name));
     }

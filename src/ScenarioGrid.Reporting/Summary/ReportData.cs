@@ -60,7 +60,8 @@ public sealed class ReportData : ResultLookup
         Frontier.FindAssessed(Campaign).Where(cell => !cell.Passes || cell.Index == Reported!.Index);
 
     /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
-    public IReadOnlyList<UncoveredLoss> UncoveredLosses => Reported is null ? [] : UncoveredLoss.Find(this, Reported);
+    public IReadOnlyList<UncoveredLoss> UncoveredLosses =>
+        Reported is null ? [] : UncoveredLoss.Find(Plan, this, Reported);
 
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
     public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);

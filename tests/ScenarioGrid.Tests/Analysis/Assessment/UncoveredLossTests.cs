@@ -42,6 +42,36 @@ public class UncoveredLossTests
     }
 
     [Theory]
+    [InlineData("sweep: {token.bridge: [used, other]}", false)]
+    [InlineData("sweep: {token.bridge: [other, used]}", true)]
+    [InlineData("", true)]
+    public void The_loss_of_an_alternative_counts_only_where_it_is_chosen(string sweep, bool isListed)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            version: 1
+            campaign: alternatives
+            paths: 64
+            scenario:
+              horizon: 1d
+              tick: 1h
+              instances:
+                eth: {kind: gbm-market}
+                chain: {kind: proof-of-stake-chain, market: eth}
+                used: {kind: multisig-bridge, chain: chain, market: eth}
+                other: {kind: multisig-bridge, chain: chain, market: eth}
+                token: {kind: peg-market, underlying: eth, bridge: used}
+            uncertainties: {}
+            limits: [token.bridge.delayMax.p50 < 1d]
+            {{sweep}}
+            """);
+        var estimates = campaign.Measures.SelectMany(
+            measure => campaign.Statistics.Select(_ => Estimate.Exact(measure.Name == "other.stolen" ? 3e8 : 0, 64)));
+        var data = new ReportData(SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]));
+
+        Assert.Equal(isListed, data.UncoveredLosses.Any(loss => loss.Measure.Name == "other.stolen"));
+    }
+
+    [Theory]
     [InlineData("md")]
     [InlineData("html")]
     [InlineData("json")]

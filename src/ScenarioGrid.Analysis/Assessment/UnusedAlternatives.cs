@@ -1,0 +1,33 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>The instances that a sweep or a stress case can choose, and that a configuration does not use.</summary>
+/// <remarks>They are simulated and may be attacked, but their losses are not those of the configuration.</remarks>
+public static class UnusedAlternatives
+{
+    /// <summary>Returns the names of the alternatives that no instance links to and no criterion judges.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="cell">The number of the configuration.</param>
+    public static IReadOnlySet<string> Find(ScenarioPlan plan, long cell)
+    {
+        var campaign = plan.Campaign;
+        var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(cell));
+
+        // The other possible targets of an attack or a defence remain part of the system.
+        bool HasAlternatives(Axis axis) => axis.Target is AxisTarget.Slot or AxisTarget.Substitute
+            && !instances.Any(spec => axis.HasOwner(spec.Name)
+                && spec.Kind.Family is Family.Attacks or Family.Defences);
+        var unused = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Where(HasAlternatives)
+            .SelectMany(axis => axis.ExtraLabels.Values.Concat(axis.LevelLabels ?? []).Except([axis.Owner]))
+            .ToHashSet();
+        var judged = campaign.CriterionStatistics()
+            .SelectMany(criterion => campaign.Measures[criterion.Measure].GetMeasuredTerms(criterion.Measure))
+            .Select(term => campaign.Measures[term]).Where(measure => measure.Slot is null);
+        unused.ExceptWith(judged.Select(measure => instances[measure.Instance].Name));
+        unused.ExceptWith(instances.SelectMany(spec => spec.Slots.Values).SelectMany(names => names));
+        return unused;
+    }
+}
