@@ -67,8 +67,8 @@ internal static class MonitorPrinter
     private static void PrintEvaluation(MonitorEntry evaluation, bool isCurrent, Terminal terminal)
     {
         Terminal.WriteLine();
-        terminal.WriteParagraph(
-            StyledText.Bold($"Latest evaluation: run {evaluation.Run}, {TimeText.Format(evaluation.Time)}"));
+        var entry = $"entry {Format(evaluation.Number)}, run {evaluation.Run}, {TimeText.Format(evaluation.Time)}";
+        terminal.WriteParagraph(StyledText.Bold($"Latest evaluation: {entry}"));
         terminal.WriteTable(
             ["limit", "value", "case", "verdict"], evaluation.Limits.Select(limit => CreateLimitRow(limit, isCurrent)));
         foreach (var input in evaluation.Inputs)

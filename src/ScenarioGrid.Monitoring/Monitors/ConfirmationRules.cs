@@ -95,7 +95,8 @@ internal static class ConfirmationRules
             ? "the data has jumped; replace it if it is wrong, or confirm it"
             : $"{cause}; wait until that ends, or check that the campaign allows for it and confirm it";
         var summary = $"a better verdict is withheld, because {advice} "
-            + $"with 'scenariogrid monitor resume {monitor.Definition.Name}'";
+            + $"with 'scenariogrid monitor resume {monitor.Definition.Name} --confirm N', "
+            + "where N is the entry of the latest evaluation in 'monitor show'";
         return status == outcome.Status
             ? outcome
             : outcome with { Status = status, Summary = summary, Withheld = outcome.Status };

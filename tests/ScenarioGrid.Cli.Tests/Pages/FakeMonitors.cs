@@ -47,8 +47,6 @@ internal sealed class FakeMonitors : IMonitorService
 
     public List<MonitorStatus> Statuses { get; }
 
-    public long? ConfirmedEvaluation { get; private set; }
-
     /// <summary>The history of the monitor "lender", oldest entry first.</summary>
     public List<MonitorEntry> History { get; } = [];
 
@@ -89,11 +87,8 @@ internal sealed class FakeMonitors : IMonitorService
 
     public Task<MonitorStatus> ResumeAsync(string monitor, Caller caller) => GetStatusAsync(monitor, caller);
 
-    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller)
-    {
-        ConfirmedEvaluation = evaluation;
-        return GetStatusAsync(monitor, caller);
-    }
+    public Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller) =>
+        GetStatusAsync(monitor, caller);
 
     public Task RemoveAsync(string monitor, Caller caller) => throw new NotSupportedException();
 

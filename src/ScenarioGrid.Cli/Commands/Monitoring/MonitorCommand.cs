@@ -24,21 +24,27 @@ internal static class MonitorCommand
             CreateList(),
             CreateShow(),
             CreateChange("pause", "Pause a monitor and cancel its runs.",
-                (connection, name) => connection.Monitors.PauseAsync(name, connection.Caller)),
-            CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.",
-                (connection, name) => ResumeOrConfirmAsync(connection.Monitors, name, connection.Caller)),
+                (connection, name, _) => connection.Monitors.PauseAsync(name, connection.Caller)),
+            CreateResume(),
             new MonitoringArguments().CreateRemoveCommand(
                 "Delete a monitor with its history. Its completed runs remain.", Subject, "its history",
                 (connection, name) => connection.Monitors.RemoveAsync(name, connection.Caller)),
         };
 
-    /// <summary>Resumes a paused monitor, or confirms the data of the latest evaluation of a running one.</summary>
-    public static async Task<MonitorStatus> ResumeOrConfirmAsync(IMonitorService monitors, string name, Caller caller)
+    private static Command CreateResume()
     {
-        var status = await monitors.GetStatusAsync(name, caller);
-        return status is { State: not MonitorState.Paused, LastEvaluation: { } evaluation }
-            ? await monitors.ConfirmAsync(name, evaluation.Number, caller)
-            : await monitors.ResumeAsync(name, caller);
+        // A confirmation names its evaluation, so that a repeated command cannot confirm data that nobody has seen.
+        var confirm = new Option<long?>("--confirm")
+        {
+            Description = "Confirm the doubtful data of a running monitor's latest evaluation, which has this number",
+            HelpName = "entry",
+        };
+        var command = CreateChange("resume", "Resume a paused monitor, or confirm doubtful data.",
+            (connection, name, parsed) => parsed.GetValue(confirm) is { } evaluation
+                ? connection.Monitors.ConfirmAsync(name, evaluation, connection.Caller)
+                : connection.Monitors.ResumeAsync(name, connection.Caller));
+        command.Options.Add(confirm);
+        return command;
     }
 
     private static Command CreateAdd()
@@ -150,7 +156,7 @@ internal static class MonitorCommand
     }
 
     private static Command CreateChange(
-        string verb, string description, Func<MonitoringConnection, string, Task<MonitorStatus>> change)
+        string verb, string description, Func<MonitoringConnection, string, ParseResult, Task<MonitorStatus>> change)
     {
         var shared = new MonitoringArguments();
         var command = shared.CreateCommand(verb, description, Subject);
@@ -158,7 +164,7 @@ internal static class MonitorCommand
         {
             var name = shared.GetName(parsed);
             await using var connection = await shared.Registry.OpenExistingAsync(parsed, stop);
-            var status = await change(connection, name);
+            var status = await change(connection, name, parsed);
             shared.Print(parsed, status, terminal => MonitorPrinter.PrintStatus(status, terminal));
             if (status.State != MonitorState.Paused)
             {

@@ -1,8 +1,5 @@
 using System.Text.Json;
-using ScenarioGrid.Cli.Commands.Monitoring;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Cli.Tests.Pages;
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Monitoring;
@@ -78,18 +75,16 @@ public sealed class MonitoringCommandTests : IDisposable
         (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.NotFound);
     }
 
-    [Theory]
-    [InlineData(MonitorState.Conditional, true), InlineData(MonitorState.Paused, false)]
-    public async Task Resume_confirms_the_latest_evaluation_unless_the_monitor_is_paused(
-        MonitorState state, bool isConfirmed)
+    [Fact]
+    public async Task Resume_confirms_only_the_evaluation_that_it_names()
     {
-        var monitors = new FakeMonitors(DateTimeOffset.UnixEpoch.AddYears(50));
-        var status = monitors.Statuses[0] with { State = state };
-        monitors.Statuses[0] = status;
+        await PushAsync("40M");
+        (await RunAsync("monitor", "add", CampaignFile)).Expect(ExitCode.Ok);
 
-        await MonitorCommand.ResumeOrConfirmAsync(monitors, status.Name, Caller.Local);
+        var confirmed = await RunAsync("monitor", "resume", "watched", "--confirm", "7");
 
-        Assert.Equal(isConfirmed ? status.LastEvaluation!.Number : null, monitors.ConfirmedEvaluation);
+        Assert.Contains("entry 7 is not the latest evaluation", confirmed.Error, StringComparison.Ordinal);
+        (await RunAsync("monitor", "resume", "watched")).Expect(ExitCode.Ok);
     }
 
     [Fact]
