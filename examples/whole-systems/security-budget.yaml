@@ -32,7 +32,7 @@ scenario:
     # Worried users rush to withdraw.
     - {name: run, at: 30d, shock: bridge-run, bridge: bridge, multiple: 3, for: 2d}
 measures:
-  spent: bridge.runningCost + 60k USD/yr * rollup.watchers
+  spending: bridge.runningCost + 60k USD/yr * rollup.watchers
   annual-loss: bridge.annualLoss + rollup.annualLoss
 costs:
   bridge-thefts: bridge.expectedLoss
@@ -56,7 +56,7 @@ objectives:
   cost: minimise totalCost.mean
 limits:
   # A quarter of the annual budget.
-  - spent.mean < 125k USD
+  - spending.mean < 125k USD
   # This is 3 % of the 700M USD in the bridge and the rollup.
   - annual-loss.mean < 21M USD
   - bridge.quorumLoss < 30M USD
