@@ -87,6 +87,25 @@ public sealed class AssignmentTests
     }
 
     [Fact]
+    public async Task After_the_copy_of_a_slow_task_crashes_another_task_of_its_batch_is_hedged()
+    {
+        var coordinator = await Start(cells: 40);
+        await coordinator.Finish("ann", await coordinator.Take("ann"));
+        var slow = Assert.Single(await coordinator.Take("ann"));
+        while (await coordinator.Take("bob") is [_, ..] others)
+        {
+            await coordinator.Finish("bob", others);
+        }
+
+        _grid.Time.Advance(TimeSpan.FromSeconds(4));
+        await coordinator.Take("ann", free: 0, held: slow);
+        Assert.Equal([slow.Cells[^1]], Assert.Single(await coordinator.Take("bob")).Cells);
+        _grid.Runtime.Dead.Add("bob");
+
+        Assert.Equal([slow.Cells[^2]], Assert.Single(await coordinator.Take("cid")).Cells);
+    }
+
+    [Fact]
     public async Task A_task_whose_grant_was_lost_is_granted_again_without_blame()
     {
         var coordinator = await Start(cells: 1);
