@@ -39,14 +39,15 @@ internal sealed class CampaignService(
         Require(ScenarioPlan.IsValidBlockSize(submission.BlockPaths),
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockSizeRule}");
         CheckName(submission.Id);
-        var storedId = await GuardAsync(() => _ids.ToStoredIdAsync(submission.Id, caller));
-        submission = submission with { Id = storedId };
-        var contentHash = CampaignRepository.ComputeContentHash(submission, caller.Name, host.Engine);
         Task<T> StoreAsync<T>(Func<Task<T>> write) => GuardAsync(() => space.RunAsync(caller, tableBytes: 0, write));
 
-        var response = await StoreAsync(() => campaigns.PrecheckAsync(contentHash, caller.Name, host.Engine));
+        var storedId = _ids.ToStoredIdAsync(submission.Id, caller);
+        var content = ComputeContentHashAsync(submission, storedId, caller);
+        var response = await StoreAsync(() => campaigns.PrecheckAsync(content, caller.Name, host.Engine));
         if (response is null)
         {
+            submission = submission with { Id = await storedId };
+            var contentHash = await content;
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
             Require(!submission.IsPartitioned || plan.Campaign.RareEvent is null,
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
@@ -283,6 +284,10 @@ internal sealed class CampaignService(
 
     private static void CheckName(string? id) => Require(
         id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
+
+    private async Task<string> ComputeContentHashAsync(
+        CampaignSubmission submission, Task<string?> storedId, Caller caller) =>
+        CampaignRepository.ComputeContentHash(submission with { Id = await storedId }, caller.Name, host.Engine);
 
     /// <summary>
     /// Builds the status that clients receive, including an explanation if no silo can compute the campaign.

@@ -94,18 +94,26 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// Performs the cheap checks that need no plan, so that a flood of submissions is rejected at little cost. It
     /// detects a campaign that was already accepted, an exhausted quota and a full store.
     /// </summary>
-    /// <param name="content">Hash of the submission (<see cref="ComputeContentHash"/>).</param>
+    /// <param name="content">
+    /// Hash of the submission (<see cref="ComputeContentHash"/>), which may still wait for a read of the store.
+    /// </param>
     /// <param name="owner">The user who submits the campaign.</param>
     /// <param name="engine">Version of the engine.</param>
     /// <returns>The response for a campaign that was already accepted, or null if the plan must be built.</returns>
     /// <exception cref="GridException">BUSY.</exception>
-    public async Task<SubmitResponse?> PrecheckAsync(string content, string owner, string engine)
+    public async Task<SubmitResponse?> PrecheckAsync(Task<string> content, string owner, string engine)
     {
-        // The reads share their round trips, so that a flood is rejected quickly although the store is busy.
-        var lookup = LookUpAsync(content, null);
+        async Task<SubmitResponse?> FindExistingAsync(Task<string> pending)
+        {
+            var hash = await pending;
+            return GetExistingResponse((await LookUpAsync(hash, null)).Campaign, hash);
+        }
+
+        // The reads share their round trips. Each of these can wait for a busy store to sync a write to its disk.
+        var existing = FindExistingAsync(content);
         var workload = Admission.ReadWorkloadAsync(this, engine);
-        await Task.WhenAll(lookup, workload);
-        var response = GetExistingResponse((await lookup).Campaign, content);
+        await Task.WhenAll(existing, workload);
+        var response = await existing;
         if (response is null)
         {
             Admission.CheckQuota(owner, await workload);
