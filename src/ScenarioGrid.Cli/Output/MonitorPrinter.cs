@@ -71,6 +71,12 @@ internal static class MonitorPrinter
         terminal.WriteParagraph(StyledText.Bold($"Latest evaluation: {entry}"));
         terminal.WriteTable(
             ["limit", "value", "case", "verdict"], evaluation.Limits.Select(limit => CreateLimitRow(limit, isCurrent)));
+        if (!isCurrent)
+        {
+            // The status then has another reason, and this one may name the doubts that a user is about to confirm.
+            terminal.WriteItem("Reason:   ", evaluation.Reason.Split(MonitorEntry.WarningsSeparator)[0]);
+        }
+
         foreach (var input in evaluation.Inputs)
         {
             var age = input.IsFixed ? "fixed" : $"{TimeText.FormatAge(input.DataTime)} old";

@@ -67,12 +67,20 @@ internal static class ConfirmationRules
     }
 
     /// <summary>Accepts the snapshots of the latest evaluation, but no later ones, and makes another one due.</summary>
-    /// <exception cref="GridException">CONFLICT if the history entry is not the latest evaluation.</exception>
+    /// <exception cref="GridException">
+    /// CONFLICT if the monitor is paused, or if the history entry is not the latest evaluation.
+    /// </exception>
     public static MonitorRecord Confirm(this MonitorRecord monitor, long evaluation, DateTimeOffset now)
     {
+        var name = monitor.Definition.Name;
+        if (monitor.IsPaused)
+        {
+            throw new GridException(GridErrorCode.Conflict,
+                $"monitor '{name}' is paused; resume it, and confirm its next evaluation");
+        }
+
         if (monitor.LastEvaluation?.Number != evaluation)
         {
-            var name = monitor.Definition.Name;
             throw new GridException(GridErrorCode.Conflict, $"entry {evaluation} is not the latest evaluation of "
                 + $"monitor '{name}'; review the latest with 'scenariogrid monitor show {name}' before you confirm it");
         }

@@ -85,6 +85,9 @@ public sealed class MonitoringCommandTests : IDisposable
 
         Assert.Contains("entry 7 is not the latest evaluation", confirmed.Error, StringComparison.Ordinal);
         (await RunAsync("monitor", "resume", "watched")).Expect(ExitCode.Ok);
+        (await RunAsync("monitor", "pause", "watched")).Expect(ExitCode.Ok);
+        var whilePaused = await RunAsync("monitor", "resume", "watched", "--confirm", "7");
+        Assert.Contains("is paused; resume it", whilePaused.Error, StringComparison.Ordinal);
     }
 
     [Fact]
