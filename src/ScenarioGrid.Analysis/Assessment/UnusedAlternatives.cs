@@ -16,10 +16,11 @@ public static class UnusedAlternatives
         var campaign = plan.Campaign;
         var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(cell));
 
-        // The other possible targets of an attack or a defence remain part of the system.
+        // The other possible targets of an attack or a defence, and other possible clients, remain part of the system.
+        static bool ChoosesTarget(Axis axis, ComponentKind owner) => owner.Family is Family.Attacks or Family.Defences
+            || (axis.Target == AxisTarget.Slot && owner.IsClientSlot(axis.Field));
         bool HasAlternatives(Axis axis) => axis.Target is AxisTarget.Slot or AxisTarget.Substitute
-            && !instances.Any(spec => axis.HasOwner(spec.Name)
-                && spec.Kind.Family is Family.Attacks or Family.Defences);
+            && !instances.Any(spec => axis.HasOwner(spec.Name) && ChoosesTarget(axis, spec.Kind));
         var unused = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Where(HasAlternatives)
             .SelectMany(axis => axis.ExtraLabels.Values.Concat(axis.LevelLabels ?? []).Except([axis.Owner]))
             .ToHashSet();

@@ -37,8 +37,9 @@ internal sealed class RouteCheck : IPassCheck
         return cases.Select(required =>
         {
             var figures = new CaseFigures(plan, required.Request.Settings);
+            var wired = plan.WiringVariants.ResolveCampaign(campaign, required.Request.Settings);
             var reasons = rated.Where(instance => !figures.LimitsAnnualLoss(instance))
-                .Select(instance => FindOverlooked(campaign, instance, figures.Analysis.GetRoutes(instance), shocks));
+                .Select(instance => FindOverlooked(wired, instance, figures.Analysis.GetRoutes(instance), shocks));
             return reasons.OfType<Finding>().FirstOrDefault() is { } reason
                 ? required.Withhold(Check, CaseOutcome.Conditional, reason)
                 : required.Hold(Check);

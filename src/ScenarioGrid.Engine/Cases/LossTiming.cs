@@ -122,8 +122,10 @@ internal sealed class LossTiming
     {
         var limited = _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term]);
         var services = limited.Where(measure => measure.Port is { HasExposure: false, IsCreditLoss: false });
-        return services.Select(measure => _campaign.Instances[measure.Instance]).Any(owner =>
-            owner.Name == spec.Name || owner.Slots.Values.Any(names => names.Contains(spec.Name)));
+        var owners = services.Select(measure => _plan.WiringVariants.ResolveMeasure(measure, _settings).Instance);
+        var system = _plan.WiringVariants.ResolveSubstitutes(_settings);
+        return owners.Select(owner => system[owner])
+            .Any(owner => owner.Name == spec.Name || owner.Slots.Values.Any(names => names.Contains(spec.Name)));
     }
 
     private InstanceDelays ReadDelays(InstanceSpec spec, Instance instance)

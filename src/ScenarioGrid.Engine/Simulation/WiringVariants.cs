@@ -93,6 +93,30 @@ public sealed class WiringVariants
     /// <summary>Returns the instances with their slots assigned according to the settings.</summary>
     public IReadOnlyList<InstanceSpec> ResolveSlots(double[] settings) => GetVariant(settings).Instances;
 
+    /// <summary>Returns a campaign whose slots, and their measures, have the occupants of one case.</summary>
+    /// <remarks>
+    /// A limit on <c>token.bridge.stolen</c> must be analysed like a limit on the bridge that the case chooses. The
+    /// result is for such analysis, and not for simulation. Its instances and measures keep their positions.
+    /// </remarks>
+    public Campaign ResolveCampaign(Campaign campaign, double[] settings)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        var instances = ResolveSlots(settings);
+        MeasureSpec Resolve(MeasureSpec measure)
+        {
+            if (measure.Slot is null || SlotNames.Find(instances, measure.Slot) is not { } occupant)
+            {
+                return measure;
+            }
+
+            var position = instances.ToList().FindIndex(spec => spec.Name == occupant.Name);
+            var port = occupant.Kind.FindPort(measure.Port.Name) ?? measure.Port;
+            return measure with { Instance = position, Port = port };
+        }
+
+        return campaign with { Instances = instances, Measures = [.. campaign.Measures.Select(Resolve)] };
+    }
+
     /// <summary>Returns the instances of <see cref="ResolveSlots"/>, with any substitutes in their slots.</summary>
     internal IReadOnlyList<InstanceSpec> ResolveSubstitutes(double[] settings) => GetVariant(settings).Wired;
 

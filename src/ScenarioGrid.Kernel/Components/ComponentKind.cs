@@ -130,14 +130,19 @@ public sealed class ComponentKind
     public PortInfo? FindPort(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
 
     /// <summary>Returns the meaning that a <see cref="SlotAttribute"/> gives to a slot, or an empty text.</summary>
-    public string DescribeSlot(string slot)
+    public string DescribeSlot(string slot) => FindSlotAttribute(slot)?.Meaning ?? "";
+
+    /// <summary>Returns true if a slot is declared with <see cref="SlotAttribute.IsClient"/>.</summary>
+    public bool IsClientSlot(string slot) => FindSlotAttribute(slot)?.IsClient ?? false;
+
+    private SlotAttribute? FindSlotAttribute(string slot)
     {
         ArgumentNullException.ThrowIfNull(slot);
 
         // The slots of price factors, such as "oracles.ETH", share one description.
         var name = slot.Split('.')[0];
         var declarations = Parts.Prepend(Type).SelectMany(type => type.GetCustomAttributes<SlotAttribute>());
-        return declarations.FirstOrDefault(declared => declared.Name == name)?.Meaning ?? "";
+        return declarations.FirstOrDefault(declared => declared.Name == name);
     }
 
     /// <summary>Returns the index of a port, or -1 if there is none with that name.</summary>

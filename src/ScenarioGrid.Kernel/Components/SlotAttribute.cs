@@ -10,4 +10,10 @@ public sealed class SlotAttribute(string name, string meaning) : Attribute
 
     /// <summary>The role of the instance in the slot, and the effect of omitting it, in full sentences.</summary>
     public string Meaning { get; } = meaning;
+
+    /// <summary>
+    /// True if the component works for the instance in the slot, as a hedger does for a vault. An instance that a sweep
+    /// leaves out of such a slot is still part of the system, so its losses count.
+    /// </summary>
+    public bool IsClient { get; init; }
 }

@@ -40,7 +40,7 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("option-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
 [Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("book", "Holder of the options that are hedged.")]
+[Slot("book", "Holder of the options that are hedged.", IsClient = true)]
 [Slot("router", "Venue or router at which the underlying is traded.")]
 [Slot("desk", "Market maker that quotes the options used as hedges.")]
 [MainParameters(

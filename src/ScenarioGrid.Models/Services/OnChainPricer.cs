@@ -37,7 +37,7 @@ namespace ScenarioGrid.Models.Services;
 [Component("on-chain-pricer", Family.Services)]
 [Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
 [Slot("chain", "Chain whose gas the pricing of portfolios uses.")]
-[Slot("exchange", "Exchange whose liquidations must be priced.")]
+[Slot("exchange", "Exchange whose liquidations must be priced.", IsClient = true)]
 [MainParameters(
     "positions", "scenarios", "library", "gasLimit", "makerPositions", "positionGas", "liquidationGas",
     "positionValue", "keeperLatency")]

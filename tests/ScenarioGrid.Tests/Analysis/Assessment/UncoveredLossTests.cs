@@ -42,10 +42,12 @@ public class UncoveredLossTests
     }
 
     [Theory]
-    [InlineData("sweep: {token.bridge: [used, other]}", false)]
-    [InlineData("sweep: {token.bridge: [other, used]}", true)]
-    [InlineData("", true)]
-    public void The_loss_of_an_alternative_counts_only_where_it_is_chosen(string sweep, bool isListed)
+    [InlineData("", "delayMax.p50 < 1d", "other used")]
+    [InlineData("token.bridge: [used, other]", "delayMax.p50 < 1d", "used")]
+    [InlineData("token.bridge: [other, used]", "delayMax.p50 < 1d", "other")]
+    [InlineData("token.bridge: [other, used]", "stolen.p50 < 1B USD", "")]
+    public void A_loss_counts_if_its_instance_is_in_use_and_the_limits_read_another(
+        string sweep, string limit, string listed)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
@@ -61,14 +63,15 @@ public class UncoveredLossTests
                 other: {kind: multisig-bridge, chain: chain, market: eth}
                 token: {kind: peg-market, underlying: eth, bridge: used}
             uncertainties: {}
-            limits: [token.bridge.delayMax.p50 < 1d]
-            {{sweep}}
+            limits: [token.bridge.{{limit}}]
+            sweep: { {{sweep}} }
             """);
         var estimates = campaign.Measures.SelectMany(
-            measure => campaign.Statistics.Select(_ => Estimate.Exact(measure.Name == "other.stolen" ? 3e8 : 0, 64)));
+            measure => campaign.Statistics.Select(_ => Estimate.Exact(measure.Port.Name == "stolen" ? 3e8 : 0, 64)));
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]));
 
-        Assert.Equal(isListed, data.UncoveredLosses.Any(loss => loss.Measure.Name == "other.stolen"));
+        var owners = data.UncoveredLosses.Select(loss => campaign.Instances[loss.Measure.Instance].Name);
+        Assert.Equal(listed, string.Join(' ', owners.Order()));
     }
 
     [Theory]
