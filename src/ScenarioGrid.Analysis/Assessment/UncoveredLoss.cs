@@ -19,12 +19,14 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
     /// <summary>Returns the uncovered losses of a configuration, with the largest expected shortfall first.</summary>
     public static IReadOnlyList<UncoveredLoss> Find(ScenarioPlan plan, ResultLookup results, EvaluatedCell cell)
     {
-        var campaign = plan.WiringVariants.ResolveCampaign(results.Campaign, plan.Cells.Settings(cell.Index));
+        var campaign = results.Campaign;
+        var wired = plan.WiringVariants.ResolveCampaign(campaign, plan.Cells.Settings(cell.Index));
         var unused = UnusedAlternatives.Find(plan, cell.Index);
-        var measures = campaign.Measures.Where(measure => measure is { IsSum: false, Slot: null }
-            && !unused.Contains(campaign.Instances[measure.Instance].Name)
-            && !IsOutsideVenue(campaign, measure.Instance));
-        var losses = measures.Select(measure => Evaluate(campaign, results, cell, measure)).OfType<UncoveredLoss>();
+        bool IsOfSystem(MeasureSpec measure) => measure is { IsSum: false, Slot: null }
+            && !unused.Contains(campaign.Instances[measure.Instance].Name) && !IsOutsideVenue(wired, measure.Instance);
+
+        var measures = campaign.Measures.Index().Where(measure => IsOfSystem(measure.Item));
+        var losses = measures.Select(measure => Evaluate(wired, results, cell, measure.Index)).OfType<UncoveredLoss>();
         return [.. losses.OrderByDescending(loss => loss.ExpectedShortfall)];
     }
 
@@ -50,14 +52,14 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
             .FirstOrDefault(owner.Values[index]);
     }
 
-    private static UncoveredLoss? Evaluate(
-        Campaign wired, ResultLookup results, EvaluatedCell cell, MeasureSpec measure)
+    private static UncoveredLoss? Evaluate(Campaign wired, ResultLookup results, EvaluatedCell cell, int index)
     {
         var campaign = results.Campaign;
+        var measure = campaign.Measures[index];
         var owner = campaign.Instances[measure.Instance];
         var loss = measure.Port.Property.GetCustomAttribute<BorneByAttribute>()
             ?? (measure.Port.IsLoss ? new BorneByAttribute($"the users of {owner.Name}") : null);
-        if (loss is null || LossCoverage.IsLimited(wired, measure))
+        if (loss is null || LossCoverage.IsLimited(wired, wired.Measures[index]))
         {
             return null;
         }

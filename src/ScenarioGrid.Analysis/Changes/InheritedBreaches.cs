@@ -149,7 +149,7 @@ internal static class InheritedBreaches
     private static bool HasLimit(Campaign campaign, SettingChange cap, string? key)
     {
         bool IsLossRate(MeasureSpec measure) => measure is { IsSum: false, IsExact: false, Port.IsLossRate: true }
-            && measure.Instance == cap.Instance && measure.Port.Key == key;
+            && cap.IsInstanceOf(measure) && measure.Port.Key == key;
         return campaign.Limits.Any(limit => limit.IsUpper && limit.GetToleratedShare() <= MaxToleratedShare
             && IsLossRate(campaign.Measures[limit.Measure]));
     }

@@ -112,6 +112,10 @@ internal sealed class SettingChange
             (axis, member) => new SettingChange(plan, current, proposed, axis, member))];
     }
 
+    /// <summary>Returns true if a measure reads the changed instance in the proposed configuration.</summary>
+    public bool IsInstanceOf(MeasureSpec measure) =>
+        _plan.WiringVariants.ResolveMeasure(measure, Proposed).Instance == Instance;
+
     /// <summary>Returns a case in which the other members of the group keep their values under some settings.</summary>
     public CaseRequest HoldOthers(CaseRequest request, double[] settings) =>
         _plan.Axes[Index].IsGroup ? request with { Isolated = new(Index, Axis.Name, settings[Index]) } : request;

@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
@@ -23,28 +22,11 @@ internal sealed class BufferCheck : IPassCheck
     /// <inheritdoc/>
     public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases)
     {
-        var campaign = inspector.Campaign.WithAllMeasures();
-        var wiring = new ScenarioPlan(inspector.Campaign).WiringVariants;
-
-        // A limit on a slot bounds the buffer of its occupant, so only cases with the same wiring share their buffers.
-        var buffersByWiring = new Dictionary<Wiring, LimitedBuffer[]>();
-        LimitedBuffer[] GetBuffers(RequiredCase required)
-        {
-            var settings = required.Request.Settings;
-            var key = wiring.GetWiring(settings);
-            if (!buffersByWiring.TryGetValue(key, out var buffers))
-            {
-                buffers = [.. FindBuffers(wiring.ResolveCampaign(campaign, settings))];
-                buffersByWiring.Add(key, buffers);
-            }
-
-            return buffers;
-        }
-
-        inspector.Run(cases.SelectMany(GetBuffers, (required, buffer) => CreateRequest(inspector, required, buffer)));
+        var getBuffers = inspector.AnalyseByWiring(wired => FindBuffers(wired).ToList());
+        inspector.Run(cases.SelectMany(getBuffers, (required, buffer) => CreateRequest(inspector, required, buffer)));
         foreach (var required in cases)
         {
-            var results = GetBuffers(required).Select(buffer => Examine(inspector, required, buffer));
+            var results = getBuffers(required).Select(buffer => Examine(inspector, required, buffer));
             yield return results.FirstOrDefault(result => result.Outcome != CaseOutcome.Holds) ?? required.Hold(Check);
         }
     }

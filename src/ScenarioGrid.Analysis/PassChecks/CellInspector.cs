@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.PassChecks;
@@ -24,6 +25,8 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
 
     /// <summary>The number of cells, including those that were added after the sweep.</summary>
     public long CellCount => state.Grid.Count;
+
+    private WiringVariants Variants => field ??= new ScenarioPlan(Campaign).WiringVariants;
 
     /// <summary>Returns the result of a check whose simulation ended in an error.</summary>
     public static CaseCheck ReportError(RequiredCase required, PassCheck check) =>
@@ -56,6 +59,27 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
         }
 
         return continuation;
+    }
+
+    /// <summary>
+    /// Returns a function that analyses the campaign, with all its measures, as a case wires it. Cases with the same
+    /// wiring share one analysis.
+    /// </summary>
+    public Func<RequiredCase, T> AnalyseByWiring<T>(Func<Campaign, T> analyse)
+    {
+        Dictionary<Wiring, T> analyses = [];
+        return required =>
+        {
+            var settings = required.Request.Settings;
+            var wiring = Variants.GetWiring(settings);
+            if (!analyses.TryGetValue(wiring, out var analysis))
+            {
+                analysis = analyse(Variants.ResolveCampaign(Campaign.WithAllMeasures(), settings));
+                analyses.Add(wiring, analysis);
+            }
+
+            return analysis;
+        };
     }
 
     /// <summary>Simulates the requests that are new, in one batch.</summary>

@@ -1,8 +1,8 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
@@ -22,21 +22,29 @@ internal sealed class PeakCheck : IPassCheck
     /// <inheritdoc/>
     public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases)
     {
-        var campaign = inspector.Campaign;
-        bool HasPeak(int limit) => WorstValues.FindTermsWithPeaks(campaign, campaign.Limits[limit]).Any();
-        int[] limits = [.. Enumerable.Range(0, campaign.Limits.Count).Where(HasPeak)];
-        if (limits.Length == 0)
-        {
-            return cases.Select(required => required.Hold(Check));
-        }
-
-        var screened = inspector.Run(cases.Select(c => inspector.CreateRequest(c, inspector.GetTailPaths(c))));
-        return cases.Zip(screened, (required, result) => Examine(inspector, required, limits, result));
+        var getLimits = inspector.AnalyseByWiring(FindLimitsWithPeaks);
+        inspector.Run(cases.Where(c => getLimits(c).Length > 0).Select(c => CreateScreening(inspector, c)));
+        return cases.Select(required => Examine(inspector, required, getLimits(required)));
     }
 
-    private CaseCheck Examine(CellInspector inspector, RequiredCase required, int[] limits, CellResult screened)
+    private static int[] FindLimitsWithPeaks(Campaign campaign)
     {
+        bool HasPeak(int limit) => WorstValues.FindTermsWithPeaks(campaign, campaign.Limits[limit]).Any();
+        return [.. Enumerable.Range(0, campaign.Limits.Count).Where(HasPeak)];
+    }
+
+    private static CaseRequest CreateScreening(CellInspector inspector, RequiredCase required) =>
+        inspector.CreateRequest(required, inspector.GetTailPaths(required));
+
+    private CaseCheck Examine(CellInspector inspector, RequiredCase required, int[] limits)
+    {
+        if (limits.Length == 0)
+        {
+            return required.Hold(Check);
+        }
+
         var campaign = inspector.Campaign;
+        var screened = inspector.Run(CreateScreening(inspector, required))[0];
         bool IsSafe(int limit) =>
             screened.EvaluateBaseLimits(campaign)[limit].Margin >= SafeShare * required.Limits[limit].Margin;
         if (screened.Error is null && limits.All(IsSafe))

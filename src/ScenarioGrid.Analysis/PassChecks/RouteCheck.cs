@@ -38,8 +38,12 @@ internal sealed class RouteCheck : IPassCheck
         {
             var figures = new CaseFigures(plan, required.Request.Settings);
             var wired = plan.WiringVariants.ResolveCampaign(campaign, required.Request.Settings);
+
+            // Another case may aim the same shock at another instance, through a slot or a substitute.
+            var targets = plan.GetShocks(required.Request.Settings).Select(shock => shock.Target).ToHashSet();
+            var aimed = shocks.FindAll(shock => targets.Contains(shock.Target));
             var reasons = rated.Where(instance => !figures.LimitsAnnualLoss(instance))
-                .Select(instance => FindOverlooked(wired, instance, figures.Analysis.GetRoutes(instance), shocks));
+                .Select(instance => FindOverlooked(wired, instance, figures.Analysis.GetRoutes(instance), aimed));
             return reasons.OfType<Finding>().FirstOrDefault() is { } reason
                 ? required.Withhold(Check, CaseOutcome.Conditional, reason)
                 : required.Hold(Check);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -39,13 +40,21 @@ internal static class AttackFeasibility
     private static bool LacksTheft(Campaign campaign, CellResult result, InstanceSpec attack)
     {
         static bool FollowsTheft(InstanceSpec spec) => spec.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true);
+        if (!FollowsTheft(attack))
+        {
+            return false;
+        }
+
+        var declared = new WiringVariants(campaign, axes: [], withoutFeedback: false);
+        var targets = campaign.Shocks.SelectMany(shock => shock.Targets);
+        var shocked = targets.Select(target => declared.ResolveInstance(target, settings: [])).ToHashSet();
         bool MayCauseTheft(InstanceSpec spec) => spec.Kind.IsAttack
             ? !FollowsTheft(spec)
-            : spec.Kind.Family != Family.Markets && campaign.Shocks.Any(shock => shock.Targets.Contains(spec.Name));
+            : spec.Kind.Family != Family.Markets && shocked.Contains(spec.Name);
 
         var attempted = campaign.IndexOfMeasure($"{attack.Name}.{WellKnownNames.Ports.Attempted}");
         var mean = campaign.Statistics.ToList().IndexOf("mean");
-        return FollowsTheft(attack) && !campaign.Instances.Any(MayCauseTheft)
+        return !campaign.Instances.Any(MayCauseTheft)
             && result.At(attempted, mean, campaign.Statistics.Count).Value == 0;
     }
 

@@ -79,7 +79,7 @@ public static class CaseSimulator
             changed = GridScheduler.Reschedule(changed, ownCase, out probed) ?? changed;
         }
 
-        changed = WorstValues.Apply(changed, request);
+        changed = WorstValues.Apply(changed, request, axes, settings);
         return (request.Continuation?.ApplyTo(changed) ?? changed) with
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -31,26 +32,31 @@ public static class WorstValues
     }
 
     /// <summary>Returns the campaign with the replacements that a request asks for.</summary>
-    internal static Campaign Apply(Campaign campaign, CaseRequest request)
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="request">The request.</param>
+    /// <param name="axes">The axes of the case.</param>
+    /// <param name="settings">Their values, which determine the port that each measure reads.</param>
+    internal static Campaign Apply(Campaign campaign, CaseRequest request, Axis[] axes, double[] settings)
     {
         if (request is { MeasuresPeaks: false, ObservedBalance: null })
         {
             return campaign;
         }
 
+        var wired = new WiringVariants(campaign, axes, withoutFeedback: false).ResolveCampaign(campaign, settings);
         MeasureSpec[] measures = [.. campaign.Measures];
         LimitSpec[] limits = [.. campaign.Limits];
         if (request.MeasuresPeaks)
         {
-            foreach (var term in limits.SelectMany(limit => FindTermsWithPeaks(campaign, limit)))
+            foreach (var term in limits.SelectMany(limit => FindTermsWithPeaks(wired, limit)))
             {
-                measures[term] = measures[term] with { Extreme = measures[term].Port.Peak };
+                measures[term] = measures[term] with { Extreme = wired.Measures[term].Port.Peak };
             }
         }
 
         if (request is { MeasuresPeaks: true, Continuation: not null })
         {
-            Array.ForEach(limits, limit => ReadAtWorstHorizon(campaign, limit, measures));
+            Array.ForEach(limits, limit => ReadAtWorstHorizon(wired, limit, measures));
         }
 
         if (request.ObservedBalance is { } balance)
@@ -69,7 +75,8 @@ public static class WorstValues
         foreach (var (term, adverseSign) in GetSignedTerms(campaign, limit))
         {
             var measure = measures[term];
-            var canRecover = measure.Port is { Aggregation: Aggregation.Mean or Aggregation.Final, CensoredWhen: null };
+            var port = campaign.Measures[term].Port;
+            var canRecover = port is { Aggregation: Aggregation.Mean or Aggregation.Final, CensoredWhen: null };
             if (!canRecover || measure.Extreme is not null)
             {
                 continue;

@@ -93,25 +93,30 @@ public sealed class WiringVariants
     /// <summary>Returns the instances with their slots assigned according to the settings.</summary>
     public IReadOnlyList<InstanceSpec> ResolveSlots(double[] settings) => GetVariant(settings).Instances;
 
-    /// <summary>Returns a campaign whose slots, and their measures, have the occupants of one case.</summary>
+    /// <summary>Returns a campaign whose slots and measures refer to the instances that one case uses.</summary>
     /// <remarks>
-    /// A limit on <c>token.bridge.stolen</c> must be analysed like a limit on the bridge that the case chooses. The
-    /// result is for such analysis, and not for simulation. Its instances and measures keep their positions.
+    /// A limit on a slot, or on an instance that has a substitute, must be analysed like a limit on the instance that
+    /// it reads. The result is for such analysis, and not for simulation. Instances and measures keep their positions.
     /// </remarks>
     public Campaign ResolveCampaign(Campaign campaign, double[] settings)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        var instances = ResolveSlots(settings);
+        if (GetWiring(settings) == Declared)
+        {
+            return campaign;
+        }
+
+        var instances = ResolveSubstitutes(settings);
         MeasureSpec Resolve(MeasureSpec measure)
         {
-            if (measure.Slot is null || SlotNames.Find(instances, measure.Slot) is not { } occupant)
+            if (measure.IsSum)
             {
                 return measure;
             }
 
-            var position = instances.ToList().FindIndex(spec => spec.Name == occupant.Name);
-            var port = occupant.Kind.FindPort(measure.Port.Name) ?? measure.Port;
-            return measure with { Instance = position, Port = port };
+            var instance = ResolveMeasure(measure, settings).Instance;
+            var port = instances[instance].Kind.FindPort(measure.Port.Name) ?? measure.Port;
+            return instance == measure.Instance ? measure : measure with { Instance = instance, Port = port };
         }
 
         return campaign with { Instances = instances, Measures = [.. campaign.Measures.Select(Resolve)] };

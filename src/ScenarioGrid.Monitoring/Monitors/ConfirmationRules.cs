@@ -76,7 +76,7 @@ internal static class ConfirmationRules
         if (monitor.IsPaused)
         {
             throw new GridException(GridErrorCode.Conflict,
-                $"monitor '{name}' is paused; resume it, and confirm its next evaluation");
+                $"monitor '{name}' is paused; resume it, wait for its next evaluation, and confirm that");
         }
 
         if (monitor.LastEvaluation?.Number != evaluation)

@@ -9,11 +9,28 @@ using ScenarioGrid.Tests.Analysis.Refinement;
 namespace ScenarioGrid.Tests.Analysis.PassChecks;
 
 /// <summary>
-/// Tests that a limit on a slot is checked like a limit on the instance that the sweep puts in the slot, whichever
-/// instance the scenario declares there.
+/// Tests that a limit on a slot, or on an instance with a substitute, is checked like a limit on the instance that
+/// each case reads, whichever instance the scenario declares.
 /// </summary>
 public sealed class SlotLimitTests
 {
+    private const string Header = """
+        version: 1
+        campaign: slots
+        paths: 16
+        scenario:
+          horizon: 4h
+          tick: 10m
+          stressTick: 10m
+        """;
+
+    private const string Crash = $$"""
+        {{Header}}
+          stress: [{at: 30m, shock: price-jump, market: eth, size: -70 %}]
+          instances:
+            eth: {kind: gbm-market}
+        """;
+
     [Theory]
     [InlineData("thin", "thin", RunStatus.NotTested), InlineData("rich", "thin", RunStatus.NotTested)]
     [InlineData("rich", "rich", RunStatus.Pass), InlineData("thin", "rich", RunStatus.Pass)]
@@ -57,25 +74,93 @@ public sealed class SlotLimitTests
         Assert.Equal(waits, continuation.Horizon > 60 * TimeSpan.SecondsPerDay);
     }
 
+    [Theory]
+    [InlineData("10k USD", RunStatus.NotTested), InlineData("10B USD", RunStatus.Pass)]
+    public void The_fund_of_a_substitute_of_another_kind_must_not_run_out(string fund, RunStatus expected)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            {{Crash}}
+                pool: {kind: constant-product-venue, market: eth, liquidity: 5B USD}
+                feed: {kind: push-feed, market: eth}
+                rich: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 100M USD}
+                perps: {kind: perpetual-margin, oracle: feed, router: pool, initialInsuranceFund: {{fund}} }
+            uncertainties: {rich: [perps]}
+            limits: [rich.insuranceDraw.p50 < 100B USD]
+            """);
+
+        Assert.Equal(expected, GetStatus(campaign));
+    }
+
+    [Theory]
+    [InlineData("custodian", "uncertainties: {}", RunStatus.Conditional)]
+    [InlineData("bridge", "uncertainties: {}\nsweep: {token.bridge: [custodian]}", RunStatus.Conditional)]
+    [InlineData("bridge", "uncertainties: {bridge: [custodian]}", RunStatus.Conditional)]
+    [InlineData("custodian", "uncertainties: {}\nsweep: {token.bridge: [bridge]}", RunStatus.Pass)]
+    public void A_limit_must_hold_at_the_peak_that_the_chosen_kind_declares(
+        string declared, string choice, RunStatus expected)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            {{Crash}}
+                bridge: {kind: multisig-bridge}
+                custodian: {kind: custodian, market: eth, verifyingShare: 0 %, leakRate: 0 /yr}
+                token: {kind: peg-market, bridge: {{declared}} }
+            {{choice}}
+            limits: [token.bridge.knownBacking.p50 > 95 %]
+            """);
+
+        Assert.Equal(expected, GetStatus(campaign));
+    }
+
+    [Fact]
+    public void A_shock_on_a_slot_does_not_count_against_the_occupant_of_another_case()
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            {{Header}}
+              stress: [{at: 1h, shock: key-compromise, target: token.bridge, organisations: 1}]
+              instances:
+                first: {kind: multisig-bridge, bugRate: 1 /yr}
+                second: {kind: multisig-bridge, bugRate: 1 /yr}
+                token: {kind: peg-market, bridge: first}
+            uncertainties: {token.bridge: [second]}
+            limits: [token.bridge.stolen.p50 < 10B USD]
+            """);
+
+        Assert.Equal(RunStatus.Pass, GetStatus(campaign));
+    }
+
+    [Theory]
+    [InlineData("key-compromise, organisations: 1, target: bridge", RunStatus.Pass)]
+    [InlineData("key-compromise, organisations: 1, target: token.bridge", RunStatus.Pass)]
+    [InlineData("price-jump, size: -1 %, market: token.underlying", RunStatus.NotTested)]
+    public void A_resisted_theft_tests_the_sale_of_stolen_funds(string shock, RunStatus expected)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            {{Header}}
+              stress:
+                - {at: 1h, shock: {{shock}} }
+                - {at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: pool}
+              instances:
+                eth: {kind: gbm-market}
+                bridge: {kind: multisig-bridge}
+                token: {kind: peg-market, underlying: eth, bridge: bridge}
+                pool: {kind: constant-product-venue, market: token}
+            uncertainties: {}
+            limits: [bridge.stolen.p50 < 10B USD]
+            """);
+
+        Assert.Equal(expected, GetStatus(campaign));
+    }
+
     private static RunStatus GetStatus(Campaign campaign) =>
         AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses)).Status;
 
     private static Campaign CreateLenders(string declared, string chosen, string limits) => TestCampaigns.Parse($$"""
-        version: 1
-        campaign: lenders
-        paths: 16
-        scenario:
-          horizon: 4h
-          tick: 10m
-          stressTick: 10m
-          instances:
-            eth: {kind: gbm-market}
+        {{Crash}}
             pool: {kind: constant-product-venue, market: eth, liquidity: 5B USD}
             feed: {kind: push-feed, market: eth}
             thin: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 10k USD}
             rich: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 100M USD}
             pricer: {kind: on-chain-pricer, exchange: {{declared}} }
-          stress: [{at: 30m, shock: price-jump, market: eth, size: -70 %}]
         uncertainties: {}
         sweep: {pricer.exchange: [{{chosen}}]}
         limits: [{{(limits == "" ? "pricer.exchange.insuranceDraw.p50 < 10B USD" : limits)}}]
@@ -83,13 +168,7 @@ public sealed class SlotLimitTests
 
     private static Campaign CreateBridges(string declared, string chosen, string shock, string limit) =>
         TestCampaigns.Parse($$"""
-            version: 1
-            campaign: bridges
-            paths: 16
-            scenario:
-              horizon: 4h
-              tick: 20m
-              stressTick: 20m
+            {{Header}}
               instances:
                 attacked: {kind: multisig-bridge, tvl: 300M USD, detectionTime: 30m, pauseTime: 60d, bugRate: 1 /yr}
                 spare: {kind: multisig-bridge, tvl: 300M USD, detectionTime: 30m}
