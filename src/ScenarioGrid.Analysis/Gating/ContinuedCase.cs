@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Gating;
@@ -34,8 +35,9 @@ internal sealed class ContinuedCase
         var accruing = cell.Checks.Any(result => result.Check == PassCheck.Horizon)
             ? cell.Checks.SelectMany(result => result.AccruingLimits)
             : Enumerable.Range(0, campaign.Limits.Count);
-        var omitted = accruing.SelectMany(limit => FindAccruingTerms(campaign, campaign.Limits[limit]));
-        return new ContinuedCase(campaign, stated, continuation, [.. omitted.Distinct()]);
+        var wired = new ScenarioPlan(campaign).WiringVariants.ResolveCampaign(campaign, stated.Settings);
+        var omitted = accruing.SelectMany(limit => FindAccruingTerms(wired, wired.Limits[limit]));
+        return new ContinuedCase(wired, stated, continuation, [.. omitted.Distinct()]);
     }
 
     /// <summary>Returns true if the continuation can show a loss that counts against a limit.</summary>

@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
@@ -81,6 +82,10 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
             return analysis;
         };
     }
+
+    /// <summary>Returns the port that a measure reads in a case. Another case may read another kind's port.</summary>
+    public PortInfo GetPort(RequiredCase required, int measure) =>
+        Variants.ResolvePort(Campaign.Measures[measure], required.Request.Settings);
 
     /// <summary>Simulates the requests that are new, in one batch.</summary>
     public CellResult[] Run(params IEnumerable<CaseRequest> requests)

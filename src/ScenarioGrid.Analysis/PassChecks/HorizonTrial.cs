@@ -39,7 +39,7 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     /// <summary>Returns true if a limit includes a bounded loss, and also grows in the control.</summary>
     public bool MayLoseToChance(List<LaterChange> changes)
     {
-        bool IsBounded(int term) => Campaign.Measures[term].Port is { IsCreditLoss: false } port
+        bool IsBounded(int term) => Inspector.GetPort(Case, term) is { IsCreditLoss: false } port
             && (port.HasExposure || port.IsReserve || port.Peak is not null);
         return Limits.Any(limit => changes[limit].Accrues && GetTerms(limit).Any(IsBounded));
     }
@@ -125,12 +125,12 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
 
     private IReadOnlyList<int> GetTerms(int limit) => Campaign.GetTerms(Campaign.Limits[limit]);
 
-    private bool Settles(int measure) => Campaign.Measures[measure].Port
+    private bool Settles(int measure) => Inspector.GetPort(Case, measure)
         is { IsCreditLoss: true } or { HasExposure: true } or { Aggregation: Aggregation.Mean };
 
     private bool IsSum(int limit) => GetTerms(limit).Count > 1;
 
-    private bool IsCreditLoss(int measure) => Campaign.Measures[measure].Port.IsCreditLoss;
+    private bool IsCreditLoss(int measure) => Inspector.GetPort(Case, measure).IsCreditLoss;
 
     private sealed record ResultPair(CellResult Before, CellResult After);
 }

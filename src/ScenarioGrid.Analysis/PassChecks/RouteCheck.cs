@@ -40,8 +40,9 @@ internal sealed class RouteCheck : IPassCheck
             var wired = plan.WiringVariants.ResolveCampaign(campaign, required.Request.Settings);
 
             // Another case may aim the same shock at another instance, through a slot or a substitute.
-            var targets = plan.GetShocks(required.Request.Settings).Select(shock => shock.Target).ToHashSet();
-            var aimed = shocks.FindAll(shock => targets.Contains(shock.Target));
+            var own = plan.GetShocks(required.Request.Settings);
+            var aims = own.Select(shock => (shock.Target, shock.StressInput)).ToHashSet();
+            var aimed = shocks.FindAll(shock => aims.Contains((shock.Target, shock.StressInput)));
             var reasons = rated.Where(instance => !figures.LimitsAnnualLoss(instance))
                 .Select(instance => FindOverlooked(wired, instance, figures.Analysis.GetRoutes(instance), aimed));
             return reasons.OfType<Finding>().FirstOrDefault() is { } reason

@@ -13,6 +13,7 @@ internal sealed class LossTiming
     private const double ConditionShare = 0.5;
 
     private readonly Campaign _campaign;
+    private readonly Campaign _wired;
     private readonly ScenarioPlan _plan;
     private readonly double[] _settings;
     private readonly InstanceDelays[] _instances;
@@ -23,9 +24,10 @@ internal sealed class LossTiming
         _campaign = single;
         _plan = new ScenarioPlan(single with { RareEvent = null, Measures = [] }, Vec.MaxWidth);
         _settings = _plan.Cells.Settings(0);
+        _wired = _plan.WiringVariants.ResolveCampaign(single, _settings);
         var instances = ScenarioFactory.CreateInstances(_plan);
         ScenarioFactory.StartBlock(_plan, _settings, instances, blockIndex: 0, last: null);
-        _instances = [.. _plan.WiringVariants.ResolveSubstitutes(_settings).Zip(instances, ReadDelays)];
+        _instances = [.. _wired.Instances.Zip(instances, ReadDelays)];
     }
 
     private IEnumerable<ShockSchedule.Entry> Shocks =>
@@ -99,8 +101,7 @@ internal sealed class LossTiming
     /// <summary>Returns the limited instances, and all that they use or that act on them, however indirectly.</summary>
     private IEnumerable<InstanceDelays> FindInfluential()
     {
-        var limited = _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term]);
-        var owners = limited.Select(measure => _plan.WiringVariants.ResolveMeasure(measure, _settings).Instance);
+        var owners = _wired.Limits.SelectMany(_wired.GetTerms).Select(term => _wired.Measures[term].Instance);
         var found = owners.Distinct().Select(owner => _instances[owner]).ToList();
         for (var next = 0; next < found.Count; next++)
         {
@@ -120,11 +121,9 @@ internal sealed class LossTiming
 
     private bool IsServiceLimited(InstanceSpec spec)
     {
-        var limited = _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term]);
+        var limited = _wired.Limits.SelectMany(_wired.GetTerms).Select(term => _wired.Measures[term]);
         var services = limited.Where(measure => measure.Port is { HasExposure: false, IsCreditLoss: false });
-        var owners = services.Select(measure => _plan.WiringVariants.ResolveMeasure(measure, _settings).Instance);
-        var system = _plan.WiringVariants.ResolveSubstitutes(_settings);
-        return owners.Select(owner => system[owner])
+        return services.Select(measure => _wired.Instances[measure.Instance])
             .Any(owner => owner.Name == spec.Name || owner.Slots.Values.Any(names => names.Contains(spec.Name)));
     }
 

@@ -125,7 +125,26 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         var measureErrors = criteria
             .Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
             .Select(m => $"an objective or limit uses {m.Name}, and {by} has no such measure");
-        return wiringErrors.Concat(shockErrors).Concat(measureErrors).FirstOrDefault();
+        var references = system.Shocks.SelectMany(s => s.Targets).Concat(criteria.Select(m => m.Slot).OfType<string>());
+        var referenceErrors = FindMisleadingReferences(wired, references, replaced, other);
+        return wiringErrors.Concat(shockErrors).Concat(measureErrors).Concat(referenceErrors).FirstOrDefault();
+    }
+
+    /// <summary>
+    /// Returns an error for each reference to a slot of the replaced instance that the substitute fills differently.
+    /// Such a reference would keep shocking or measuring an instance that the case no longer uses.
+    /// </summary>
+    private static IEnumerable<string> FindMisleadingReferences(
+        IReadOnlyList<InstanceSpec> wired, IEnumerable<string> references, string replaced, InstanceSpec other)
+    {
+        var asSubstitute = wired.Select(i => i.Name == replaced ? i with { Slots = other.Slots } : i).ToList();
+        return
+            from reference in references
+            let before = SlotNames.Find(wired, reference)?.Name
+            let after = SlotNames.Find(asSubstitute, reference)?.Name
+            where before is not null && after is not null && before != after
+            select $"{reference} would still be {before}, although {other.Name} uses {after}; "
+                + $"list {after} under {reference} instead, or name the instance directly";
     }
 
     private static bool HasMeasure(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -106,20 +107,21 @@ public sealed class WiringVariants
             return campaign;
         }
 
-        var instances = ResolveSubstitutes(settings);
-        MeasureSpec Resolve(MeasureSpec measure)
+        MeasureSpec Resolve(MeasureSpec measure) => measure with
         {
-            if (measure.IsSum)
-            {
-                return measure;
-            }
+            Instance = ResolveMeasure(measure, settings).Instance,
+            Port = ResolvePort(measure, settings),
+        };
 
-            var instance = ResolveMeasure(measure, settings).Instance;
-            var port = instances[instance].Kind.FindPort(measure.Port.Name) ?? measure.Port;
-            return instance == measure.Instance ? measure : measure with { Instance = instance, Port = port };
-        }
+        var measures = campaign.Measures.Select(measure => measure.IsSum ? measure : Resolve(measure));
+        return campaign with { Instances = ResolveSubstitutes(settings), Measures = [.. measures] };
+    }
 
-        return campaign with { Instances = instances, Measures = [.. campaign.Measures.Select(Resolve)] };
+    /// <summary>Returns the port of the instance that <see cref="ResolveMeasure"/> finds.</summary>
+    public PortInfo ResolvePort(MeasureSpec measure, double[] settings)
+    {
+        var instance = ResolveMeasure(measure, settings).Instance;
+        return instance == measure.Instance ? measure.Port : _instances[instance].Kind.FindPort(measure.Port.Name)!;
     }
 
     /// <summary>Returns the instances of <see cref="ResolveSlots"/>, with any substitutes in their slots.</summary>

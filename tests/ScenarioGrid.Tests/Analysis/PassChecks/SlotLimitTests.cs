@@ -1,9 +1,11 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Tests.Analysis.Refinement;
 
 namespace ScenarioGrid.Tests.Analysis.PassChecks;
@@ -21,12 +23,12 @@ public sealed class SlotLimitTests
         scenario:
           horizon: 4h
           tick: 10m
-          stressTick: 10m
+          stressTick: 2m
         """;
 
     private const string Crash = $$"""
         {{Header}}
-          stress: [{at: 30m, shock: price-jump, market: eth, size: -70 %}]
+          stress: [{at: 30m, shock: price-jump, market: eth, size: -70 %, fall: 0s}]
           instances:
             eth: {kind: gbm-market}
         """;
@@ -116,7 +118,9 @@ public sealed class SlotLimitTests
     {
         var campaign = TestCampaigns.Parse($$"""
             {{Header}}
-              stress: [{at: 1h, shock: key-compromise, target: token.bridge, organisations: 1}]
+              stress:
+                - {at: 1h, shock: key-compromise, target: token.bridge, organisations: 1}
+                - {at: 1h, shock: bridge-run, bridge: first}
               instances:
                 first: {kind: multisig-bridge, bugRate: 1 /yr}
                 second: {kind: multisig-bridge, bugRate: 1 /yr}
@@ -149,6 +153,49 @@ public sealed class SlotLimitTests
             """);
 
         Assert.Equal(expected, GetStatus(campaign));
+    }
+
+    [Theory]
+    [InlineData("safe", false), InlineData("weak", true)]
+    public void A_limit_cannot_stay_on_the_slot_of_a_replaced_instance(string bridge, bool isRejected)
+    {
+        var text = $$"""
+            {{Header}}
+              instances:
+                safe: {kind: multisig-bridge}
+                weak: {kind: multisig-bridge, threshold: 1}
+                token: {kind: peg-market, bridge: safe}
+                copy: {kind: peg-market, bridge: {{bridge}} }
+            uncertainties: {token: [copy]}
+            limits: [token.bridge.stolen.p50 < 1M USD]
+            """;
+
+        var message = Record.Exception(() => TestCampaigns.Parse(text))?.Message;
+
+        Assert.Equal(isRejected ? true : null, message?.Contains("would still be safe", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("book", false), InlineData("lender", true)]
+    public void A_continuation_keeps_the_credit_loss_of_a_substitute(string chosen, bool isKept)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            {{Header}}
+              stress: [{at: 3h, shock: liquidity-flight, venue: pool, for: 1d}]
+              instances:
+                eth: {kind: gbm-market}
+                pool: {kind: constant-product-venue, market: eth}
+                feed: {kind: push-feed, market: eth}
+                book: {kind: balanced-portfolio, oracle: feed, router: pool}
+                lender: {kind: cdp-lending, oracle: feed, router: pool}
+            uncertainties: {book: [lender]}
+            limits: [book.badDebt.p50 < 10B USD]
+            """);
+        var request = new CaseRequest([campaign.Instances.Index().Single(i => i.Item.Name == chosen).Index], 16);
+
+        var continued = ContinuedCase.Create(campaign, new EvaluatedCell(0, [], [], []), request);
+
+        Assert.Equal(isKept, continued!.Tests(campaign.Limits[0]));
     }
 
     private static RunStatus GetStatus(Campaign campaign) =>
