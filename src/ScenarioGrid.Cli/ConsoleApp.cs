@@ -139,11 +139,13 @@ internal static class ConsoleApp
 
     private static int ReportUsageError(RootCommand root, ParseResult parsed, string[] args)
     {
-        var commands = root.Subcommands.Select(c => c.Name).ToList();
         var command = parsed.CommandResult.Command;
-        if (command == root && args.Length > 0 && !args[0].StartsWith('-'))
+        var path = GetCommandPath(parsed);
+        var nextWord = args.ElementAtOrDefault(path.Count(char.IsWhiteSpace));
+        if (command is { Subcommands.Count: > 0, Arguments.Count: 0 } && nextWord is [not '-', ..])
         {
-            Terminal.WriteError($"there is no command '{args[0]}'{Suggestion.Text(args[0], commands)}");
+            var suggestion = Suggestion.Text(nextWord, command.Subcommands.Select(c => c.Name));
+            Terminal.WriteError($"there is no command '{path}{nextWord}'{suggestion}");
         }
         else
         {
@@ -151,11 +153,30 @@ internal static class ConsoleApp
             var known = options.SelectMany(o => o.Aliases.Prepend(o.Name)).ToList();
             var unknownOption = args.FirstOrDefault(a => a.StartsWith('-') && !known.Contains(a.Split('=')[0]));
             Terminal.WriteError(unknownOption is null
-                ? parsed.Errors[0].Message
+                ? Describe(parsed.Errors[0])
                 : $"there is no option '{unknownOption}'{Suggestion.Text(unknownOption, known)}");
         }
 
-        Terminal.WriteError($"try: scenariogrid {GetCommandPath(parsed)}--help");
+        Terminal.WriteError($"try: scenariogrid {path}--help");
         return ExitCode.Usage;
+    }
+
+    /// <summary>Rewords the parser's error for a malformed number, which names a .NET type.</summary>
+    private static string Describe(ParseError error)
+    {
+        var result = error.SymbolResult as OptionResult ?? error.SymbolResult?.Parent as OptionResult;
+        if (result is not { Tokens: [var token] } || !error.Message.Contains("'System.", StringComparison.Ordinal))
+        {
+            return error.Message;
+        }
+
+        var type = Nullable.GetUnderlyingType(result.Option.ValueType) ?? result.Option.ValueType;
+        var expected = Type.GetTypeCode(type) switch
+        {
+            TypeCode.Double => "a number",
+            >= TypeCode.SByte and <= TypeCode.UInt64 => "a whole number",
+            _ => null,
+        };
+        return expected is null ? error.Message : $"{result.Option.Name} needs {expected}, not '{token.Value}'";
     }
 }

@@ -7,6 +7,8 @@ public class ConsoleAppTests
 {
     [Theory]
     [InlineData("there is no command 'shw' (did you mean 'show'?)", "shw")]
+    [InlineData("there is no command 'monitor resum' (did you mean 'resume'?)", "monitor", "resum", "x")]
+    [InlineData("--confirm needs a whole number, not 'N'", "monitor", "resume", "x", "--confirm", "N")]
     [InlineData("there is no command 'vrify' (did you mean 'verify'?)", "vrify", "x")]
     [InlineData("there is no option '--pths' (did you mean '--paths'?)", "validate", "a.yaml", "--pths", "3")]
     public async Task A_mistyped_command_or_option_gets_a_suggestion(string line, params string[] args)

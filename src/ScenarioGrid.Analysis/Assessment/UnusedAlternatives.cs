@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <remarks>They are simulated and may be attacked, but their losses are not those of the configuration.</remarks>
 public static class UnusedAlternatives
 {
-    /// <summary>Returns the names of the alternatives that no instance links to and no criterion judges.</summary>
+    /// <summary>Returns the names of the alternatives that no protocol links to and no criterion judges.</summary>
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="cell">The number of the configuration.</param>
     public static IReadOnlySet<string> Find(ScenarioPlan plan, long cell)
@@ -28,7 +28,10 @@ public static class UnusedAlternatives
             .SelectMany(criterion => campaign.Measures[criterion.Measure].GetMeasuredTerms(criterion.Measure))
             .Select(term => campaign.Measures[term]).Where(measure => measure.Slot is null);
         unused.ExceptWith(judged.Select(measure => instances[measure.Instance].Name));
-        unused.ExceptWith(instances.SelectMany(spec => spec.Slots.Values).SelectMany(names => names));
+
+        // An attack on an alternative tests that design, and does not make it part of the others.
+        var users = instances.Where(spec => !spec.Kind.IsAttack);
+        unused.ExceptWith(users.SelectMany(spec => spec.Slots.Values).SelectMany(names => names));
         return unused;
     }
 }

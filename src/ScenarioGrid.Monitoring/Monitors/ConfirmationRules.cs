@@ -68,7 +68,7 @@ internal static class ConfirmationRules
 
     /// <summary>Accepts the snapshots of the latest evaluation, but no later ones, and makes another one due.</summary>
     /// <exception cref="GridException">
-    /// CONFLICT if the monitor is paused, or if the history entry is not the latest evaluation.
+    /// CONFLICT if the monitor is paused, or if the history entry is not the latest evaluation or has no doubts.
     /// </exception>
     public static MonitorRecord Confirm(this MonitorRecord monitor, long evaluation, DateTimeOffset now)
     {
@@ -86,11 +86,15 @@ internal static class ConfirmationRules
         }
 
         var confirmed = monitor.Unconfirmed;
+        if (confirmed.Length == 0)
+        {
+            throw new GridException(
+                GridErrorCode.Conflict, $"evaluation {evaluation} of monitor '{name}' has no data left to confirm");
+        }
+
         var others = monitor.Baselines.Where(old => confirmed.All(baseline => baseline.Instance != old.Instance));
         var next = monitor with { Baselines = [.. others, .. confirmed], Unconfirmed = [], Doubts = [] };
-        return confirmed.Length == 0
-            ? monitor
-            : next.Intervene($"a user confirmed the data ({string.Join("; ", monitor.Doubts)})", now);
+        return next.Intervene($"a user confirmed the data ({string.Join("; ", monitor.Doubts)})", now);
     }
 
     /// <summary>Limits the verdict after an event that may well be real, or after a jump if that is null.</summary>

@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Monitors;
@@ -63,6 +64,7 @@ public class BadNewsTests
 
         Assert.Contains("0x12", Assert.Single(_monitor.Alerts).Text.Split('\n')[1]);
         await ConfirmAsync();
+        await Assert.ThrowsAsync<GridException>(ConfirmAsync);
         _monitor.Warnings = ["WETH is paused."];
         await PushLossAsync(0);
         _monitor.Warnings = [];
@@ -94,7 +96,8 @@ public class BadNewsTests
         }
 
         Assert.Equal([MonitorState.Fail, expected], _monitor.AlertedStates);
-        await ConfirmAsync();
+        var rejection = await Record.ExceptionAsync(ConfirmAsync);
+        Assert.Equal(expected == MonitorState.Pass, rejection is GridException { Code: GridErrorCode.Conflict });
         Assert.Equal(MonitorState.Pass, await _monitor.GetStateAsync());
     }
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -60,14 +61,16 @@ public class UncoveredLossTests
                 eth: {kind: gbm-market}
                 chain: {kind: proof-of-stake-chain, market: eth}
                 used: {kind: multisig-bridge, chain: chain, market: eth}
-                other: {kind: multisig-bridge, chain: chain, market: eth}
+                other: {kind: optimistic-bridge, chain: chain, market: eth}
                 token: {kind: peg-market, underlying: eth, bridge: used}
+              stress: [{at: 1h, attack: challenge-censorship, target: other}]
             uncertainties: {}
             limits: [token.bridge.{{limit}}]
             sweep: { {{sweep}} }
             """);
+        static bool IsTheft(MeasureSpec measure) => measure.Name is "used.stolen" or "other.stolen";
         var estimates = campaign.Measures.SelectMany(
-            measure => campaign.Statistics.Select(_ => Estimate.Exact(measure.Port.Name == "stolen" ? 3e8 : 0, 64)));
+            measure => campaign.Statistics.Select(_ => Estimate.Exact(IsTheft(measure) ? 3e8 : 0, 64)));
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]));
 
         var owners = data.UncoveredLosses.Select(loss => campaign.Instances[loss.Measure.Instance].Name);
