@@ -141,7 +141,7 @@ internal static class ConsoleApp
     {
         var command = parsed.CommandResult.Command;
         var path = GetCommandPath(parsed);
-        var nextWord = args.ElementAtOrDefault(path.Count(char.IsWhiteSpace));
+        var nextWord = parsed.UnmatchedTokens.ElementAtOrDefault(0);
         if (command is { Subcommands.Count: > 0, Arguments.Count: 0 } && nextWord is [not '-', ..])
         {
             var suggestion = Suggestion.Text(nextWord, command.Subcommands.Select(c => c.Name));

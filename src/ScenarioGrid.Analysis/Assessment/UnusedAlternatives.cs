@@ -14,7 +14,8 @@ public static class UnusedAlternatives
     public static IReadOnlySet<string> Find(ScenarioPlan plan, long cell)
     {
         var campaign = plan.Campaign;
-        var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(cell));
+        var settings = plan.Cells.Settings(cell);
+        var instances = plan.WiringVariants.ResolveSlots(settings);
 
         // The other possible targets of an attack or a defence, and other possible clients, remain part of the system.
         static bool ChoosesTarget(Axis axis, ComponentKind owner) => owner.Family is Family.Attacks or Family.Defences
@@ -26,8 +27,10 @@ public static class UnusedAlternatives
             .ToHashSet();
         var judged = campaign.CriterionStatistics()
             .SelectMany(criterion => campaign.Measures[criterion.Measure].GetMeasuredTerms(criterion.Measure))
-            .Select(term => campaign.Measures[term]).Where(measure => measure.Slot is null);
-        unused.ExceptWith(judged.Select(measure => instances[measure.Instance].Name));
+            .Select(term => campaign.Measures[term]);
+        int GetOwner(MeasureSpec measure) =>
+            measure.Slot is null ? measure.Instance : plan.WiringVariants.ResolveMeasure(measure, settings).Instance;
+        unused.ExceptWith(judged.Select(measure => instances[GetOwner(measure)].Name));
 
         // An attack on an alternative tests that design, and does not make it part of the others.
         var users = instances.Where(spec => !spec.Kind.IsAttack);

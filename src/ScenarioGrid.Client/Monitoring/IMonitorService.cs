@@ -61,13 +61,15 @@ public interface IMonitorService
     Task<MonitorStatus> ResumeAsync(string monitor, Caller caller);
 
     /// <summary>
-    /// Confirms the jumps, depegs and new warnings in the snapshots of one evaluation. Does nothing if none awaits
-    /// confirmation. Repeating the call cannot confirm later data.
+    /// Confirms the jumps, depegs and new warnings in the snapshots of one evaluation. Repeating the call changes
+    /// nothing, and cannot confirm later data.
     /// </summary>
     /// <param name="monitor">The name of the monitor.</param>
     /// <param name="evaluation">The <see cref="MonitorEntry.Number"/> of the latest evaluation.</param>
     /// <param name="caller">The user who confirms the data.</param>
-    /// <exception cref="GridException">UNKNOWN_MONITOR, FORBIDDEN, or CONFLICT if it is not the latest.</exception>
+    /// <exception cref="GridException">
+    /// UNKNOWN_MONITOR, FORBIDDEN, or CONFLICT if it is not the latest or has no doubts, or if the monitor is paused.
+    /// </exception>
     [Alias("ConfirmMonitor")]
     Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller);
 

@@ -125,26 +125,32 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         var measureErrors = criteria
             .Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
             .Select(m => $"an objective or limit uses {m.Name}, and {by} has no such measure");
-        var references = system.Shocks.SelectMany(s => s.Targets).Concat(criteria.Select(m => m.Slot).OfType<string>());
-        var referenceErrors = FindMisleadingReferences(wired, references, replaced, other);
+        var referenceErrors = FindMisleadingReferences(system, wired, criteria, replaced, other);
         return wiringErrors.Concat(shockErrors).Concat(measureErrors).Concat(referenceErrors).FirstOrDefault();
     }
 
     /// <summary>
     /// Returns an error for each reference to a slot of the replaced instance that the substitute fills differently.
-    /// Such a reference would keep shocking or measuring an instance that the case no longer uses.
+    /// Such a reference would keep stressing or measuring an instance that the case no longer uses.
     /// </summary>
-    private static IEnumerable<string> FindMisleadingReferences(
-        IReadOnlyList<InstanceSpec> wired, IEnumerable<string> references, string replaced, InstanceSpec other)
+    private static IEnumerable<string> FindMisleadingReferences(BoundScenario system, IReadOnlyList<InstanceSpec> wired,
+        IReadOnlyList<MeasureSpec> criteria, string replaced, InstanceSpec other)
     {
         var asSubstitute = wired.Select(i => i.Name == replaced ? i with { Slots = other.Slots } : i).ToList();
-        return
-            from reference in references
-            let before = SlotNames.Find(wired, reference)?.Name
-            let after = SlotNames.Find(asSubstitute, reference)?.Name
-            where before is not null && after is not null && before != after
-            select $"{reference} would still be {before}, although {other.Name} uses {after}; "
-                + $"list {after} under {reference} instead, or name the instance directly";
+        var measured = criteria.Select(measure => measure.Slot).OfType<string>().ToList();
+        var attacked = wired.Where(i => i.Kind.IsAttack).SelectMany(i => i.DeclaredSlots.Values).SelectMany(n => n);
+        foreach (var reference in system.Shocks.SelectMany(shock => shock.Targets).Concat(attacked).Concat(measured))
+        {
+            var before = SlotNames.Find(wired, reference)?.Name;
+            var after = SlotNames.Find(asSubstitute, reference)?.Name;
+
+            // A substitute without the slot may reach the stressed instance in another way, as a composite oracle does.
+            if (before is not null && before != after && (after is not null || measured.Contains(reference)))
+            {
+                yield return $"{reference} would still be {before}, although {other.Name} uses {after ?? "none"}; "
+                    + $"vary {reference} instead, or name the instance directly";
+            }
+        }
     }
 
     private static bool HasMeasure(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>

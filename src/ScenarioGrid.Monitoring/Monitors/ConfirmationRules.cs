@@ -85,15 +85,24 @@ internal static class ConfirmationRules
                 + $"monitor '{name}'; review the latest with 'scenariogrid monitor show {name}' before you confirm it");
         }
 
+        // A client repeats its call if the response is lost.
+        if (monitor.ConfirmedEvaluation == evaluation)
+        {
+            return monitor;
+        }
+
         var confirmed = monitor.Unconfirmed;
         if (confirmed.Length == 0)
         {
             throw new GridException(
-                GridErrorCode.Conflict, $"evaluation {evaluation} of monitor '{name}' has no data left to confirm");
+                GridErrorCode.Conflict, $"evaluation {evaluation} of monitor '{name}' has no data to confirm");
         }
 
         var others = monitor.Baselines.Where(old => confirmed.All(baseline => baseline.Instance != old.Instance));
-        var next = monitor with { Baselines = [.. others, .. confirmed], Unconfirmed = [], Doubts = [] };
+        var next = monitor with
+        {
+            Baselines = [.. others, .. confirmed], Unconfirmed = [], Doubts = [], ConfirmedEvaluation = evaluation,
+        };
         return next.Intervene($"a user confirmed the data ({string.Join("; ", monitor.Doubts)})", now);
     }
 

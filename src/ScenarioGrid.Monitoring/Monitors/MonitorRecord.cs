@@ -185,6 +185,10 @@ internal sealed record MonitorRecord
     [Id(39)]
     public string[] Interventions { get; init; } = [];
 
+    /// <summary>The history entry of the evaluation whose data was confirmed last, or null.</summary>
+    [Id(40)]
+    public long? ConfirmedEvaluation { get; init; }
+
     /// <summary>Returns the runs that must stay, and those that go first, when space is short.</summary>
     public MonitorRunList ListRuns()
     {

@@ -296,7 +296,10 @@ public class BadNewsTests
 
     private async Task ConfirmAsync()
     {
-        await _monitor.Stored.UpdateAsync(record => record!.Confirm(record!.LastEvaluation!.Number, _monitor.Now));
+        // The second call stands for a client's retry.
+        var evaluation = _monitor.Stored.Value!.LastEvaluation!.Number;
+        await _monitor.Stored.UpdateAsync(record => record!.Confirm(evaluation, _monitor.Now));
+        await _monitor.Stored.UpdateAsync(record => record!.Confirm(evaluation, _monitor.Now));
         await _monitor.RunAsync();
     }
 

@@ -156,18 +156,25 @@ public sealed class SlotLimitTests
     }
 
     [Theory]
-    [InlineData("safe", false), InlineData("weak", true)]
-    public void A_limit_cannot_stay_on_the_slot_of_a_replaced_instance(string bridge, bool isRejected)
+    [InlineData("bridge: safe", "token.bridge", "token.bridge", false)]
+    [InlineData("bridge: weak", "safe", "safe", false)]
+    [InlineData("bridge: weak", "safe", "token.bridge", true)]
+    [InlineData("bridge: weak", "token.bridge", "safe", true)]
+    [InlineData("par: 1 USD", "safe", "token.bridge", true)]
+    public void A_limit_or_attack_cannot_stay_on_the_slot_of_a_replaced_instance(
+        string setting, string attacked, string limited, bool isRejected)
     {
         var text = $$"""
             {{Header}}
+              stress: [{at: 1h, attack: challenge-censorship, target: {{attacked}} }]
               instances:
-                safe: {kind: multisig-bridge}
-                weak: {kind: multisig-bridge, threshold: 1}
+                chain: {kind: proof-of-stake-chain}
+                safe: {kind: optimistic-bridge, chain: chain, window: 1h}
+                weak: {kind: optimistic-bridge, chain: chain, window: 30m}
                 token: {kind: peg-market, bridge: safe}
-                copy: {kind: peg-market, bridge: {{bridge}} }
+                copy: {kind: peg-market, {{setting}} }
             uncertainties: {token: [copy]}
-            limits: [token.bridge.stolen.p50 < 1M USD]
+            limits: [{{limited}}.stolen.p50 < 1M USD]
             """;
 
         var message = Record.Exception(() => TestCampaigns.Parse(text))?.Message;
