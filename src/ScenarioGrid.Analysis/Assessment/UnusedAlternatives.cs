@@ -32,7 +32,7 @@ public static class UnusedAlternatives
             measure.Slot is null ? measure.Instance : plan.WiringVariants.ResolveMeasure(measure, settings).Instance;
         unused.ExceptWith(judged.Select(measure => instances[GetOwner(measure)].Name));
 
-        // An attack on an alternative tests that design, and does not make it part of the others.
+        // Being the target of an attack does not count as being used.
         var users = instances.Where(spec => !spec.Kind.IsAttack);
         unused.ExceptWith(users.SelectMany(spec => spec.Slots.Values).SelectMany(names => names));
         return unused;

@@ -83,7 +83,7 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
         };
     }
 
-    /// <summary>Returns the port that a measure reads in a case. Another case may read another kind's port.</summary>
+    /// <summary>Returns the port that a measure reads in a case, which depends on the case's wiring.</summary>
     public PortInfo GetPort(RequiredCase required, int measure) =>
         Variants.ResolvePort(Campaign.Measures[measure], required.Request.Settings);
 

@@ -73,7 +73,7 @@ internal static class MonitorPrinter
             ["limit", "value", "case", "verdict"], evaluation.Limits.Select(limit => CreateLimitRow(limit, isCurrent)));
         if (!isCurrent)
         {
-            // The status then has another reason, and this one may name the doubts that a user is about to confirm.
+            // The status no longer shows the evaluation's reason, which a user must see before confirming its data.
             terminal.WriteItem("Reason:   ", evaluation.Reason.Split(MonitorEntry.WarningsSeparator)[0]);
         }
 

@@ -68,7 +68,8 @@ public interface IMonitorService
     /// <param name="evaluation">The <see cref="MonitorEntry.Number"/> of the latest evaluation.</param>
     /// <param name="caller">The user who confirms the data.</param>
     /// <exception cref="GridException">
-    /// UNKNOWN_MONITOR, FORBIDDEN, or CONFLICT if it is not the latest or has no doubts, or if the monitor is paused.
+    /// UNKNOWN_MONITOR or FORBIDDEN. CONFLICT if the monitor is paused, a later evaluation exists, or there is nothing
+    /// to confirm.
     /// </exception>
     [Alias("ConfirmMonitor")]
     Task<MonitorStatus> ConfirmAsync(string monitor, long evaluation, Caller caller);

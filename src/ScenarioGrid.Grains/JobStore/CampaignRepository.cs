@@ -109,7 +109,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             return GetExistingResponse((await LookUpAsync(hash, null)).Campaign, hash);
         }
 
-        // The reads share their round trips. Each of these can wait for a busy store to sync a write to its disk.
+        // The reads run concurrently, because each round trip can be delayed while the store syncs to disk.
         var existing = FindExistingAsync(content);
         var workload = Admission.ReadWorkloadAsync(this, engine);
         await Task.WhenAll(existing, workload);

@@ -68,7 +68,7 @@ internal static class ConfirmationRules
 
     /// <summary>Accepts the snapshots of the latest evaluation, but no later ones, and makes another one due.</summary>
     /// <exception cref="GridException">
-    /// CONFLICT if the monitor is paused, or if the history entry is not the latest evaluation or has no doubts.
+    /// CONFLICT if the monitor is paused, the entry is not the latest evaluation, or there is nothing to confirm.
     /// </exception>
     public static MonitorRecord Confirm(this MonitorRecord monitor, long evaluation, DateTimeOffset now)
     {
