@@ -35,7 +35,12 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
     private static bool IsOutsideVenue(Campaign campaign, int instance) =>
         campaign.Instances[instance] is { Kind.Family: Family.Venues } venue
         && campaign.Sweep.Axes.All(axis => !axis.HasOwner(venue.Name))
-        && campaign.CriterionStatistics().All(criterion => campaign.Measures[criterion.Measure].Instance != instance);
+        && !campaign.CriterionStatistics().Any(criterion => Reads(campaign, criterion.Measure, instance));
+
+    /// <summary>Returns true if a measure, or any term of a sum, belongs to an instance.</summary>
+    private static bool Reads(Campaign campaign, int measure, int instance) =>
+        campaign.Measures[measure].Instance == instance
+        || campaign.Measures[measure].Terms.Any(term => campaign.Measures[term].Instance == instance);
 
     /// <summary>Returns the value of a parameter in a cell, or of the exact figure that replaces it.</summary>
     private static double GetAmount(Campaign campaign, EvaluatedCell cell, InstanceSpec owner, string name)

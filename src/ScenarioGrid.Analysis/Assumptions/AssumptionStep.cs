@@ -9,7 +9,10 @@ using ScenarioGrid.Engine.Cases;
 namespace ScenarioGrid.Analysis.Assumptions;
 
 /// <summary>The check of the assumed inputs in the configurations on which the answer depends.</summary>
-/// <remarks>If the rule's choice is conditional, the step looks for a configuration that passes.</remarks>
+/// <remarks>
+/// If the rule's choice is conditional, the step looks for a configuration that passes. That search skips cells, so
+/// any checks that remain go to the skipped cells which are better on the goal.
+/// </remarks>
 internal sealed class AssumptionStep : IDecisionStep
 {
     /// <summary>The number of checked cells at which the search for an alternative ends (assumed).</summary>
@@ -62,27 +65,50 @@ internal sealed class AssumptionStep : IDecisionStep
         {
             // The search skips configurations, so its result may contain a change that is not needed.
             var doubtful = recommendation.Changes.Where(change => change.Reason == ChangeReason.Undecided);
-            return doubtful.Select(change => change.Reverted!).FirstOrDefault(LacksCheck);
+            return doubtful.Select(change => change.Reverted!).FirstOrDefault(LacksCheck)
+                ?? (remaining > 0 ? FindAlternative(state, state.Frontier.FindSkippedImprovements(), remaining) : null);
         }
 
         var isOpen = remaining > 0 && recommendation.Cell.Assumptions!.Error is null
             && !cells.Any(cell => cell.HoldsAcrossRanges);
-        return isOpen ? FindAlternative(state, recommendation, remaining) : null;
+        return isOpen ? FindAlternative(state, FindSafer(state), remaining) : null;
     }
 
-    /// <summary>Returns the rule's choice among the cells that are at least as safe as the last one checked.</summary>
-    private static EvaluatedCell? FindAlternative(DecisionState state, Recommendation recommendation, int remaining)
+    private static AssumptionCheck GetLastConditional(DecisionState state)
     {
-        var campaign = state.Campaign;
+        var conditional = state.Frontier.Cells.Where(cell => cell.IsConditional).Select(cell => cell.Index).ToHashSet();
+        return state.Evidence.AssumptionChecks.Last(check => conditional.Contains(check.Cell));
+    }
+
+    /// <summary>Returns the least headroom of one limit in the base case and the stress cases.</summary>
+    private static double GetMargin(EvaluatedCell cell, int limit) => cell.StressCases
+        .Where(stress => !stress.UsesMedians).Select(stress => stress.Limits).Append(cell.Limits)
+        .Min(limits => limits[limit].Margin);
+
+    /// <summary>Returns the unchecked cells that are at least as safe as the last conditional one.</summary>
+    private static List<EvaluatedCell> FindSafer(DecisionState state)
+    {
         var cells = state.Frontier.Cells;
-        var ranking = new CellRanking(DecisionRule.Create(campaign, state.Grid), cells);
-        var conditional = cells.Where(cell => cell.IsConditional).Select(cell => cell.Index).ToHashSet();
-        var last = state.Evidence.AssumptionChecks.Last(check => conditional.Contains(check.Cell));
+        var last = GetLastConditional(state);
+        var minMargin = GetMargin(cells.First(cell => cell.Index == last.Cell), last.Limit);
+        return [.. cells.Where(cell => LacksCheck(cell) && GetMargin(cell, last.Limit) >= minMargin)];
+    }
+
+    /// <summary>Returns the candidate that gets the next check, or null if there is none.</summary>
+    private static EvaluatedCell? FindAlternative(
+        DecisionState state, IReadOnlyList<EvaluatedCell> candidates, int remaining)
+    {
+        if (candidates.Count == 0)
+        {
+            return null;
+        }
+
+        var campaign = state.Campaign;
+        var ranking = new CellRanking(DecisionRule.Create(campaign, state.Grid), state.Frontier.Cells);
+        var last = GetLastConditional(state);
         var limit = campaign.Limits[last.Limit];
         var results = state.Results.ToDictionary(result => result.Cell);
         var mean = campaign.Statistics.ToList().IndexOf("mean");
-        double GetMargin(EvaluatedCell cell) => cell.StressCases.Where(stress => !stress.UsesMedians)
-            .Select(stress => stress.Limits).Append(cell.Limits).Min(limits => limits[last.Limit].Margin);
         double GetMeanHarm(EvaluatedCell cell) => limit.AdverseSign
             * results[cell.Index].At(limit.Measure, mean, campaign.Statistics.Count).Value;
 
@@ -93,14 +119,13 @@ internal sealed class AssumptionStep : IDecisionStep
             return !cases.AreRefutedBy(new RouteCheck().Run(campaign, cases.All));
         }
 
-        var minMargin = GetMargin(cells.First(cell => cell.Index == last.Cell));
-        var safestFirst = cells.Where(cell => LacksCheck(cell) && GetMargin(cell) >= minMargin && StagesRoutes(cell))
-            .OrderByDescending(GetMargin).ThenBy(GetMeanHarm).ThenByDescending(ranking.GetChangeSize).ToList();
+        var safestFirst = candidates.Where(StagesRoutes).OrderByDescending(cell => GetMargin(cell, last.Limit))
+            .ThenBy(GetMeanHarm).ThenByDescending(ranking.GetChangeSize).ToList();
 
         // The next best cells are usually as marginal, so each attempt skips some. The last takes the safest.
         var skipped = Math.Max(0, safestFirst.Count - 1) / remaining;
         var pool = safestFirst[..^skipped];
-        return recommendation.Action == RecommendedAction.Keep
+        return state.Frontier.Recommendation!.Action == RecommendedAction.Keep
             ? pool.MinBy(ranking.GetChangeSize)
             : ranking.Choose(pool);
     }

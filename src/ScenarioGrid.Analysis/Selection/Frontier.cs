@@ -143,6 +143,24 @@ public sealed record Frontier(
         return cells.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
     }
 
+    /// <summary>Returns the unchecked cells that would be recommended if their assumed inputs held.</summary>
+    /// <remarks>Only the search for an alternative to a conditional choice skips such cells.</remarks>
+    public IReadOnlyList<EvaluatedCell> FindSkippedImprovements()
+    {
+        var isChosenByGoal = Recommendation?.Reason is DecisionReason.CurrentFails or DecisionReason.NoCurrent;
+        var hasConditional = Cells.Any(cell => cell is { IsConditional: true, Assumptions: not null });
+        if (!isChosenByGoal || !hasConditional || Recommendation?.Cell is not { HoldsAcrossRanges: true } choice)
+        {
+            return [];
+        }
+
+        var goal = new Goal(Objectives);
+        var fragility = CellRanking.GetFragility(choice);
+        var skipped = Cells.Where(cell => cell is { Passes: true, IsTested: true, Assumptions: null });
+        var asRobust = skipped.Where(cell => CellRanking.GetFragility(cell) <= fragility);
+        return [.. asRobust.Where(cell => goal.IsClearlyBetter(cell, choice))];
+    }
+
     /// <summary>Returns a number that is smaller for a cell with a better verdict.</summary>
     internal static int Rank(EvaluatedCell cell) => cell switch
     {

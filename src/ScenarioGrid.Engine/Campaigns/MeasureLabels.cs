@@ -42,6 +42,7 @@ public static class MeasureLabels
         var isShared = (criteria.Contains(measure) ? criteria : Enumerable.Range(0, campaign.Measures.Count))
             .Any(m => m != measure && campaign.Measures[m].Port.DisplayName == spec.Port.DisplayName);
         var hasOwner = !spec.IsSum || spec.Figure is not null;
-        return isShared && hasOwner ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
+        var needsOwner = spec.IsFigureShared || (isShared && hasOwner);
+        return needsOwner ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
     }
 }

@@ -41,6 +41,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The exact figures that a sum also adds. An exact figure has itself as its only term.</summary>
     public IReadOnlyList<FigureTerm> FigureTerms { get; init; } = [];
 
+    /// <summary>True for an exact figure that another instance has too, so that its label needs the owner.</summary>
+    internal bool IsFigureShared { get; init; }
+
     /// <summary>The worst value over time that is measured in place of the port's usual value, or null.</summary>
     internal PortPeak? Extreme { get; init; }
 

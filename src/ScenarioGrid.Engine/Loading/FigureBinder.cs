@@ -80,10 +80,12 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         }
 
         _firstUses.Add(new FirstUse(at, term, figure.Remedy));
+        var others = system.Instances.Where(other => other.Name != owner.Name);
         all.Add(new MeasureSpec(term.Name, system.Instances.ToList().IndexOf(owner), CreatePort(figure))
         {
             Figure = figure,
             FigureTerms = [term],
+            IsFigureShared = others.Any(other => _asWritten.FindFigure(other.Name, term.Figure) is not null),
             Slot = term.Owner == owner.Name ? null : term.Owner,
         });
         return all.Count - 1;

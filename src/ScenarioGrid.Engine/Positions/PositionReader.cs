@@ -174,7 +174,7 @@ internal sealed class PositionReader(
         {
             var suggestion = Suggestion.Text(name, modes.Select(known => known.Name));
             file.Error(Mode, "UNKNOWN_MODE", $"unknown mode {Diagnostic.Quote(name)}{suggestion}. Every mode needs a "
-                + "row in the file that --modes or the key 'modes' names");
+                + "row in the file of modes");
         }
         else if (mode is not null && !_rows.TrySetMode(account, mode))
         {

@@ -115,9 +115,11 @@ internal static class ConfirmationRules
         var advice = cause is null
             ? "the data has jumped; replace it if it is wrong, or confirm it"
             : $"{cause}; wait until that ends, or check that the campaign allows for it and confirm it";
-        var summary = $"a better verdict is withheld, because {advice} "
-            + $"with 'scenariogrid monitor resume {monitor.Definition.Name} --confirm N', "
-            + "where N is the entry of the latest evaluation in 'monitor show'";
+
+        // The evaluation under review becomes the next entry of the history.
+        var command = FormattableString.Invariant(
+            $"scenariogrid monitor resume {monitor.Definition.Name} --confirm {monitor.Entries + 1}");
+        var summary = $"a better verdict is withheld, because {advice} with '{command}'";
         return status == outcome.Status
             ? outcome
             : outcome with { Status = status, Summary = summary, Withheld = outcome.Status };

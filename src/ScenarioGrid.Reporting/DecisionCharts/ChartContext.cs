@@ -200,13 +200,14 @@ internal sealed class ChartContext
             const string Unvaried = "# It holds so far. The assumed inputs were not varied.";
             if (Data.PassesOnlyAtStatedValues(cell))
             {
-                // A green pass would look safer than a conditional neighbour, although it is only less tested.
+                // Green would look safer than a conditional neighbour, although it is only less tested.
                 var isDoubtful = Data.Outcome.Evidence.AssumptionChecks.Any(check => !check.Holds);
                 label = label with { Verdict = isDoubtful ? Verdict.Undecided : Verdict.Pass, Footnote = Unvaried };
             }
 
-            label = Data.Campaign.IsDraft ? label with { Verdict = Verdict.Undecided, Word = "draft" } : label;
             var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : label.Footnote;
+            label = footnote is null ? label : label with { Word = "open" };
+            label = Data.Campaign.IsDraft ? label with { Verdict = Verdict.Undecided, Word = "draft" } : label;
             return cell.BrokenCases.Any() ? FailsStress : label with { Footnote = footnote };
         }
 

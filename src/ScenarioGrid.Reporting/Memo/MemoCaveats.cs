@@ -49,7 +49,7 @@ internal static class MemoCaveats
         Add(CaveatRank.Input, [.. DescribeOracles(areRelevant: true), .. pegs[true].Take(1)]);
         Add(CaveatRank.Input, [.. DataNotes.DescribeStatedDepth(campaign), .. DataNotes.GetWarnings(campaign)]);
         Add(CaveatRank.Choice, [.. DescribeAddedDowntime(context), .. DescribeUndecidedOption(context)]);
-        Add(CaveatRank.Choice, DescribeRangeEnds(context));
+        Add(CaveatRank.Choice, [.. DescribeSkippedOptions(context), .. DescribeRangeEnds(context)]);
         Add(CaveatRank.Scope, pegs[true].Skip(1));
         Add(CaveatRank.Background, [.. DescribeOracles(areRelevant: false), .. pegs[false]]);
         foreach (var note in notes.Where(note => note.Rank is not null))
@@ -115,6 +115,15 @@ internal static class MemoCaveats
         {
             yield return $"An option with a gain of {Figures.FormatChange(gain.Value, context.Primary!.Unit)} is "
                 + "undecided, and would be recommended if it passed. More paths may decide it.";
+        }
+    }
+
+    private static IEnumerable<string> DescribeSkippedOptions(MemoContext context)
+    {
+        if (context.RecommendsChange && context.Data.Frontier.FindSkippedImprovements() is [_, ..] skipped)
+        {
+            yield return $"The assumed inputs were not varied for {Prose.Count(skipped.Count, "option")} with a better "
+                + "objective, because the number of checks is limited. Narrow the sweep to check more of them.";
         }
     }
 

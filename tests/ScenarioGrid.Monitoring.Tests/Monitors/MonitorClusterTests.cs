@@ -222,6 +222,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await PushLenderAsync(1, "0 USD");
         var withheld = (await ReceiveAsync()).Data.Entry;
         Assert.Equal((MonitorState.Fail, Verdict.Pass), (withheld.State, withheld.Limits[0].Verdict));
+        Assert.Contains($"--confirm {withheld.Number}'", withheld.Reason, StringComparison.Ordinal);
 
         // A repeated or delayed request must not confirm data that its sender has not seen.
         Assert.Equal(MonitorState.Fail, (await Monitors.ResumeAsync("risk", Ann)).State);

@@ -124,6 +124,29 @@ public class AssumptionStepTests
     }
 
     [Theory]
+    [InlineData(8, 20, false)]
+    [InlineData(14, 40, false)]
+    [InlineData(60, 10, true)]
+    public void The_search_returns_to_better_configurations_that_it_skipped(int count, int step, bool leavesSome)
+    {
+        // A flight of 60 % leaves enough depth only if the liquidity exceeds 200M USD.
+        int[] levels = [50, .. Enumerable.Range(0, count).Select(level => 105 + level * step)];
+        var text = CreateCampaign(DepthAbove(0.8), more: Flight + $$"""
+            assumptions: {flight.fraction: [60 %]}
+            sweep: {pool.liquidity: [{{string.Join(", ", levels.Select(level => $"{level}M USD"))}}]}
+            current: {pool.liquidity: 50M USD}
+            """).Text;
+
+        var state = Check(TestCampaigns.Parse(text.Replace("maximise", "minimise", StringComparison.Ordinal)));
+
+        var checks = state.Evidence.AssumptionChecks.Count;
+        Assert.True(state.Frontier.Recommendation!.Cell.HoldsAcrossRanges);
+        Assert.InRange(checks, 2, 6);
+        Assert.Equal(leavesSome, state.Frontier.FindSkippedImprovements().Count > 0);
+        Assert.True(!leavesSome || checks == 6, $"{checks} checks");
+    }
+
+    [Theory]
     [InlineData("feed.nodeDelay", "numeric-fault")]
     [InlineData("pool.fee", "rule: too high")]
     public void A_plausible_value_that_cannot_be_simulated_withholds_the_pass(string key, string error)

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
@@ -87,6 +88,14 @@ public class ExactFigureTests
         var error = Assert.Single(problems.Sorted());
         Assert.Equal(code, error.Code);
         Assert.Contains(hint, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_label_of_a_figure_names_its_owner_if_another_instance_has_it_too()
+    {
+        var campaign = TestCampaigns.Parse(Write(Limit), Catalog);
+
+        Assert.EndsWith("(box)", MeasureLabels.Get(campaign, campaign.Limits[0].Measure), StringComparison.Ordinal);
     }
 
     [Fact]

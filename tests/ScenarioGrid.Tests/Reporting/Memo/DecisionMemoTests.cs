@@ -304,7 +304,7 @@ public class DecisionMemoTests
     public void No_option_of_a_draft_passes(bool isDraft, string ofCurrent)
     {
         var held = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Holds);
-        var check = new AssumptionCheck(2, Holds: true);
+        var check = new AssumptionCheck(2, Holds: true) { Inputs = 20 };
         var evidence = new DecisionEvidence { AssumptionChecks = [check], Checks = [new(2, held.Check, [held])] };
         var outcome = Create([1e6, 2e6, 3e6], evidence: evidence, isDraft: isDraft);
 
@@ -312,7 +312,8 @@ public class DecisionMemoTests
         var captions = DecisionChart.Create(new ReportData(outcome)).Shapes.OfType<Caption>();
 
         Assert.Equal([MemoContext.PartlyChecked, MemoContext.PartlyChecked, ofCurrent], verdicts.Select(v => v.Text));
-        Assert.Equal(isDraft, !captions.Any(caption => caption.Text.StartsWith("pass", StringComparison.Ordinal)));
+        var passes = captions.Count(caption => caption.Text.StartsWith("pass", StringComparison.Ordinal));
+        Assert.Equal(isDraft ? 0 : 1, passes);
         Assert.All(verdicts, verdict => Assert.Equal(isDraft ? Verdict.Undecided : Verdict.Pass, verdict.Verdict));
     }
 
