@@ -142,6 +142,14 @@ internal static class ConsoleApp
         var command = parsed.CommandResult.Command;
         var path = GetCommandPath(parsed);
         var nextWord = parsed.UnmatchedTokens.ElementAtOrDefault(0);
+
+        // The parser skips a mistyped group, and takes "monitr show" for the command "show".
+        if (nextWord is [not '-', ..] && Array.LastIndexOf(args, nextWord) < Array.IndexOf(args, path.Split(' ')[0]))
+        {
+            command = root;
+            path = "";
+        }
+
         if (command is { Subcommands.Count: > 0, Arguments.Count: 0 } && nextWord is [not '-', ..])
         {
             var suggestion = Suggestion.Text(nextWord, command.Subcommands.Select(c => c.Name));

@@ -9,6 +9,7 @@ public class ConsoleAppTests
     [InlineData("there is no command 'shw' (did you mean 'show'?)", "shw")]
     [InlineData("there is no command 'monitor resum' (did you mean 'resume'?)", "monitor", "resum", "x")]
     [InlineData("there is no command 'monitor ad' (did you mean 'add'?)", "--progress", "none", "monitor", "ad")]
+    [InlineData("there is no command 'monitr' (did you mean 'monitor'?)", "monitr", "show", "x")]
     [InlineData("--confirm needs a whole number, not 'N'", "monitor", "resume", "x", "--confirm", "N")]
     [InlineData("there is no command 'vrify' (did you mean 'verify'?)", "vrify", "x")]
     [InlineData("there is no option '--pths' (did you mean '--paths'?)", "validate", "a.yaml", "--pths", "3")]

@@ -37,7 +37,7 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
         && campaign.Sweep.Axes.All(axis => !axis.HasOwner(venue.Name))
         && !campaign.CriterionStatistics().Any(criterion => Reads(campaign, criterion.Measure, instance));
 
-    /// <summary>Returns true if a measure, or any term of a sum, belongs to an instance.</summary>
+    /// <summary>Returns true if a measure, or any simulated term of a sum, belongs to an instance.</summary>
     private static bool Reads(Campaign campaign, int measure, int instance) =>
         campaign.Measures[measure].Instance == instance
         || campaign.Measures[measure].Terms.Any(term => campaign.Measures[term].Instance == instance);

@@ -66,7 +66,7 @@ internal sealed class AssumptionStep : IDecisionStep
             // The search skips configurations, so its result may contain a change that is not needed.
             var doubtful = recommendation.Changes.Where(change => change.Reason == ChangeReason.Undecided);
             return doubtful.Select(change => change.Reverted!).FirstOrDefault(LacksCheck)
-                ?? (remaining > 0 ? FindAlternative(state, state.Frontier.FindSkippedImprovements(), remaining) : null);
+                ?? (remaining > 0 ? FindImprovement(state) : null);
         }
 
         var isOpen = remaining > 0 && recommendation.Cell.Assumptions!.Error is null
@@ -94,15 +94,30 @@ internal sealed class AssumptionStep : IDecisionStep
         return [.. cells.Where(cell => LacksCheck(cell) && GetMargin(cell, last.Limit) >= minMargin)];
     }
 
-    /// <summary>Returns the candidate that gets the next check, or null if there is none.</summary>
-    private static EvaluatedCell? FindAlternative(
-        DecisionState state, IReadOnlyList<EvaluatedCell> candidates, int remaining)
+    /// <summary>Bisects the skipped cells that are better than the recommendation, or returns null.</summary>
+    private static EvaluatedCell? FindImprovement(DecisionState state)
     {
-        if (candidates.Count == 0)
+        var skipped = state.Frontier.FindSkippedImprovements();
+        if (skipped.Count == 0)
         {
             return null;
         }
 
+        var limit = GetLastConditional(state).Limit;
+        var conditionalMargin = state.Frontier.Cells.Where(cell => cell.IsConditional).Max(c => GetMargin(c, limit));
+        var safer = skipped.Where(cell => GetMargin(cell, limit) > conditionalMargin).ToList();
+
+        // Headroom is noisy, so a cell with less of it than a conditional one may still hold.
+        return FindAlternative(state, safer, attempts: 2) ?? FindAlternative(state, skipped, attempts: 1);
+    }
+
+    /// <summary>Returns the candidate that gets the next check, or null if there is none.</summary>
+    /// <param name="state">The decision so far.</param>
+    /// <param name="candidates">The unchecked cells.</param>
+    /// <param name="attempts">The number of steps of equal size in which to reach the safest candidate.</param>
+    private static EvaluatedCell? FindAlternative(
+        DecisionState state, IReadOnlyList<EvaluatedCell> candidates, int attempts)
+    {
         var campaign = state.Campaign;
         var ranking = new CellRanking(DecisionRule.Create(campaign, state.Grid), state.Frontier.Cells);
         var last = GetLastConditional(state);
@@ -123,7 +138,7 @@ internal sealed class AssumptionStep : IDecisionStep
             .ThenBy(GetMeanHarm).ThenByDescending(ranking.GetChangeSize).ToList();
 
         // The next best cells are usually as marginal, so each attempt skips some. The last takes the safest.
-        var skipped = Math.Max(0, safestFirst.Count - 1) / remaining;
+        var skipped = Math.Max(0, safestFirst.Count - 1) / attempts;
         var pool = safestFirst[..^skipped];
         return state.Frontier.Recommendation!.Action == RecommendedAction.Keep
             ? pool.MinBy(ranking.GetChangeSize)

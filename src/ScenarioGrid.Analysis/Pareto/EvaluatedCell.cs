@@ -38,6 +38,9 @@ public sealed record EvaluatedCell(
     /// <summary>True if the cell passes at the stated values, and is shown to when the assumed inputs vary.</summary>
     public bool HoldsAcrossRanges => Assumptions is { Holds: true } && Passes && IsTested && !IsConditional;
 
+    /// <summary>True if the cell meets its limits, but its assumed inputs have not been varied.</summary>
+    public bool PassesOnlyAtStatedValues => Assumptions is null && Limits.Length > 0 && Passes && IsTested;
+
     /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
     public string Title => string.Create(
         CultureInfo.InvariantCulture, $"cell {Index}{(Name is null ? "" : ", ")}{Name}");

@@ -52,11 +52,11 @@ public static class PathCountChecks
         }
 
         var remedy = worst is null
-            ? "or the verdict depends on the further paths that extraPaths allows"
-            : $"{alternative}, or use rareEvent (the test allows for a total loss that no path showed)";
+            ? ""
+            : $", {alternative}, or use rareEvent (the test allows for a total loss that no path showed)";
+        var shortfall = FormattableString.Invariant($"needs {needed} paths to pass, but paths is {campaign.Paths}");
         return FormattableString.Invariant(
-            $"needs {needed} paths to pass, but the sweep has {campaign.Paths}; set paths to {needed} or more, ")
-            + remedy;
+            $"{shortfall}, so a pass depends on extraPaths; set paths to {needed} or more{remedy}");
     }
 
     private static double GetFewestPaths(Campaign campaign, LimitSpec limit, WorstPath? worst)

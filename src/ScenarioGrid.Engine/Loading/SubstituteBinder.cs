@@ -143,14 +143,42 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         {
             var before = SlotNames.Find(wired, reference)?.Name;
             var after = SlotNames.Find(asSubstitute, reference)?.Name;
+            if (before is null || before == after)
+            {
+                continue;
+            }
 
             // A substitute without the slot may reach the stressed instance in another way, as a composite oracle does.
-            if (before is not null && before != after && (after is not null || measured.Contains(reference)))
+            var isList = SlotNames.DescribeAmbiguity(asSubstitute, reference) is not null;
+            var lacksSlot = after is null && !isList;
+            if (lacksSlot && !measured.Contains(reference) && FindUsed(wired, other).Contains(before))
             {
-                yield return $"{reference} would still be {before}, although {other.Name} uses {after ?? "none"}; "
-                    + $"vary {reference} instead, or name the instance directly";
+                continue;
+            }
+
+            var occupant = after ?? (isList ? "several instances" : "nothing");
+            yield return $"{reference} would still be {before}, although {other.Name} has {occupant} there; "
+                + $"name the instances directly in place of {reference}";
+        }
+    }
+
+    /// <summary>Returns the names of the instances that an instance uses, directly or through others.</summary>
+    private static HashSet<string> FindUsed(IReadOnlyList<InstanceSpec> wired, InstanceSpec user)
+    {
+        HashSet<string> used = [];
+        var pending = new Stack<InstanceSpec>([user]);
+        while (pending.TryPop(out var next))
+        {
+            foreach (var name in next.Slots.Values.SelectMany(names => names))
+            {
+                if (used.Add(name) && SlotNames.Find(wired, name) is { } instance)
+                {
+                    pending.Push(instance);
+                }
             }
         }
+
+        return used;
     }
 
     private static bool HasMeasure(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>

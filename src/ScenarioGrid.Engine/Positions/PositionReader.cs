@@ -173,8 +173,10 @@ internal sealed class PositionReader(
         if (mode is null && _unknownModes.Add(modes.Count > 0 ? name : ""))
         {
             var suggestion = Suggestion.Text(name, modes.Select(known => known.Name));
-            file.Error(Mode, "UNKNOWN_MODE", $"unknown mode {Diagnostic.Quote(name)}{suggestion}. Every mode needs a "
-                + "row in the file of modes");
+            var remedy = modes.Count > 0
+                ? "Every mode needs a row in the file of modes"
+                : "Name a file of modes with the key 'modes', or with --modes beside --assets";
+            file.Error(Mode, "UNKNOWN_MODE", $"unknown mode {Diagnostic.Quote(name)}{suggestion}. {remedy}");
         }
         else if (mode is not null && !_rows.TrySetMode(account, mode))
         {

@@ -127,6 +127,10 @@ internal sealed class MonitorProcess
             state = MonitorState.Pending;
             reason = "the newest data has not been evaluated yet; the data before it passed";
         }
+        else if (monitor.Result is { } old && state == MonitorRules.ToState(old.Status) && monitor.HasUnevaluatedData())
+        {
+            reason = $"the newest data has not been evaluated yet; on the data before it, {reason}";
+        }
 
         var definition = monitor.Definition;
         var since = state == monitor.State ? monitor.Since : Now;

@@ -407,7 +407,7 @@ internal static class MonitorRules
     private static bool HaveSameVersions(MonitorInput[] first, MonitorInput[] second) =>
         first.Select(input => input.Version).SequenceEqual(second.Select(input => input.Version));
 
-    private static MonitorState ToState(RunStatus status) => status switch
+    public static MonitorState ToState(RunStatus status) => status switch
     {
         RunStatus.Pass => MonitorState.Pass,
         RunStatus.Conditional => MonitorState.Conditional,

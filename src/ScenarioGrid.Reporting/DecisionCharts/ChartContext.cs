@@ -198,10 +198,11 @@ internal sealed class ChartContext
         {
             const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
             const string Unvaried = "# It holds so far. The assumed inputs were not varied.";
-            if (Data.PassesOnlyAtStatedValues(cell))
+            if (cell.PassesOnlyAtStatedValues)
             {
                 // Green would look safer than a conditional neighbour, although it is only less tested.
-                var isDoubtful = Data.Outcome.Evidence.AssumptionChecks.Any(check => !check.Holds);
+                var checks = Data.Outcome.Evidence.AssumptionChecks;
+                var isDoubtful = checks.Count == 0 || checks.Any(check => !check.Holds);
                 label = label with { Verdict = isDoubtful ? Verdict.Undecided : Verdict.Pass, Footnote = Unvaried };
             }
 

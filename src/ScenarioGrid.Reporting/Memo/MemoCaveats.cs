@@ -123,7 +123,7 @@ internal static class MemoCaveats
         if (context.RecommendsChange && context.Data.Frontier.FindSkippedImprovements() is [_, ..] skipped)
         {
             yield return $"The assumed inputs were not varied for {Prose.Count(skipped.Count, "option")} with a better "
-                + "objective, because the number of checks is limited. Narrow the sweep to check more of them.";
+                + "objective. To check one, narrow the sweep around it.";
         }
     }
 

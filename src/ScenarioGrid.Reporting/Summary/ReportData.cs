@@ -127,11 +127,6 @@ public sealed class ReportData : ResultLookup
         _ => "the reported configuration",
     };
 
-    /// <summary>Returns true if a cell passes, but the assumed inputs were varied only for other cells.</summary>
-    public bool PassesOnlyAtStatedValues(EvaluatedCell cell) =>
-        cell is { Passes: true, IsTested: true, Assumptions: null }
-        && Outcome.Evidence.AssumptionChecks.Any(check => check.Inputs > 0);
-
     /// <summary>The label of the chosen cell, such as "recommended" or "nearest to passing".</summary>
     public string ChoiceName => GetChoiceName(Recommendation);
 

@@ -25,7 +25,7 @@ public sealed record ConfigurationRow(
     internal static ConfigurationRow Create(ReportData data, EvaluatedCell cell)
     {
         var objectives = cell.Objectives.Select((estimate, i) => (data.ObjectiveLabels[i], Format(data, i, estimate)));
-        var limits = data.Campaign.Limits.Count == 0 ? null : CreateVerdict(data, cell);
+        var limits = data.Campaign.Limits.Count == 0 ? null : CreateVerdict(cell);
         var probability = data.Campaign.Objectives.Count == 0
             ? null
             : Figures.Format(data.GetFrontierProbability(cell.Index), Fraction.Info);
@@ -46,12 +46,12 @@ public sealed record ConfigurationRow(
         return new EstimateView(value, Figures.FormatInterval(estimate, unit, limits));
     }
 
-    private static BadgeView CreateVerdict(ReportData data, EvaluatedCell cell)
+    private static BadgeView CreateVerdict(EvaluatedCell cell)
     {
         var badge = BadgeView.FromCell(cell);
         if (cell.Passes || cell.AwaitsChecks)
         {
-            return data.PassesOnlyAtStatedValues(cell) ? new BadgeView("holds so far") : badge;
+            return cell.PassesOnlyAtStatedValues ? new BadgeView("holds so far") : badge;
         }
 
         var passed = cell.Limits.Count(limit => limit.Verdict == Verdict.Pass);

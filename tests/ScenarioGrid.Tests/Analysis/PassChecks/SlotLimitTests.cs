@@ -156,6 +156,40 @@ public sealed class SlotLimitTests
     }
 
     [Theory]
+    [InlineData("optimal-router, venues: [a]", "router.venues", false)]
+    [InlineData("optimal-router, venues: [b]", "router.venues", true)]
+    [InlineData("optimal-router, venues: [a, b]", "router.venues", true)]
+    [InlineData("optimal-router, venues: [b, c]", "router.venues", true)]
+    [InlineData("optimal-router, venues: [b, c]", "b", false)]
+    [InlineData("push-feed, market: eth", "twap.venue", true, "twap")]
+    [InlineData("composite-oracle, market: eth, sources: [feed, slow], rule: liquity", "twap.venue", false, "twap")]
+    public void A_shock_cannot_stay_on_the_slot_of_a_replaced_instance(
+        string kind, string shocked, bool isRejected, string replaced = "router")
+    {
+        var text = $$"""
+            {{Header}}
+              stress: [{at: 1h, shock: liquidity-flight, venue: {{shocked}} }]
+              instances:
+                eth: {kind: gbm-market}
+                a: {kind: constant-product-venue, market: eth}
+                b: {kind: constant-product-venue, market: eth}
+                c: {kind: constant-product-venue, market: eth}
+                router: {kind: optimal-router, venues: [a]}
+                other: {kind: {{kind}} }
+                feed: {kind: push-feed, market: eth}
+                twap: {kind: twap-oracle, venue: a}
+                slow: {kind: twap-oracle, venue: a, window: 1h}
+                vaults: {kind: cdp-lending, oracle: twap, router: router}
+            uncertainties: { {{replaced}}: [other] }
+            limits: [vaults.badDebt.p50 < 1M USD]
+            """;
+
+        var message = Record.Exception(() => TestCampaigns.Parse(text))?.Message;
+
+        Assert.True(isRejected ? message?.Contains("would still be a") : message is null, message);
+    }
+
+    [Theory]
     [InlineData("bridge: safe", "token.bridge", "token.bridge", false)]
     [InlineData("bridge: weak", "safe", "safe", false)]
     [InlineData("bridge: weak", "safe", "token.bridge", true)]

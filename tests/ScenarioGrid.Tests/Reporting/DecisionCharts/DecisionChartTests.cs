@@ -41,8 +41,11 @@ public class DecisionChartTests
         Assert.Single(texts, "recommended");
         Assert.Contains("95 %", texts);
         int CountSquares(Paint paint) => picture.Shapes.Count(shape => shape is Box && shape.Paint == paint);
-        Assert.NotEqual(0, CountSquares(Paint.GoodArea));
-        Assert.Equal(CountSquares(Paint.GoodArea), texts.Count(text => text == "pass"));
+
+        // The sample has no check of its assumed inputs, so no square is a pass.
+        Assert.Equal(0, CountSquares(Paint.GoodArea));
+        Assert.DoesNotContain("pass", texts);
+        Assert.Contains("open#", texts);
         Assert.Equal(CountSquares(Paint.BadArea), texts.Count(text => text.TrimEnd('\u2020') == "fail"));
     }
 

@@ -304,7 +304,7 @@ public class DecisionMemoTests
     public void No_option_of_a_draft_passes(bool isDraft, string ofCurrent)
     {
         var held = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Holds);
-        var check = new AssumptionCheck(2, Holds: true) { Inputs = 20 };
+        var check = new AssumptionCheck(2, Holds: true);
         var evidence = new DecisionEvidence { AssumptionChecks = [check], Checks = [new(2, held.Check, [held])] };
         var outcome = Create([1e6, 2e6, 3e6], evidence: evidence, isDraft: isDraft);
 
