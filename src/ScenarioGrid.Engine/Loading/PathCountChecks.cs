@@ -55,8 +55,8 @@ public static class PathCountChecks
             ? ""
             : $", {alternative}, or use rareEvent (the test allows for a total loss that no path showed)";
         var shortfall = FormattableString.Invariant($"needs {needed} paths to pass, but paths is {campaign.Paths}");
-        return FormattableString.Invariant(
-            $"{shortfall}, so a pass depends on extraPaths; set paths to {needed} or more{remedy}");
+        var effect = campaign.ExtraPaths == 0 ? "" : ", so a pass depends on extraPaths";
+        return FormattableString.Invariant($"{shortfall}{effect}; set paths to {needed} or more{remedy}");
     }
 
     private static double GetFewestPaths(Campaign campaign, LimitSpec limit, WorstPath? worst)

@@ -20,7 +20,7 @@ internal sealed class SlotChecks(
 {
     private const int MaxCombinations = 10_000;
 
-    private (string Replaced, string By)[] _substitutions = [];
+    private Axis[] _substitutionAxes = [];
     private Axis[] _slotParameterAxes = [];
 
     /// <summary>Reports the first incompatible combination of slot assignments.</summary>
@@ -33,13 +33,12 @@ internal sealed class SlotChecks(
         Axis[] axes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.Slot)];
         _slotParameterAxes = [.. sweep.Axes.Concat(stressCases.Axes).SelectMany(axis => axis.Members)
             .Where(a => a.Target == AxisTarget.SlotParameter)];
-        if (!system.IsValid || axes.Length + _slotParameterAxes.Length == 0)
+        _substitutionAxes = [.. stressCases.Axes.Where(a => a.Target == AxisTarget.Substitute)];
+        if (!system.IsValid || axes.Length + _slotParameterAxes.Length + _substitutionAxes.Length == 0)
         {
             return;
         }
 
-        _substitutions = [.. stressCases.Axes.Where(a => a.Target == AxisTarget.Substitute)
-            .SelectMany(a => a.LevelLabels!.Select(by => (a.Owner, by)))];
         var count = Math.Min(axes.Aggregate(1L, (n, a) => n * a.Levels), MaxCombinations);
         var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
         var extraCells = sweep.ExtraCells.Select(
@@ -102,16 +101,48 @@ internal sealed class SlotChecks(
         var parameterErrors = _slotParameterAxes.SelectMany(
             a => FindParameterErrors(a, SlotNames.Find(wired, a.Owner)!));
         var errors = wiringErrors.Concat(FindDuplicateTargets(wired)).Concat(shockErrors).Concat(measureErrors)
-            .Concat(parameterErrors).Concat(FindSubstitutionErrors(wired));
+            .Concat(parameterErrors).Concat(FindSubstitutionErrors(wired)).Concat(FindReferenceErrors(wired));
         return errors.Select(error => ((string, string)?)error).FirstOrDefault();
     }
 
     private IEnumerable<(string Code, string Message)> FindSubstitutionErrors(IReadOnlyList<InstanceSpec> wired) =>
-        from substitution in _substitutions
-        let reason = SubstituteBinder.FindIncompatibility(
-            system, wired, criteria, substitution.Replaced, substitution.By)
+        from axis in _substitutionAxes
+        from substitute in axis.LevelLabels!
+        let reason = SubstituteBinder.FindIncompatibility(system, wired, criteria, axis.Owner, substitute)
         where reason is not null
-        select ("WRONG_KIND", $"{substitution.By} cannot replace {substitution.Replaced}: {reason}");
+        select ("WRONG_KIND", $"{substitute} cannot replace {axis.Owner}: {reason}");
+
+    /// <summary>Checks the references to slots under every combination of substitutes.</summary>
+    private IEnumerable<(string Code, string Message)> FindReferenceErrors(IReadOnlyList<InstanceSpec> wired)
+    {
+        var references = new SubstitutedReferences(system, wired, criteria, _slotParameterAxes.Select(a => a.Owner));
+        if (references.IsEmpty)
+        {
+            yield break;
+        }
+
+        foreach (var substitutions in CombineSubstitutions().Take(MaxCombinations))
+        {
+            var names = string.Join(" and ", substitutions.Select(pair => $"{pair.By} replaces {pair.Replaced}"));
+            foreach (var error in references.FindErrors(substitutions))
+            {
+                yield return ("WRONG_KIND", $"if {names} under uncertainties, {error}");
+            }
+        }
+    }
+
+    /// <summary>Returns every set of substitutions that has at most one substitute for each instance.</summary>
+    private IEnumerable<(string Replaced, string By)[]> CombineSubstitutions()
+    {
+        IEnumerable<(string Replaced, string By)[]> sets = [[]];
+        foreach (var axis in _substitutionAxes)
+        {
+            sets = sets.SelectMany(set => axis.LevelLabels!.Select(by => set.Append((axis.Owner, by)).ToArray())
+                .Prepend(set));
+        }
+
+        return sets;
+    }
 
     /// <summary>Returns errors if the slot's instance lacks the varied parameter or rejects a level.</summary>
     private static IEnumerable<(string Code, string Message)> FindParameterErrors(Axis axis, InstanceSpec occupant)

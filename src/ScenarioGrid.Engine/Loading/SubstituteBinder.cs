@@ -125,60 +125,8 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         var measureErrors = criteria
             .Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
             .Select(m => $"an objective or limit uses {m.Name}, and {by} has no such measure");
-        var referenceErrors = FindMisleadingReferences(system, wired, criteria, replaced, other);
+        var referenceErrors = new SubstitutedReferences(system, wired, criteria, varied: []).FindErrors((replaced, by));
         return wiringErrors.Concat(shockErrors).Concat(measureErrors).Concat(referenceErrors).FirstOrDefault();
-    }
-
-    /// <summary>
-    /// Returns an error for each reference to a slot of the replaced instance that the substitute fills differently.
-    /// Such a reference would keep stressing or measuring an instance that the case no longer uses.
-    /// </summary>
-    private static IEnumerable<string> FindMisleadingReferences(BoundScenario system, IReadOnlyList<InstanceSpec> wired,
-        IReadOnlyList<MeasureSpec> criteria, string replaced, InstanceSpec other)
-    {
-        var asSubstitute = wired.Select(i => i.Name == replaced ? i with { Slots = other.Slots } : i).ToList();
-        var measured = criteria.Select(measure => measure.Slot).OfType<string>().ToList();
-        var attacked = wired.Where(i => i.Kind.IsAttack).SelectMany(i => i.DeclaredSlots.Values).SelectMany(n => n);
-        foreach (var reference in system.Shocks.SelectMany(shock => shock.Targets).Concat(attacked).Concat(measured))
-        {
-            var before = SlotNames.Find(wired, reference)?.Name;
-            var after = SlotNames.Find(asSubstitute, reference)?.Name;
-            if (before is null || before == after)
-            {
-                continue;
-            }
-
-            // A substitute without the slot may reach the stressed instance in another way, as a composite oracle does.
-            var isList = SlotNames.DescribeAmbiguity(asSubstitute, reference) is not null;
-            var lacksSlot = after is null && !isList;
-            if (lacksSlot && !measured.Contains(reference) && FindUsed(wired, other).Contains(before))
-            {
-                continue;
-            }
-
-            var occupant = after ?? (isList ? "several instances" : "nothing");
-            yield return $"{reference} would still be {before}, although {other.Name} has {occupant} there; "
-                + $"name the instances directly in place of {reference}";
-        }
-    }
-
-    /// <summary>Returns the names of the instances that an instance uses, directly or through others.</summary>
-    private static HashSet<string> FindUsed(IReadOnlyList<InstanceSpec> wired, InstanceSpec user)
-    {
-        HashSet<string> used = [];
-        var pending = new Stack<InstanceSpec>([user]);
-        while (pending.TryPop(out var next))
-        {
-            foreach (var name in next.Slots.Values.SelectMany(names => names))
-            {
-                if (used.Add(name) && SlotNames.Find(wired, name) is { } instance)
-                {
-                    pending.Push(instance);
-                }
-            }
-        }
-
-        return used;
     }
 
     private static bool HasMeasure(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>

@@ -122,8 +122,9 @@ internal static class MemoCaveats
     {
         if (context.RecommendsChange && context.Data.Frontier.FindSkippedImprovements() is [_, ..] skipped)
         {
-            yield return $"The assumed inputs were not varied for {Prose.Count(skipped.Count, "option")} with a better "
-                + "objective. To check one, narrow the sweep around it.";
+            var safest = context.DescribeDifferences(skipped.MaxBy(cell => cell.Margin)!, context.Data.Reported!);
+            yield return "Not every option with a better objective had its assumed inputs varied. "
+                + $"The safest of them has {MemoContext.Shorten(safest, maxWords: 16)}. Narrow the sweep to check it.";
         }
     }
 

@@ -55,7 +55,11 @@ public sealed class OptionsPanel
         Caption = limit.Label + basis + (hasCases ? " in the worst required case" : "") + shown;
 
         const string Unchecked = "Holds so far: other assumed inputs or tactics were not tried. ";
+        const string Conditional = "Conditional: it does not hold when assumed inputs vary. ";
         var open = cells.Exists(context.IsPartlyChecked) ? Unchecked : "";
+
+        // The headline explains a reported configuration that is conditional.
+        open += cells.Exists(cell => cell.IsConditional) && !context.Data.Reported!.IsConditional ? Conditional : "";
         Legend = (open + (cells.Exists(SkipsCases) ? $"{Stopped} The cases not run may be worse." : "")).TrimEnd();
     }
 
@@ -111,7 +115,10 @@ public sealed class OptionsPanel
         var neighbours = recommendation?.Steps.Select(step => step.Neighbour) ?? [];
         var nearest = context.Data.Cells.OrderBy(cell => MemoContext.GetDifferences(cell, marked[^1]).Count());
         var ladder = context.Data.Outcome.Grid.SweptAxes.Count < 2 ? CapSweep.Find(context)?.Rank() : null;
-        var others = ladder ?? options.Take(2).Concat(neighbours).Concat(nearest);
+
+        // The safest conditional option shows why the recommendation goes as far as it does.
+        var rejected = context.Data.Cells.Where(cell => cell.IsConditional).OrderBy(cell => -cell.Margin).Take(1);
+        var others = ladder ?? options.Take(2).Concat(rejected).Concat(neighbours).Concat(nearest);
         var chosen = marked.Concat(others).DistinctBy(cell => cell.Index).Take(MaxRows).ToList();
         chosen.Sort((first, second) => first.Settings.AsSpan().SequenceCompareTo(second.Settings));
         return chosen;

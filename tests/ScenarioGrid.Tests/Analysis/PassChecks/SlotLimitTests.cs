@@ -190,6 +190,41 @@ public sealed class SlotLimitTests
     }
 
     [Theory]
+    [InlineData("vaults.router.venues", "uncertainties: {vaults: [twin]}", false)]
+    [InlineData("vaults.router.venues", "uncertainties: {vaults: [direct]}", true)]
+    [InlineData("vaults.router.venues", "uncertainties: {copy: [other]}", false)]
+    [InlineData("vaults.router.venues", "uncertainties: {vaults: [twin], copy: [other]}", true)]
+    [InlineData("a", "uncertainties: {vaults: [twin], copy: [other]}", false)]
+    [InlineData("a", "uncertainties: {router: [copy]}\nsweep: {router.venues.fee: [1 %, 2 %]}", false)]
+    [InlineData("a", "uncertainties: {router: [other]}\nsweep: {router.venues.fee: [1 %, 2 %]}", true)]
+    [InlineData("a", "uncertainties: {router: [other], router.venues.fee: [1 %], design: product}", true)]
+    public void A_reference_leads_to_the_same_instance_under_all_substitutes(
+        string shocked, string sections, bool isRejected)
+    {
+        var text = $$"""
+            {{Header}}
+              stress: [{at: 1h, shock: liquidity-flight, venue: {{shocked}} }]
+              instances:
+                eth: {kind: gbm-market}
+                a: {kind: constant-product-venue, market: eth}
+                b: {kind: constant-product-venue, market: eth}
+                router: {kind: optimal-router, venues: [a]}
+                copy: {kind: optimal-router, venues: [a]}
+                other: {kind: optimal-router, venues: [b]}
+                twap: {kind: twap-oracle, venue: a}
+                vaults: {kind: cdp-lending, oracle: twap, router: router}
+                twin: {kind: cdp-lending, oracle: twap, router: copy}
+                direct: {kind: cdp-lending, oracle: twap, router: b}
+            {{sections}}
+            limits: [vaults.badDebt.p50 < 1M USD]
+            """;
+
+        var message = Record.Exception(() => TestCampaigns.Parse(text))?.Message;
+
+        Assert.True(isRejected ? message?.Contains("would still be a") : message is null, message);
+    }
+
+    [Theory]
     [InlineData("bridge: safe", "token.bridge", "token.bridge", false)]
     [InlineData("bridge: weak", "safe", "safe", false)]
     [InlineData("bridge: weak", "safe", "token.bridge", true)]
