@@ -123,8 +123,8 @@ internal static class MemoCaveats
         if (context.RecommendsChange && context.Data.Frontier.FindSkippedImprovements() is [_, ..] skipped)
         {
             var safest = context.DescribeDifferences(skipped.MaxBy(cell => cell.Margin)!, context.Data.Reported!);
-            yield return "Not every option with a better objective had its assumed inputs varied. "
-                + $"The safest of them has {MemoContext.Shorten(safest, maxWords: 16)}. Narrow the sweep to check it.";
+            yield return "An option with a better objective was not fully checked: "
+                + $"{MemoContext.Shorten(safest, maxWords: 14)}. Narrow the sweep to check it.";
         }
     }
 
