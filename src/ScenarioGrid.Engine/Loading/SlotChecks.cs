@@ -121,7 +121,14 @@ internal sealed class SlotChecks(
             yield break;
         }
 
-        foreach (var substitutions in CombineSubstitutions().Take(MaxCombinations))
+        if (CombineSubstitutions().Skip(MaxCombinations).Any())
+        {
+            yield return ("RANGE", "the substitutes under uncertainties have too many combinations to check the "
+                + "references to slots; list fewer substitutes, or name the instances directly");
+            yield break;
+        }
+
+        foreach (var substitutions in CombineSubstitutions())
         {
             var names = string.Join(" and ", substitutions.Select(pair => $"{pair.By} replaces {pair.Replaced}"));
             foreach (var error in references.FindErrors(substitutions))

@@ -225,6 +225,26 @@ public sealed class SlotLimitTests
     }
 
     [Theory]
+    [InlineData(3, "feed.market", false), InlineData(14, "feed.market", true), InlineData(14, "m0", false)]
+    public void References_are_not_accepted_under_more_substitutes_than_can_be_checked(
+        int count, string shocked, bool isRejected)
+    {
+        var numbers = Enumerable.Range(0, count).ToList();
+        var markets = numbers.Select(n => $"m{n}: {{kind: gbm-market}}, s{n}: {{kind: gbm-market}}");
+        var text = $$"""
+            {{Header}}
+              stress: [{at: 1h, shock: price-jump, market: {{shocked}} }]
+              instances: { {{string.Join(", ", markets)}}, feed: {kind: push-feed, market: m0} }
+            uncertainties: { {{string.Join(", ", numbers.Select(n => $"m{n}: [s{n}]"))}} }
+            limits: [m0.price.p50 > 1 USD]
+            """;
+
+        var message = Record.Exception(() => TestCampaigns.Parse(text))?.Message;
+
+        Assert.True(isRejected ? message?.Contains("too many combinations") : message is null, message);
+    }
+
+    [Theory]
     [InlineData("bridge: safe", "token.bridge", "token.bridge", false)]
     [InlineData("bridge: weak", "safe", "safe", false)]
     [InlineData("bridge: weak", "safe", "token.bridge", true)]
