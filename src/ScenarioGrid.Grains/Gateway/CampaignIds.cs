@@ -20,17 +20,28 @@ internal sealed class CampaignIds(CampaignRepository campaigns)
         (await campaigns.FindAsync(caller.Role == Role.Operator ? [id] : [WithOwner(id, caller), id]))
             .FirstOrDefault(r => r is not null && MaySee(r, caller));
 
-    /// <summary>Returns the id under which a submission is stored, or null if the caller requested no id.</summary>
-    public async Task<string?> ToStoredIdAsync(string? id, Caller caller)
+    /// <summary>Finds the stored id and the hash of a submission, in one round trip if the submission is new.</summary>
+    public async Task<SubmissionIdentity> IdentifyAsync(CampaignSubmission submission, Caller caller, string engine)
     {
-        if (id is null || caller.Role == Role.Operator)
+        string ComputeHash(string? storedId) =>
+            CampaignRepository.ComputeContentHash(submission with { Id = storedId }, caller.Name, engine);
+
+        if (submission.Id is not { } id)
         {
-            return id;
+            var hash = ComputeHash(storedId: null);
+            return new SubmissionIdentity(StoredId: null, hash, await campaigns.FindByContentAsync(hash));
         }
 
-        var known = await campaigns.FindAsync([WithOwner(id, caller), id]);
-        var needsSuffix = known[0] is not null || (known[1] is { } other && !MaySee(other, caller));
-        return needsSuffix ? WithOwner(id, caller) : id;
+        // The hash covers the id, so no campaign with another id can have the same hash.
+        var suffixedId = WithOwner(id, caller);
+        var records = await campaigns.FindAsync([id, suffixedId]);
+        var plain = records[0];
+        var suffixed = records[1];
+        var isTaken = plain is not null && !MaySee(plain, caller);
+        var needsSuffix = caller.Role != Role.Operator && (isTaken || suffixed is not null);
+        return needsSuffix
+            ? new SubmissionIdentity(suffixedId, ComputeHash(suffixedId), suffixed)
+            : new SubmissionIdentity(id, ComputeHash(id), plain);
     }
 
     /// <summary>Converts a stored id to the id that a caller sees.</summary>

@@ -41,13 +41,13 @@ internal sealed class CampaignService(
         CheckName(submission.Id);
         Task<T> StoreAsync<T>(Func<Task<T>> write) => GuardAsync(() => space.RunAsync(caller, tableBytes: 0, write));
 
-        var storedId = _ids.ToStoredIdAsync(submission.Id, caller);
-        var content = ComputeContentHashAsync(submission, storedId, caller);
-        var response = await StoreAsync(() => campaigns.PrecheckAsync(content, caller.Name, host.Engine));
+        var pending = _ids.IdentifyAsync(submission, caller, host.Engine);
+        var identity = await StoreAsync(() => campaigns.PrecheckAsync(pending, caller.Name, host.Engine));
+        var response = identity.Existing;
         if (response is null)
         {
-            submission = submission with { Id = await storedId };
-            var contentHash = await content;
+            submission = submission with { Id = identity.StoredId };
+            var contentHash = identity.ContentHash;
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
             Require(!submission.IsPartitioned || plan.Campaign.RareEvent is null,
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
@@ -284,10 +284,6 @@ internal sealed class CampaignService(
 
     private static void CheckName(string? id) => Require(
         id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
-
-    private async Task<string> ComputeContentHashAsync(
-        CampaignSubmission submission, Task<string?> storedId, Caller caller) =>
-        CampaignRepository.ComputeContentHash(submission with { Id = await storedId }, caller.Name, host.Engine);
 
     /// <summary>
     /// Builds the status that clients receive, including an explanation if no silo can compute the campaign.

@@ -23,6 +23,9 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
     private static readonly TimeSpan DataLossReportPeriod = TimeSpan.FromDays(30);
 
+    /// <summary>The ids in the latest list of active campaigns. They are only a guess at the next list.</summary>
+    private volatile string[] _lastActiveIds = [];
+
     /// <summary>The admission control that campaigns and model checks share.</summary>
     internal AdmissionControl Admission { get; } = new(store, limits);
 
@@ -50,7 +53,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         {
             var lookup = await LookUpAsync(content, submission.Id);
             var known = lookup.Campaign;
-            if (GetExistingResponse(known, content) is { } response)
+            if (new SubmissionIdentity(submission.Id, content, known).Existing is { } response)
             {
                 return response;
             }
@@ -91,37 +94,31 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     }
 
     /// <summary>
-    /// Performs the cheap checks that need no plan, so that a flood of submissions is rejected at little cost. It
-    /// detects a campaign that was already accepted, an exhausted quota and a full store.
+    /// Checks the owner's quota and the store's memory. These checks need no plan, so a flood of submissions is
+    /// rejected at little cost.
     /// </summary>
-    /// <param name="content">
-    /// Hash of the submission (<see cref="ComputeContentHash"/>), which may still wait for a read of the store.
-    /// </param>
+    /// <param name="pending">The submission, which is still being identified. A repeated one is never rejected.</param>
     /// <param name="owner">The user who submits the campaign.</param>
     /// <param name="engine">Version of the engine.</param>
-    /// <returns>The response for a campaign that was already accepted, or null if the plan must be built.</returns>
     /// <exception cref="GridException">BUSY.</exception>
-    public async Task<SubmitResponse?> PrecheckAsync(Task<string> content, string owner, string engine)
+    internal async Task<SubmissionIdentity> PrecheckAsync(Task<SubmissionIdentity> pending, string owner, string engine)
     {
-        async Task<SubmitResponse?> FindExistingAsync(Task<string> pending)
-        {
-            var hash = await pending;
-            return GetExistingResponse((await LookUpAsync(hash, null)).Campaign, hash);
-        }
-
         // The reads run concurrently, because each round trip can be delayed while the store syncs to disk.
-        var existing = FindExistingAsync(content);
         var workload = Admission.ReadWorkloadAsync(this, engine);
-        await Task.WhenAll(existing, workload);
-        var response = await existing;
-        if (response is null)
+        await Task.WhenAll(pending, workload);
+        var identity = await pending;
+        if (identity.Existing is null)
         {
             Admission.CheckQuota(owner, await workload);
             await Admission.CheckStoreAsync();
         }
 
-        return response;
+        return identity;
     }
+
+    /// <summary>Returns the campaign that a content hash is mapped to, or null.</summary>
+    internal async Task<CampaignRecord?> FindByContentAsync(string content) =>
+        (await LookUpAsync(content, requestedId: null)).Campaign;
 
     /// <summary>Returns a campaign, or null if it does not exist.</summary>
     public async Task<CampaignRecord?> FindAsync(string id) => (await FindAsync([id]))[0];
@@ -192,9 +189,10 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <summary>Lists all campaigns, or only the active ones, newest first.</summary>
     public async Task<IReadOnlyList<CampaignRecord>> ListAsync(bool isActive)
     {
-        var ids = await store.GetMembersAsync(isActive ? StoreKeys.Active : StoreKeys.Campaigns);
-        var records = await store.ReadAsync([.. ids.Select(StoreKeys.Campaign)]);
-        return [.. records.Where(r => r.Value is not null).Select(r => CampaignRecord.Read(r.Value!))
+        var records = isActive
+            ? await ReadActiveAsync()
+            : await FindAsync(await store.GetMembersAsync(StoreKeys.Campaigns));
+        return [.. records.OfType<CampaignRecord>()
             .OrderByDescending(r => r.SubmittedMs).ThenBy(r => r.Id, StringComparer.Ordinal)];
     }
 
@@ -339,10 +337,21 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         return new SubmissionLookup(accepted, id, id is null ? null : await FindAsync(id));
     }
 
-    private static SubmitResponse? GetExistingResponse(CampaignRecord? known, string content) =>
-        known is { State: not CampaignState.Cancelled, IsRemoving: false } && known.ContentHash == content
-            ? new SubmitResponse(known.Id, false, known.Cells)
-            : null;
+    /// <summary>Reads the active campaigns, in one round trip unless one has started since the last call.</summary>
+    private async Task<CampaignRecord?[]> ReadActiveAsync()
+    {
+        var members = store.GetMembersAsync(StoreKeys.Active);
+        var guessed = FindAsync(_lastActiveIds);
+        await Task.WhenAll(members, guessed);
+        var ids = await members;
+        _lastActiveIds = ids;
+
+        // The two reads are not atomic, so a guess counts only if both show the campaign as active.
+        var stillActive = (await guessed).OfType<CampaignRecord>().Where(record => record.IsActive);
+        var confirmed = stillActive.IntersectBy(ids, record => record.Id).ToArray();
+        var missing = ids.Except(confirmed.Select(record => record.Id)).ToArray();
+        return missing.Length == 0 ? confirmed : [.. confirmed, .. await FindAsync(missing)];
+    }
 
     private async Task<string> AllocateIdAsync(string name)
     {

@@ -58,9 +58,9 @@ public sealed class FullStoreTests : IAsyncLifetime
             [new StoreEffect.Add(StoreKeys.Counters("ended-01"), CounterNames.Failed, 1)]));
         await FillAsync(store, "old-01");
         Assert.InRange((await store.GetMemoryUsageAsync()).UsedFraction, 0.8, 1.1);
-        var content = Task.FromResult(new string('c', 64));
+        var pending = Task.FromResult(new SubmissionIdentity(StoredId: null, new string('c', 64), Known: null));
         foreach (var call in new Func<Task>[]
-            { () => campaigns.PrecheckAsync(content, "ann", "1"), () => campaigns.RetryAsync("ended-01") })
+            { () => campaigns.PrecheckAsync(pending, "ann", "1"), () => campaigns.RetryAsync("ended-01") })
         {
             var rejection = await Assert.ThrowsAsync<GridException>(call);
             Assert.Equal(GridErrorCode.Busy, rejection.Code);
@@ -70,7 +70,7 @@ public sealed class FullStoreTests : IAsyncLifetime
         Assert.Equal(CampaignState.Cancelled, (await campaigns.CancelAsync("old-01", "full"))!.State);
         await campaigns.RemoveAsync("old-01");
         Assert.InRange((await store.GetMemoryUsageAsync()).UsedFraction, 0, 0.5);
-        Assert.Null(await campaigns.PrecheckAsync(content, "ann", "1"));
+        Assert.Null((await campaigns.PrecheckAsync(pending, "ann", "1")).Existing);
         Assert.True((await campaigns.AcceptAsync(Submission("c"), "new", 10, "ann", "1")).IsNew);
         Assert.NotNull(await campaigns.FindAsync("running-01"));
         Assert.Equal(CampaignState.Running, (await campaigns.RetryAsync("ended-01"))!.State);
