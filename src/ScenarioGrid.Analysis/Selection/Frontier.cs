@@ -156,7 +156,7 @@ public sealed record Frontier(
 
         var goal = new Goal(Objectives);
         var fragility = CellRanking.GetFragility(choice);
-        var skipped = Cells.Where(cell => cell.PassesOnlyAtStatedValues);
+        var skipped = Cells.Where(cell => cell.PassesOnlyAtStatedValues && !cell.IsConditional);
         var asRobust = skipped.Where(cell => CellRanking.GetFragility(cell) <= fragility);
         return [.. asRobust.Where(cell => goal.IsClearlyBetter(cell, choice))];
     }

@@ -55,7 +55,7 @@ public sealed class OptionsPanel
         Caption = limit.Label + basis + (hasCases ? " in the worst required case" : "") + shown;
 
         const string Unchecked = "Holds so far: other assumed inputs or tactics were not tried. ";
-        const string Conditional = "Conditional: it does not hold when assumed inputs vary. ";
+        const string Conditional = "Conditional: it holds only if an assumption is right. ";
         var open = cells.Exists(context.IsPartlyChecked) ? Unchecked : "";
 
         // The headline explains a reported configuration that is conditional.
