@@ -20,6 +20,10 @@ internal sealed class SlotChecks(
 {
     private const int MaxCombinations = 10_000;
 
+    /// <summary>The most sets of substitutes to check over all slot assignments. It bounds the time to load.</summary>
+    private const int MaxReferenceChecks = 100_000;
+
+    private double _slotCombinations;
     private Axis[] _substitutionAxes = [];
     private Axis[] _slotParameterAxes = [];
 
@@ -39,7 +43,8 @@ internal sealed class SlotChecks(
             return;
         }
 
-        var count = Math.Min(axes.Aggregate(1L, (n, a) => n * a.Levels), MaxCombinations);
+        _slotCombinations = axes.Aggregate(1.0, (product, axis) => product * axis.Levels);
+        var count = Math.Min(_slotCombinations, MaxCombinations);
         var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
         var extraCells = sweep.ExtraCells.Select(
             cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
@@ -116,19 +121,21 @@ internal sealed class SlotChecks(
     private IEnumerable<(string Code, string Message)> FindReferenceErrors(IReadOnlyList<InstanceSpec> wired)
     {
         var references = new SubstitutedReferences(system, wired, criteria, _slotParameterAxes.Select(a => a.Owner));
-        if (references.IsEmpty)
+        if (references.IsEmpty || _substitutionAxes.Length == 0)
         {
             yield break;
         }
 
-        if (CombineSubstitutions().Skip(MaxCombinations).Any())
+        var combinations = CombineSubstitutions().Take(MaxCombinations + 1).ToList();
+        var isTruncated = combinations.Count > MaxCombinations || _slotCombinations > MaxCombinations;
+        if (isTruncated || combinations.Count * _slotCombinations > MaxReferenceChecks)
         {
-            yield return ("RANGE", "the substitutes under uncertainties have too many combinations to check the "
-                + "references to slots; list fewer substitutes, or name the instances directly");
+            yield return ("RANGE", "the substitutes and varied slots have too many combinations to check the "
+                + "references to slots; list fewer of them, or name the instances directly");
             yield break;
         }
 
-        foreach (var substitutions in CombineSubstitutions())
+        foreach (var substitutions in combinations)
         {
             var names = string.Join(" and ", substitutions.Select(pair => $"{pair.By} replaces {pair.Replaced}"));
             foreach (var error in references.FindErrors(substitutions))

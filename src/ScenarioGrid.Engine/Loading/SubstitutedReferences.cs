@@ -10,7 +10,9 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class SubstitutedReferences
 {
     private readonly IReadOnlyList<InstanceSpec> _wired;
-    private readonly List<string> _references;
+
+    /// <summary>The references, each with the instance that has it in a slot, if any.</summary>
+    private readonly List<(string Name, string? Holder)> _references;
 
     /// <summary>The references that are read or varied, and so need an instance in every case.</summary>
     private readonly HashSet<string> _required;
@@ -25,9 +27,14 @@ internal sealed class SubstitutedReferences
         _wired = wired;
         _required = [.. criteria.Select(measure => measure.Slot).OfType<string>(), .. varied];
         var shocked = system.Shocks.SelectMany(shock => shock.Targets);
-        var inSlots = wired.SelectMany(instance => instance.DeclaredSlots.Values).SelectMany(names => names);
-        var all = shocked.Concat(inSlots).Concat(_required.Order(StringComparer.Ordinal));
-        _references = [.. all.Where(name => name.Contains('.', StringComparison.Ordinal)).Distinct()];
+        var outsideSlots = shocked.Concat(_required.Order(StringComparer.Ordinal))
+            .Select(name => (Name: name, Holder: (string?)null));
+        var inSlots =
+            from instance in wired
+            from name in instance.DeclaredSlots.Values.SelectMany(names => names)
+            select (Name: name, Holder: (string?)instance.Name);
+        var all = outsideSlots.Concat(inSlots).Distinct();
+        _references = [.. all.Where(reference => reference.Name.Contains('.', StringComparison.Ordinal))];
     }
 
     /// <summary>True if the campaign has no reference to a slot.</summary>
@@ -37,10 +44,12 @@ internal sealed class SubstitutedReferences
     /// </summary>
     public IEnumerable<string> FindErrors(params IReadOnlyList<(string Replaced, string By)> substitutions)
     {
-        var slots = substitutions.ToDictionary(pair => pair.Replaced, pair => SlotNames.Find(_wired, pair.By)!.Slots);
-        var substituted = _wired.Select(i => i with { Slots = slots.GetValueOrDefault(i.Name, i.Slots) }).ToList();
-        foreach (var reference in _references)
+        var underAll = ReplaceSlots(substitutions);
+        foreach (var (reference, holder) in _references)
         {
+            // A substitute keeps its own wiring, so its references still mean the instance that it replaces.
+            var applied = substitutions.Where(pair => pair.By != holder).ToList();
+            var substituted = applied.Count == substitutions.Count ? underAll : ReplaceSlots(applied);
             var before = SlotNames.Find(_wired, reference)?.Name;
             var after = SlotNames.Find(substituted, reference)?.Name;
             if (before is null || before == after)
@@ -50,8 +59,8 @@ internal sealed class SubstitutedReferences
 
             // A substitute without the slot may reach the stressed instance in another way, as a composite oracle does.
             var isList = SlotNames.DescribeAmbiguity(substituted, reference) is not null;
-            var lacksSlot = after is null && !isList;
-            if (lacksSlot && !_required.Contains(reference) && FindReachable(substituted, reference).Contains(before))
+            var mayLackSlot = after is null && !isList && !_required.Contains(reference);
+            if (mayLackSlot && Uses(FindLastOwner(substituted, reference), before, applied))
             {
                 continue;
             }
@@ -62,26 +71,45 @@ internal sealed class SubstitutedReferences
         }
     }
 
-    /// <summary>Returns the last instance that a broken reference reaches, and all that this one uses.</summary>
-    private static HashSet<string> FindReachable(IReadOnlyList<InstanceSpec> instances, string reference)
+    /// <summary>Returns the name of the last instance that a broken reference reaches.</summary>
+    private static string FindLastOwner(IReadOnlyList<InstanceSpec> instances, string reference)
     {
         var words = reference.Split('.');
         var prefixes = Enumerable.Range(1, words.Length - 1).Select(count => string.Join('.', words[..count]));
-        var last = prefixes.Select(prefix => SlotNames.Find(instances, prefix)).OfType<InstanceSpec>().Last();
+        return prefixes.Select(prefix => SlotNames.Find(instances, prefix)).OfType<InstanceSpec>().Last().Name;
+    }
 
-        HashSet<string> reached = [last.Name];
-        var pending = new Stack<InstanceSpec>([last]);
-        while (pending.TryPop(out var next))
+    /// <summary>Returns the instances, of which each replaced one has the slots of its substitute.</summary>
+    private List<InstanceSpec> ReplaceSlots(IReadOnlyList<(string Replaced, string By)> substitutions)
+    {
+        var slots = substitutions.ToDictionary(pair => pair.Replaced, pair => SlotNames.Find(_wired, pair.By)!.Slots);
+        return [.. _wired.Select(i => i with { Slots = slots.GetValueOrDefault(i.Name, i.Slots) })];
+    }
+
+    /// <summary>Returns true if one instance uses another, even indirectly, once the substitutions apply.</summary>
+    private bool Uses(string user, string used, IReadOnlyList<(string Replaced, string By)> substitutions)
+    {
+        var instances = _wired;
+        foreach (var (replaced, by) in substitutions)
         {
-            foreach (var name in next.Slots.Values.SelectMany(names => names))
+            instances = Wiring.Substitute(instances, replaced, by);
+            user = user == replaced ? by : user;
+            used = used == replaced ? by : used;
+        }
+
+        HashSet<string> reached = [];
+        var pending = new Stack<string>([user]);
+        while (pending.TryPop(out var name))
+        {
+            if (reached.Add(name) && SlotNames.Find(instances, name) is { } instance)
             {
-                if (reached.Add(name) && SlotNames.Find(instances, name) is { } instance)
+                foreach (var next in instance.Slots.Values.SelectMany(names => names))
                 {
-                    pending.Push(instance);
+                    pending.Push(next);
                 }
             }
         }
 
-        return reached;
+        return reached.Contains(used);
     }
 }

@@ -163,6 +163,9 @@ public sealed class SlotLimitTests
     [InlineData("optimal-router, venues: [b, c]", "b", false)]
     [InlineData("push-feed, market: eth", "twap.venue", true, "twap")]
     [InlineData("composite-oracle, market: eth, sources: [feed, slow], rule: liquity", "twap.venue", false, "twap")]
+    [InlineData("composite-oracle, market: eth, sources: [feed, twap], rule: liquity", "twap.venue", false, "twap")]
+    [InlineData("optimal-router, venues: [router.venues, b]", "a", false)]
+    [InlineData("optimal-router, venues: [router.venues, b]", "router.venues", true)]
     public void A_shock_cannot_stay_on_the_slot_of_a_replaced_instance(
         string kind, string shocked, bool isRejected, string replaced = "router")
     {
@@ -226,16 +229,19 @@ public sealed class SlotLimitTests
 
     [Theory]
     [InlineData(3, "feed.market", false), InlineData(14, "feed.market", true), InlineData(14, "m0", false)]
+    [InlineData(3, "feed.market", false, true), InlineData(13, "feed.market", true, true)]
     public void References_are_not_accepted_under_more_substitutes_than_can_be_checked(
-        int count, string shocked, bool isRejected)
+        int count, string shocked, bool isRejected, bool sweepsSlot = false)
     {
         var numbers = Enumerable.Range(0, count).ToList();
         var markets = numbers.Select(n => $"m{n}: {{kind: gbm-market}}, s{n}: {{kind: gbm-market}}");
+        var sweep = $"sweep: {{feed.market: [{string.Join(", ", numbers.Select(n => $"m{n}"))}]}}";
         var text = $$"""
             {{Header}}
               stress: [{at: 1h, shock: price-jump, market: {{shocked}} }]
               instances: { {{string.Join(", ", markets)}}, feed: {kind: push-feed, market: m0} }
             uncertainties: { {{string.Join(", ", numbers.Select(n => $"m{n}: [s{n}]"))}} }
+            {{(sweepsSlot ? sweep : "")}}
             limits: [m0.price.p50 > 1 USD]
             """;
 
