@@ -41,8 +41,11 @@ internal sealed class CampaignService(
         CheckName(submission.Id);
         Task<T> StoreAsync<T>(Func<Task<T>> write) => GuardAsync(() => space.RunAsync(caller, tableBytes: 0, write));
 
-        var pending = _ids.IdentifyAsync(submission, caller, host.Engine);
-        var identity = await StoreAsync(() => campaigns.PrecheckAsync(pending, caller.Name, host.Engine));
+        var identity = await StoreAsync(() =>
+        {
+            var pending = _ids.IdentifyAsync(submission, caller, host.Engine);
+            return campaigns.PrecheckAsync(pending, caller.Name, host.Engine);
+        });
         var response = identity.Existing;
         if (response is null)
         {

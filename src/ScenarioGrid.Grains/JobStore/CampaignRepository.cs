@@ -97,7 +97,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// Checks the owner's quota and the store's memory. These checks need no plan, so a flood of submissions is
     /// rejected at little cost.
     /// </summary>
-    /// <param name="pending">The submission, which is still being identified. A repeated one is never rejected.</param>
+    /// <param name="pending">The submission, which is still being identified. A known one skips the checks.</param>
     /// <param name="owner">The user who submits the campaign.</param>
     /// <param name="engine">Version of the engine.</param>
     /// <exception cref="GridException">BUSY.</exception>
@@ -350,7 +350,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         var stillActive = (await guessed).OfType<CampaignRecord>().Where(record => record.IsActive);
         var confirmed = stillActive.IntersectBy(ids, record => record.Id).ToArray();
         var missing = ids.Except(confirmed.Select(record => record.Id)).ToArray();
-        return missing.Length == 0 ? confirmed : [.. confirmed, .. await FindAsync(missing)];
+        var others = missing.Length == 0 ? [] : await FindAsync(missing);
+        return [.. confirmed, .. others];
     }
 
     private async Task<string> AllocateIdAsync(string name)
