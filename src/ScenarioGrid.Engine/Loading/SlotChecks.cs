@@ -23,7 +23,6 @@ internal sealed class SlotChecks(
     /// <summary>The most sets of substitutes to check over all slot assignments. It bounds the time to load.</summary>
     private const int MaxReferenceChecks = 100_000;
 
-    private double _slotCombinations;
     private Axis[] _substitutionAxes = [];
     private Axis[] _slotParameterAxes = [];
 
@@ -43,8 +42,15 @@ internal sealed class SlotChecks(
             return;
         }
 
-        _slotCombinations = axes.Aggregate(1.0, (product, axis) => product * axis.Levels);
-        var count = Math.Min(_slotCombinations, MaxCombinations);
+        var slotCombinations = axes.Aggregate(1.0, (product, axis) => product * axis.Levels);
+        if (!CanCheckReferences(slotCombinations))
+        {
+            problems.Add(root, "RANGE", "the substitutes under uncertainties and the varied slots have too many "
+                + "combinations to check the references to slots; list fewer of them, or name the instances directly");
+            return;
+        }
+
+        var count = Math.Min(slotCombinations, MaxCombinations);
         var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
         var extraCells = sweep.ExtraCells.Select(
             cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
@@ -117,25 +123,31 @@ internal sealed class SlotChecks(
         where reason is not null
         select ("WRONG_KIND", $"{substitute} cannot replace {axis.Owner}: {reason}");
 
+    private SubstitutedReferences ListReferences(IReadOnlyList<InstanceSpec> wired) =>
+        new(system, wired, criteria, _slotParameterAxes.Select(axis => axis.Owner));
+
+    /// <summary>Returns false if the references to slots would need more checks than loading may take.</summary>
+    private bool CanCheckReferences(double slotCombinations)
+    {
+        if (_substitutionAxes.Length == 0 || ListReferences(system.Instances).IsEmpty)
+        {
+            return true;
+        }
+
+        var sets = CombineSubstitutions().Take(MaxCombinations + 1).Count();
+        return Math.Max(sets, slotCombinations) <= MaxCombinations && sets * slotCombinations <= MaxReferenceChecks;
+    }
+
     /// <summary>Checks the references to slots under every combination of substitutes.</summary>
     private IEnumerable<(string Code, string Message)> FindReferenceErrors(IReadOnlyList<InstanceSpec> wired)
     {
-        var references = new SubstitutedReferences(system, wired, criteria, _slotParameterAxes.Select(a => a.Owner));
+        var references = ListReferences(wired);
         if (references.IsEmpty || _substitutionAxes.Length == 0)
         {
             yield break;
         }
 
-        var combinations = CombineSubstitutions().Take(MaxCombinations + 1).ToList();
-        var isTruncated = combinations.Count > MaxCombinations || _slotCombinations > MaxCombinations;
-        if (isTruncated || combinations.Count * _slotCombinations > MaxReferenceChecks)
-        {
-            yield return ("RANGE", "the substitutes and varied slots have too many combinations to check the "
-                + "references to slots; list fewer of them, or name the instances directly");
-            yield break;
-        }
-
-        foreach (var substitutions in combinations)
+        foreach (var substitutions in CombineSubstitutions())
         {
             var names = string.Join(" and ", substitutions.Select(pair => $"{pair.By} replaces {pair.Replaced}"));
             foreach (var error in references.FindErrors(substitutions))

@@ -45,7 +45,9 @@ internal sealed class SubstitutedReferences
     public IEnumerable<string> FindErrors(params IReadOnlyList<(string Replaced, string By)> substitutions)
     {
         var underAll = ReplaceSlots(substitutions);
-        foreach (var (reference, holder) in _references)
+        var substitutes = substitutions.Select(pair => pair.By).ToHashSet<string?>();
+        var distinct = _references.DistinctBy(r => (r.Name, substitutes.Contains(r.Holder) ? r.Holder : null));
+        foreach (var (reference, holder) in distinct)
         {
             // A substitute keeps its own wiring, so its references still mean the instance that it replaces.
             var applied = substitutions.Where(pair => pair.By != holder).ToList();
