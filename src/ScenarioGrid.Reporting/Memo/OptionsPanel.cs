@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -55,11 +56,15 @@ public sealed class OptionsPanel
         Caption = limit.Label + basis + (hasCases ? " in the worst required case" : "") + shown;
 
         const string Unchecked = "Holds so far: other assumed inputs or tactics were not tried. ";
-        const string Conditional = "Conditional: it holds only if an assumption is right. ";
         var open = cells.Exists(context.IsPartlyChecked) ? Unchecked : "";
 
         // The headline explains a reported configuration that is conditional.
-        open += cells.Exists(cell => cell.IsConditional) && !context.Data.Reported!.IsConditional ? Conditional : "";
+        var safestConditional = cells.Where(cell => cell.IsConditional).MaxBy(cell => cell.Margin);
+        if (safestConditional is not null && !context.Data.Reported!.IsConditional)
+        {
+            open += $"The safest conditional option {ConditionText.Summarise(context.Campaign, safestConditional)}. ";
+        }
+
         Legend = (open + (cells.Exists(SkipsCases) ? $"{Stopped} The cases not run may be worse." : "")).TrimEnd();
     }
 
@@ -98,6 +103,29 @@ public sealed class OptionsPanel
     {
         var cells = Choose(context);
         return cells.Count > 1 ? new OptionsPanel(context, limit, cells) : null;
+    }
+
+    /// <summary>Draws an interval and the limit, on a scale from 0 to 1.</summary>
+    internal static string DrawBar(Estimate interval, double limit)
+    {
+        static int Round(double position) => (int)Math.Round(position * (BarWidth - 1));
+        var limitIndex = Math.Clamp(Round(limit), 1, BarWidth - 2);
+
+        // Rounding must not move a value onto the limit, or the interval would seem to contain it.
+        int GetIndex(double position) => position.CompareTo(limit) switch
+        {
+            < 0 => Math.Min(Round(position), limitIndex - 1),
+            > 0 => Math.Max(Round(position), limitIndex + 1),
+            _ => limitIndex,
+        };
+
+        var bar = new char[BarWidth];
+        Array.Fill(bar, '\u00b7');
+        var low = GetIndex(interval.Low);
+        Array.Fill(bar, '\u2501', low, Math.Max(0, GetIndex(interval.High) - low + 1));
+        bar[GetIndex(interval.Value)] = interval.Value < 1 ? '\u25cf' : '\u25b6';
+        bar[limitIndex] = bar[limitIndex] == '\u00b7' ? '\u2502' : '\u253f';
+        return new string(bar);
     }
 
     /// <summary>Returns the configurations of the memo, and then the nearest alternatives, by their settings.</summary>
@@ -158,15 +186,5 @@ public sealed class OptionsPanel
         return verdict with { Text = $"fail ({measure})" };
     }
 
-    private MemoValue Draw(OptionInterval row)
-    {
-        static int GetIndex(double position) => (int)Math.Round(position * (BarWidth - 1));
-        var bar = new char[BarWidth];
-        Array.Fill(bar, '\u00b7');
-        var low = GetIndex(row.Position.Low);
-        Array.Fill(bar, '\u2501', low, Math.Max(0, GetIndex(row.Position.High) - low + 1));
-        bar[GetIndex(row.Position.Value)] = row.Position.Value < 1 ? '\u25cf' : '\u25b6';
-        bar[GetIndex(LimitPosition)] = bar[GetIndex(LimitPosition)] == '\u00b7' ? '\u2502' : '\u253f';
-        return row.Interval with { Text = new string(bar) };
-    }
+    private MemoValue Draw(OptionInterval row) => row.Interval with { Text = DrawBar(row.Position, LimitPosition) };
 }

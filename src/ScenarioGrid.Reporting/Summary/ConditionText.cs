@@ -48,6 +48,25 @@ public static class ConditionText
         return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
     }
 
+    /// <summary>Returns, for example, "depends most on the assumed pool refill time".</summary>
+    /// <remarks>Break-even values are not sought for a configuration that was passed over.</remarks>
+    internal static string Summarise(Campaign campaign, EvaluatedCell cell)
+    {
+        if (cell.Assumptions is not { Holds: false, Error: null } check)
+        {
+            return $"holds {Describe(campaign, cell)}";
+        }
+
+        if (check.ListedValues.Count > 0)
+        {
+            return "is not shown to hold at the values listed under assumptions";
+        }
+
+        return check.Drivers is [{ IsSignificant: true } driver, ..]
+            ? $"depends most on the assumed {Name(campaign, driver.Input)}"
+            : "is not shown to hold when the assumed inputs vary together";
+    }
+
     /// <summary>Returns the opposite of the condition, such as "pool refill time is above about 100 s".</summary>
     internal static string DescribeBreach(Campaign campaign, AssumptionCheck check)
     {

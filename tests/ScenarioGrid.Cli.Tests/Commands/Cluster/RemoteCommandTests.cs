@@ -85,7 +85,8 @@ public class RemoteCommandTests(SmallRun run)
         foreach (var command in new[] { "wait", "watch" })
         {
             var ended = (await RunOnAsync(cluster, command, "small-01")).Expect(exit);
-            Assert.Contains($"0 failed, {passing} meet every limit, ", ended.Out, StringComparison.Ordinal);
+            Assert.Contains(
+                $"0 failed, {passing} within the limits as simulated, ", ended.Out, StringComparison.Ordinal);
         }
 
         Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Service.Calls);
