@@ -169,8 +169,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
     public void ReclaimLostTasks()
     {
         var lostSilos = _silos.Values.Where(silo => IsExcluded(silo.Name) || silo.SinceSeen > RevokeAfter).ToList();
-        var lost = lostSilos.SelectMany(silo => silo.Assignments.Values)
-            .OrderBy(active => active.Granted.IsTakeover).ToList();
+        var lost = lostSilos.SelectMany(silo => silo.Assignments.Values).ToList();
         foreach (var silo in lostSilos)
         {
             _silos.Remove(silo.Name);
@@ -181,13 +180,13 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             }
         }
 
-        var blamed = new HashSet<(long Shard, int Index)>();
+        // Every dead holder counts, because a poison task crashes all silos that run a copy of it.
+        var blamed = new HashSet<(string Silo, long Shard, int Index)>();
         foreach (var active in lost.Where(active => services.Runtime.IsDead(active.Holder.Name)))
         {
-            // Silos that stop together count as one death, unless one got the task after the other had stopped.
             foreach (var index in active.Remaining.Indices)
             {
-                if (blamed.Add((active.Shard.Number, index)) || active.Granted.IsTakeover)
+                if (blamed.Add((active.Holder.Name, active.Shard.Number, index)))
                 {
                     RecordDeath(active, index);
                 }

@@ -71,7 +71,7 @@ public sealed class AssignmentTests
     }
 
     [Fact]
-    public async Task A_slow_task_is_hedged_once_and_the_simultaneous_deaths_of_its_silos_count_once()
+    public async Task A_slow_task_is_hedged_once_and_becomes_a_suspect_if_both_of_its_silos_die()
     {
         var coordinator = await Start(cells: 2);
         var slow = await coordinator.Take("ann");
@@ -83,7 +83,7 @@ public sealed class AssignmentTests
         Assert.Single(await coordinator.Take("bob"));
         Assert.Empty(await coordinator.Take("cid"));
         _grid.Runtime.Dead.UnionWith(["ann", "bob"]);
-        Assert.Single(await coordinator.Take("cid"));
+        Assert.True(Assert.Single(await coordinator.Take("cid")).IsSuspect);
     }
 
     [Fact]
