@@ -326,9 +326,25 @@ public sealed class Wiring
     /// </summary>
     private static int FindPort(ComponentKind kind, PortInfo info)
     {
-        bool Fits(PortInfo port) => port.Name == info.Route!.Port && !port.IsList && (info.Kind == LaneKind.Push
-            ? port.Kind is LaneKind.Inbox or LaneKind.StressInput && port.Initial == info.Initial
-            : port.Kind is LaneKind.Output or LaneKind.Push);
-        return kind.Ports.Index().Where(p => Fits(p.Item)).Select(p => p.Index).FirstOrDefault(-1);
+        var index = kind.IndexOfPort(info.Route!.Port);
+        if (index < 0)
+        {
+            return -1;
+        }
+
+        // Ports are sorted by name, so those of one name are adjacent.
+        for (; index < kind.Ports.Count && kind.Ports[index].Name == info.Route.Port; index++)
+        {
+            var port = kind.Ports[index];
+            var hasMatchingRole = info.Kind == LaneKind.Push
+                ? port.Kind is LaneKind.Inbox or LaneKind.StressInput && port.Initial == info.Initial
+                : port.Kind is LaneKind.Output or LaneKind.Push;
+            if (hasMatchingRole && !port.IsList)
+            {
+                return index;
+            }
+        }
+
+        return -1;
     }
 }

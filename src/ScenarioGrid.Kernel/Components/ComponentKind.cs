@@ -11,6 +11,9 @@ namespace ScenarioGrid.Kernel.Components;
 /// <summary>Metadata of a component, shock or attack class, with factory methods for its instances.</summary>
 public sealed class ComponentKind
 {
+    /// <summary>What attributes state about each port. A kind reads its ports again for every book.</summary>
+    private static readonly ConcurrentDictionary<PortDeclaration, PortInfo> DeclaredPorts = new();
+
     private static readonly ConcurrentDictionary<Type, ParameterRecords> MultiAssetRecords = new();
 
     private Lazy<Members> _members;
@@ -146,7 +149,7 @@ public sealed class ComponentKind
     }
 
     /// <summary>Returns the index of a port, or -1 if there is none with that name.</summary>
-    public int IndexOfPort(string name) => IndexOf(Ports, p => p.Name == name);
+    public int IndexOfPort(string name) => _members.Value.PortIndices.GetValueOrDefault(name, -1);
 
     /// <summary>Returns the index of a parameter, or -1 if there is none with that name.</summary>
     public int IndexOf(string parameter) => IndexOf(Parameters, p => p.Name == parameter);
@@ -337,6 +340,18 @@ public sealed class ComponentKind
     private static PortInfo ReadPort(
         PropertyInfo[] chain, LaneKind kind, UnitInfo unit, int rows, string? route, double? fallback)
     {
+        var parsedRoute = route switch
+        {
+            null => null,
+            _ when kind == LaneKind.Output => new Route([route], ""),
+            _ => Route.Parse(route),
+        };
+        var declared = DeclaredPorts.GetOrAdd(new PortDeclaration(chain, kind), _ => ReadAttributes(chain, kind, unit));
+        return declared with { Unit = unit, Rows = rows, Route = parsedRoute, Fallback = fallback };
+    }
+
+    private static PortInfo ReadAttributes(PropertyInfo[] chain, LaneKind kind, UnitInfo unit)
+    {
         var lane = chain[^1];
         var bounds = lane.GetCustomAttribute<BoundsAttribute>();
         var low = bounds?.Low ?? double.NegativeInfinity;
@@ -344,15 +359,9 @@ public sealed class ComponentKind
         var balanceAsset = lane.GetCustomAttribute<BalanceAttribute>()?.Asset;
         var inflowAsset = lane.GetCustomAttribute<InflowAttribute>()?.Asset;
         var outflowAsset = lane.GetCustomAttribute<OutflowAttribute>()?.Asset;
-        var parsedRoute = route switch
-        {
-            null => null,
-            _ when kind == LaneKind.Output => new Route([route], ""),
-            _ => Route.Parse(route),
-        };
         return new PortInfo(
-            PortInfo.GetName(chain), chain, kind, unit, rows, IsList: false, parsedRoute, fallback, Aggregation.None,
-            low, high, balanceAsset, inflowAsset, outflowAsset);
+            PortInfo.GetName(chain), chain, kind, unit, Rows: 1, IsList: false, Route: null, Fallback: null,
+            Aggregation.None, low, high, balanceAsset, inflowAsset, outflowAsset);
     }
 
     private void CheckRedrawStreams(IReadOnlyList<PortInfo> ports)
@@ -394,8 +403,21 @@ public sealed class ComponentKind
     /// <summary>Converts a name to camel case, for example "ChallengeWindow" to "challengeWindow".</summary>
     internal static string ToCamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 
+    /// <summary>The place and the role of a lane, which determine what its attributes mean.</summary>
+    private sealed record PortDeclaration(PropertyInfo[] Chain, LaneKind Kind)
+    {
+        public bool Equals(PortDeclaration? other) => Kind == other?.Kind && Chain.SequenceEqual(other.Chain);
+
+        public override int GetHashCode() => HashCode.Combine(Chain[0], Chain[^1], Kind);
+    }
+
     /// <summary>The metadata that is slow to read, and is therefore read at first use.</summary>
     private sealed record Members(
         ParameterRecords Records, IReadOnlyList<ParameterInfo> Parameters, IInputData?[] Data,
-        IReadOnlyList<PortInfo> Ports, IReadOnlyList<SlotInfo> Slots);
+        IReadOnlyList<PortInfo> Ports, IReadOnlyList<SlotInfo> Slots)
+    {
+        /// <summary>The index of the first port of each name.</summary>
+        public Dictionary<string, int> PortIndices { get; } = Ports.Index().DistinctBy(port => port.Item.Name)
+            .ToDictionary(port => port.Item.Name, port => port.Index, StringComparer.Ordinal);
+    }
 }

@@ -72,7 +72,8 @@ public sealed record PortInfo(
     public bool IsLoss { get; } = PropertyChain[^1].GetCustomAttribute<LossAttribute>() is { CountsAsLoss: true };
 
     /// <summary>True if <see cref="Component.GetExposure"/> applies to the port.</summary>
-    public bool HasExposure => IsLossOrForcedTransfer || Property.IsDefined(typeof(HasExposureAttribute));
+    public bool HasExposure { get; } =
+        PropertyChain[^1].IsDefined(typeof(LossAttribute)) || PropertyChain[^1].IsDefined(typeof(HasExposureAttribute));
 
     /// <summary>True if the port has an <see cref="ExpectedLossAttribute"/>.</summary>
     public bool IsExpectedLoss => Property.IsDefined(typeof(ExpectedLossAttribute));
@@ -195,7 +196,7 @@ public sealed record PortInfo(
         object owner = component;
         for (var level = 0; level < PropertyChain.Count; level++)
         {
-            var value = PropertyChain[level].GetValue(owner)!;
+            var value = PropertyGetter.Get(PropertyChain[level])(owner);
             owner = value is PartMap map ? map.At(KeyIndex) : value;
         }
 
