@@ -87,14 +87,20 @@ public readonly ref struct LiquidityLadder
     }
 
     private LiquidityLadder(Span<Vec> memory, bool isSell, Vec spot)
+        : this(memory, isSell)
+    {
+        _knots[0] = RootOf(spot);
+        _filled[0] = 0;
+    }
+
+    /// <summary>Opens the ladder that another constructor has built in this memory.</summary>
+    internal LiquidityLadder(Span<Vec> memory, bool isSell)
     {
         var bins = (memory.Length - 2) / 3;
         _isSell = isSell;
         _knots = memory[..(bins + 1)];
         _filled = memory.Slice(bins + 1, bins + 1);
         _liquidity = memory.Slice(2 * bins + 2, bins);
-        _knots[0] = RootOf(spot);
-        _filled[0] = 0;
     }
 
     /// <summary>Ratio of price to spot price at each point, for sellers: 0.999 to 0.1.</summary>

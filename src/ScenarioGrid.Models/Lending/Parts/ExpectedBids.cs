@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
@@ -39,6 +40,15 @@ internal readonly record struct ExpectedBids(Orders<Token> Sales, int Index)
 
     /// <summary>Net tokens, including the pending ones, up to which the ladder offers no less than the pool.</summary>
     public Vec SafeInput { get; init; }
+
+    private LadderCache? Cache { get; init; }
+
+    /// <summary>Returns bids that build their ladder only once. Earlier bids with this cache become invalid.</summary>
+    public ExpectedBids WithCache(LadderCache cache)
+    {
+        cache.IsFilled = false;
+        return this with { Cache = cache };
+    }
 
     /// <summary>Returns the tokens that can be sold before the marginal proceeds fall below their cost.</summary>
     /// <param name="price">Price of a token.</param>
@@ -104,6 +114,7 @@ internal readonly record struct ExpectedBids(Orders<Token> Sales, int Index)
         return (input - Pending) / FeeFactor;
     }
 
+    [SkipLocalsInit]
     private Vec GetLadderPrice(Vec tokens)
     {
         var ladder = CreateLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize]);
@@ -121,8 +132,14 @@ internal readonly record struct ExpectedBids(Orders<Token> Sales, int Index)
 
     private LiquidityLadder CreateLadder(Span<Vec> memory)
     {
-        var ladder = Sales.Ladder(Index, memory);
+        if (Cache is { IsFilled: true })
+        {
+            return new LiquidityLadder(Cache.Memory, isSell: true);
+        }
+
+        var ladder = Sales.Ladder(Index, Cache is null ? memory : Cache.Memory);
         ladder.Scale(Multiple);
+        Cache?.IsFilled = true;
         return ladder;
     }
 }

@@ -43,6 +43,8 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
 {
     private const double MinReserve = 1e-9;
 
+    private readonly LadderCache _firstLadder = new();
+    private readonly LadderCache _allLadder = new();
     private Vec _rounds;
     private Vec _slices;
     private ExpectedBids _firstSales;
@@ -117,8 +119,8 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     {
         _slices = Sales.GetRecovery(tick, i).GetMaxSlices(rounds);
         _rounds = rounds.Count;
-        _firstSales = GetExpectedBids(debtCost: 1, slices: 1, i);
-        _allSales = GetExpectedBids(debtCost: 1, _slices, i);
+        _firstSales = GetExpectedBids(debtCost: 1, slices: 1, i).WithCache(_firstLadder);
+        _allSales = GetExpectedBids(debtCost: 1, _slices, i).WithCache(_allLadder);
         _firstPurchases = new ExpectedAsks(Purchases, slices: 1, PurchaseClaim.GetShare(i), i);
         _allPurchases = new ExpectedAsks(Purchases, _slices, PurchaseClaim.GetShare(i), i);
     }
