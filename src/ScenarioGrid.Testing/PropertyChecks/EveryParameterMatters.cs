@@ -48,7 +48,7 @@ internal sealed class EveryParameterMatters : ComponentProperty
         {
             // A campaign that sets a parameter which is always overridden is rejected, so nothing is ignored.
             bool IsOverridden(Trial trial) => kind.GetOverridden(trial.Case.Values).Any(o => o.Parameter == p.Name);
-            var isUsed = attempts.All(IsOverridden) || attempts.Any(attempt => AffectsOutputs(attempt, parameter));
+            var isUsed = attempts.All(IsOverridden) || Search(attempts, p, trial => AffectsOutputs(trial, parameter));
             return isUsed ? [] : [$"parameter {p.Name} affects no output or push"];
         }
 
@@ -60,8 +60,22 @@ internal sealed class EveryParameterMatters : ComponentProperty
         // Every pair of the other choices must give different results in some scenario.
         return from second in choices
                from first in choices.TakeWhile(choice => choice < second)
-               where !attempts.Any(a => Differ(a, parameter, first, second))
+               where !Search(attempts, p, trial => Differ(trial, parameter, first, second))
                select $"parameter {p.Name}: {p.Choices[first]} and {p.Choices[second]} never differ";
+    }
+
+    /// <summary>Returns true if any scenario shows an effect. Those that switch the parameter off come last.</summary>
+    private static bool Search(Trial[] attempts, ParameterInfo parameter, Func<Trial, bool> showsEffect)
+    {
+        bool IsSwitchedOff(Trial trial)
+        {
+            var kind = trial.Case.Kind;
+            return kind.GetInactive(trial.Case.Values).Any(inactive => inactive.Parameter == parameter.Name)
+                || kind.GetOverridden(trial.Case.Values).Any(overridden => overridden.Parameter == parameter.Name);
+        }
+
+        return attempts.Any(trial => !IsSwitchedOff(trial) && showsEffect(trial))
+            || attempts.Any(trial => IsSwitchedOff(trial) && showsEffect(trial));
     }
 
     private static bool AffectsOutputs(Trial attempt, int parameter)

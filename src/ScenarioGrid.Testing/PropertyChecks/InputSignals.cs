@@ -56,18 +56,22 @@ internal sealed class InputSignals
         {
             var pathRandom = new Random(unchecked(seed * 7919 + path));
             var generator = new SignalGenerator(pathRandom, seconds, quietness, latency, sharedStart);
+            var signals = new List<(double[] Lane, Func<double, double> Next, double Low, double High)>();
+            foreach (var (port, info, (low, high)) in fedPorts)
+            {
+                foreach (var (row, lane) in values[port].Index())
+                {
+                    signals.Add((lane, generator.GetProcess(info, row / info.Rows, row % info.Rows), low, high));
+                }
+            }
+
             for (var tick = 0; tick < ticks; tick++)
             {
                 generator.Advance();
-                foreach (var (port, info, (low, high)) in fedPorts)
+                foreach (var (lane, next, low, high) in signals)
                 {
-                    for (var row = 0; row < values[port].Length; row++)
-                    {
-                        var lane = values[port][row];
-                        var last = tick == 0 ? double.NaN : lane[(tick - 1) * paths + path];
-                        var value = generator.Next(info, row / info.Rows, row % info.Rows, last);
-                        lane[tick * paths + path] = Math.Clamp(value, low, high);
-                    }
+                    var last = tick == 0 ? double.NaN : lane[(tick - 1) * paths + path];
+                    lane[tick * paths + path] = Math.Clamp(next(last), low, high);
                 }
             }
         }

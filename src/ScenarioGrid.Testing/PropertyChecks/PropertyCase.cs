@@ -6,7 +6,7 @@ namespace ScenarioGrid.Testing.PropertyChecks;
 /// <summary>One random test scenario for a kind: its parameter values, tick settings and input signals.</summary>
 internal sealed record PropertyCase(
     ComponentKind Kind, int Seed, double[] Values, double Onset, double TickSeconds, int Ticks, int Paths,
-    int[] ListCounts, InputSignals Inputs)
+    int[] ListCounts, Lazy<InputSignals> LazyInputs)
 {
     /// <summary>
     /// Limit on the simulated time. Some components simulate each blockchain block of a long tick, which is slow.
@@ -21,6 +21,9 @@ internal sealed record PropertyCase(
     private static readonly double[] TickLengths = [1, 12, 60, 600, 3600];
 
     private static readonly double[] TickDivisors = [1, 1, 2, 5, 50, 300];
+
+    /// <summary>The input signals. They are drawn at first use, as some checks read only the parameters.</summary>
+    public InputSignals Inputs => LazyInputs.Value;
 
     /// <summary>The start of each tick followed by the horizon, or null if all ticks have the same length.</summary>
     private double[]? Boundaries { get; init; }
@@ -45,7 +48,7 @@ internal sealed record PropertyCase(
         int[] counts = [.. kind.Ports.Select(p => p.IsList ? lists[p.Route!.Slots[0]] : 1)];
         var values = ParameterDraw.Values(kind, random);
         var onset = Math.Floor(random.NextDouble() * ticks / 2) * seconds;
-        var inputs = InputSignals.Draw(subject, counts, caseSeed, ticks, seconds, paths);
+        var inputs = new Lazy<InputSignals>(() => InputSignals.Draw(subject, counts, caseSeed, ticks, seconds, paths));
         return new PropertyCase(kind, seed, values, onset, seconds, ticks, paths, counts, inputs);
     }
 

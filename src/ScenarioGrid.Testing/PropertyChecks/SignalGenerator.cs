@@ -62,51 +62,52 @@ internal sealed class SignalGenerator
         _reserve = Math.Clamp(_reserve * Math.Exp(0.01 * Normal()), 1e2, 1e7);
     }
 
-    /// <summary>Generates the value of a port for this tick. It can lie outside the valid range.</summary>
+    /// <summary>Returns the process of one row of a port. Its values can lie outside the valid range.</summary>
     /// <param name="port">An input, inbox, stress input or risk factor.</param>
     /// <param name="item">The index of the source instance in a list slot.</param>
     /// <param name="row">The row of the lane.</param>
-    /// <param name="last">The value in the previous tick, or NaN in the first tick.</param>
-    public double Next(PortInfo port, int item, int row, double last)
+    /// <returns>A function from the previous tick's value, which is NaN at first, to the value of this tick.</returns>
+    public Func<double, double> GetProcess(PortInfo port, int item, int row)
     {
         var name = port.Route?.Port ?? port.Name;
         return port.Kind switch
         {
-            LaneKind.Factor => Normal(),
-            LaneKind.StressInput => StressInput(port, last),
-            LaneKind.Inbox => Flow(port, name),
-            _ => Input(port, name, item, row, last),
+            LaneKind.Factor => _ => Normal(),
+            LaneKind.StressInput => last => StressInput(port, last),
+            LaneKind.Inbox => _ => Flow(port, name),
+            _ => GetInputProcess(port, name, item, row),
         };
     }
 
-    private double Input(PortInfo port, string name, int item, int row, double last) => (port.Unit.Name, name) switch
+    private Func<double, double> GetInputProcess(PortInfo port, string name, int item, int row) => name switch
     {
-        (_, "latency") => _latency,
-        (_, "liquidityScale" or "demandScale") => RandomWalk(last, 0.3, 3),
-        (_, "reserveBase") => _reserve * _relativeSize[item],
-        (_, "reserveQuote") => _reserve * _relativeSize[item] * _price * _relativePrice[item],
-        (_, "liquidityMoved") => Bernoulli(0.5) ? 1e12 : -1e12,
-        (_, "hasLadder") => _relativeSize[item] is > 0.1 and < 0.5 ? 1 : 0,
-        (_, "sellDepths") => Depth(item) * (LadderPoints.SellRoots[row] - 1),
-        (_, "buyDepths") =>
-            Depth(item) * _price * _relativePrice[item] * (LadderPoints.BuyRoots[row] - 1),
-        (_, "fee") => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,
-        _ when port.IsFlag => Flag(last),
-        _ when CumulativePorts.Contains(name) =>
-            (double.IsNaN(last) ? 0 : last) + (Bernoulli(0.95) ? 0 : LogUniform(1, 1e8)),
-        _ when port.Unit == UsdPerToken.Info => _price * _relativePrice[item] * Math.Exp(0.005 * Normal()),
-        _ when port.Unit == Fraction.Info => Share(last),
-        _ when port.Unit == Volatility.Info => RandomWalk(last, 0.05, 4),
-        _ when port.Unit == Gwei.Info => RandomWalk(last, 1, 500),
-        _ when port.Unit == Gas.Info => RandomWalk(last, 1e4, 1e8),
-        _ when port.Unit == Second.Info => RandomWalk(last, 1, 1e6),
-        _ when port.Unit == PerYear.Info => RandomWalk(last, 1e-3, 10),
-        _ when port.Unit == Count.Info => Math.Round(RandomWalk(last, 1, 20)),
-        _ when port.Unit == Block.Info => Bernoulli(0.1) ? 0 : Math.Round(LogUniform(1, 100)),
-        _ when port.Unit == Token.Info => RandomWalk(last, 1e-2, 1e6),
-        _ when port.Unit == Number.Info => 0.1 * Normal(),
-        _ => RandomWalk(last, 1, 1e9),
+        "latency" => _ => _latency,
+        "liquidityScale" or "demandScale" => last => RandomWalk(last, 0.3, 3),
+        "reserveBase" => _ => _reserve * _relativeSize[item],
+        "reserveQuote" => _ => _reserve * _relativeSize[item] * _price * _relativePrice[item],
+        "liquidityMoved" => _ => Bernoulli(0.5) ? 1e12 : -1e12,
+        "hasLadder" => _ => _relativeSize[item] is > 0.1 and < 0.5 ? 1 : 0,
+        "sellDepths" => _ => Depth(item) * (LadderPoints.SellRoots[row] - 1),
+        "buyDepths" => _ => Depth(item) * _price * _relativePrice[item] * (LadderPoints.BuyRoots[row] - 1),
+        "fee" => last => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,
+        _ when port.IsFlag => Flag,
+        _ when CumulativePorts.Contains(name) => Accumulate,
+        _ when port.Unit == UsdPerToken.Info => _ => _price * _relativePrice[item] * Math.Exp(0.005 * Normal()),
+        _ when port.Unit == Fraction.Info => Share,
+        _ when port.Unit == Volatility.Info => last => RandomWalk(last, 0.05, 4),
+        _ when port.Unit == Gwei.Info => last => RandomWalk(last, 1, 500),
+        _ when port.Unit == Gas.Info => last => RandomWalk(last, 1e4, 1e8),
+        _ when port.Unit == Second.Info => last => RandomWalk(last, 1, 1e6),
+        _ when port.Unit == PerYear.Info => last => RandomWalk(last, 1e-3, 10),
+        _ when port.Unit == Count.Info => last => Math.Round(RandomWalk(last, 1, 20)),
+        _ when port.Unit == Block.Info => _ => Bernoulli(0.1) ? 0 : Math.Round(LogUniform(1, 100)),
+        _ when port.Unit == Token.Info => last => RandomWalk(last, 1e-2, 1e6),
+        _ when port.Unit == Number.Info => _ => 0.1 * Normal(),
+        _ => last => RandomWalk(last, 1, 1e9),
     };
+
+    private double Accumulate(double last) =>
+        (double.IsNaN(last) ? 0 : last) + (Bernoulli(0.95) ? 0 : LogUniform(1, 1e8));
 
     /// <summary>
     /// Returns the base reserve of the constant-product pool from which the depths at the <see cref="LadderPoints"/>
