@@ -86,6 +86,7 @@ public static class HttpApi
         app.UseRateLimiter();
         app.UseRequestTimeouts();
         app.UseAuthorization();
+        app.UseParameterCheck();
         app.MapCampaigns();
         app.MapResults();
         app.MapTables();

@@ -44,6 +44,7 @@ public static class PageServer
         app.UseHostCheck(new HttpSettings(IPAddress.Loopback, port, null));
         app.Use(access.InvokeAsync);
         app.UseRouting();
+        app.UseParameterCheck();
         app.MapPages(runs);
         app.MapWhatIfStream(runs);
         return app;

@@ -31,6 +31,10 @@ public class CampaignRoutesTests
     [Trait("Length", "Long")]
     [InlineData("?priority=urgent", "priority 'urgent'")]
     [InlineData("?priority=1", "priority '1'")]
+    [InlineData("?blockPaths=", "blockPaths")]
+    [InlineData("?blockPaths=8&blockPaths=16", "blockPaths")]
+    [InlineData("?blockPaths=99999999999", "blockPaths")]
+    [InlineData("?partitioned", "partitioned")]
     [InlineData("?blockPaths=many", "blockPaths")]
     [InlineData("?partitioned=perhaps", "partitioned")]
     public async Task The_error_for_an_invalid_submission_option_names_the_option(string query, string part)

@@ -1,0 +1,45 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Metadata;
+
+namespace ScenarioGrid.Web.Hosting;
+
+/// <summary>Rejects a parameter of a route or a query whose text does not fit its type.</summary>
+/// <remarks>The generated handlers would ignore an empty value, and reject a wrong one without naming it.</remarks>
+internal static class ParameterCheck
+{
+    /// <summary>Adds the check, which throws a <see cref="BadHttpRequestException"/>. It must follow routing.</summary>
+    public static void UseParameterCheck(this WebApplication app) => app.Use((context, next) =>
+    {
+        var parameters = context.GetEndpoint()?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>() ?? [];
+        foreach (var parameter in parameters.Where(parameter => parameter.HasTryParse))
+        {
+            var text = context.Request.RouteValues[parameter.Name] as string ?? context.Request.Query[parameter.Name];
+            if (text is not null && FindMissedFormat(parameter.ParameterInfo.ParameterType, text) is { } format)
+            {
+                throw new BadHttpRequestException($"the parameter '{parameter.Name}' must be {format}");
+            }
+        }
+
+        return next(context);
+    });
+
+    /// <summary>Returns the format that a text should have had, or null if it is valid.</summary>
+    private static string? FindMissedFormat(Type declaredType, string text)
+    {
+        bool Is<T>()
+            where T : IParsable<T> => T.TryParse(text, CultureInfo.InvariantCulture, out _);
+
+        var type = Nullable.GetUnderlyingType(declaredType) ?? declaredType;
+        return Type.GetTypeCode(type) switch
+        {
+            TypeCode.Boolean => Is<bool>() ? null : "true or false",
+            TypeCode.Int32 => Is<int>() ? null : "a whole number of at most 32 bits",
+            TypeCode.Int64 => Is<long>() ? null : "a whole number of at most 64 bits",
+            TypeCode.Double => Is<double>() ? null : "a number",
+            _ when type == typeof(DateTimeOffset) => Is<DateTimeOffset>() ? null : "a time such as 2026-01-31T12:00Z",
+            _ => null,
+        };
+    }
+}
