@@ -63,12 +63,26 @@ public sealed class SizeAnalyzer : DiagnosticAnalyzer
     private static int CountTokens(SyntaxNode node)
     {
         const int Brackets = 2;
-        var children = node.ChildNodes().Where(child => child is not (StatementSyntax or InterpolatedStringTextSyntax));
         var isTable = node is InitializerExpressionSyntax or CollectionExpressionSyntax or SwitchExpressionSyntax
             or AnonymousObjectCreationExpressionSyntax;
-        return isTable
-            ? Brackets + children.Select(CountTokens).DefaultIfEmpty().Max()
-            : node.ChildTokens().Count() + children.Sum(CountTokens);
+        var total = 0;
+        var largestChild = 0;
+        foreach (var item in node.ChildNodesAndTokens())
+        {
+            var child = item.AsNode();
+            if (child is null)
+            {
+                total++;
+            }
+            else if (child is not (StatementSyntax or InterpolatedStringTextSyntax))
+            {
+                var tokens = CountTokens(child);
+                total += tokens;
+                largestChild = Math.Max(largestChild, tokens);
+            }
+        }
+
+        return isTable ? Brackets + largestChild : total;
     }
 
     private static int CountCodeLines(BlockSyntax body)

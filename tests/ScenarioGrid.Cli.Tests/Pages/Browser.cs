@@ -99,9 +99,10 @@ internal sealed class Browser : IAsyncDisposable
 
     private static string? FindExecutable()
     {
-        string[] names = ["chromium", "chromium-browser", "google-chrome", "chrome"];
+        // The headless shell has the same engine, but does not build a browser window for each page.
+        string[] names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"];
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        return folders.SelectMany(folder => names.Select(name => Path.Combine(folder, name)))
+        return names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name)))
             .Append("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome")
             .FirstOrDefault(File.Exists);
     }

@@ -1,8 +1,18 @@
 // Deploys and calls contracts on a local node.
 import http from 'node:http';
-import { Interface, getAddress, toBeHex, toQuantity } from 'ethers';
+import { Interface, getAddress, keccak256, toBeHex, toQuantity } from 'ethers';
 
 const DEFAULT_GAS = 30_000_000;
+
+// Ethers hashes a signature or an address at every use, and its hash function is slow.
+const knownHashes = new Map();
+keccak256.register(bytes => {
+  const key = Buffer.from(bytes).toString('latin1');
+  if (!knownHashes.has(key)) {
+    knownHashes.set(key, keccak256._(bytes));
+  }
+  return knownHashes.get(key);
+});
 
 /** Returns a fixed address for a number. Numbers below 100 are reserved for the modules of this folder. */
 export function account(number) {
