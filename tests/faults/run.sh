@@ -3,7 +3,7 @@
 # usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F30; SEED selects the target silos and the timing
 #   An odd SEED aims the fault at the coordinator, and an even one at another silo.
 #   FAULTS_CELLS=800   number of cells in the reference campaign (a multiple of 100; default 5000)
-#   FAULTS_ENOUGH_SECONDS=35   reduces the paths as long as a single process still needs this long for the campaign
+#   FAULTS_ENOUGH_SECONDS=35   halves the paths if a single process then still needs this long for the campaign
 #   FAULTS_LOGS=DIR    keeps the logs of the silos, the store and the client in DIR
 # Prints a timeline of events, then the summary "faults=K jobs=J cells=N lost=0 dup=0 reexec=E stall=S s sha=...". Fails
 # on a lost or duplicated cell, a wrong result hash, an orphan process or a violated bound.

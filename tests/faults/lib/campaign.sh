@@ -11,15 +11,12 @@ write_reference_campaign() {
     -e "s/^paths: .*/paths: $paths/" tests/faults/reference.yaml >"$work/reference.yaml"
 }
 
-# shorten_reference_campaign SECONDS: takes the fewest paths with which a single process still needs SECONDS.
+# shorten_reference_campaign SECONDS: halves the paths if a single process then still needs SECONDS for the campaign.
 shorten_reference_campaign() {
-  local paths
   [ "$cells" -gt 100 ] || return 0
-  for paths in 256 512 1024; do
-    sed -i "s/^paths: .*/paths: $paths/" "$work/reference.yaml"
-    run_reference
-    jq -e ".attempts[0].seconds < $1" "$reference_manifest" >/dev/null || break
-  done
+  sed -i 's/^paths: .*/paths: 512/' "$work/reference.yaml"
+  run_reference
+  jq -e ".attempts[0].seconds >= $1" "$reference_manifest" >/dev/null || write_reference_campaign
 }
 
 # Sets $reference_manifest to the manifest of a fault-free, single-process run without sharing. It is cached per build

@@ -127,7 +127,6 @@ public class LargeCampaignTests
           instances:
             eth: {kind: merton-jump-market, spot: 2000 USD}
             host: {kind: shared-host}
-        store: [eth.*]
         sweep:
           host.fee: {from: 100 USD/d, to: 1000 USD/d, steps: {{levels}}}
           host.detectionTime: {from: 1h, to: 10h, steps: {{levels}}}
