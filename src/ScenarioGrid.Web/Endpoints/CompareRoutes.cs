@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Pages;
@@ -11,7 +12,7 @@ namespace ScenarioGrid.Web.Endpoints;
 internal static class CompareRoutes
 {
     public static void MapCompare(this IEndpointRouteBuilder app, RunCache cache) =>
-        app.MapGet(PageUrls.Compare, async (HttpContext http, string? a, string? b, string[]? run) =>
+        app.MapGet(PageUrls.Compare, async (HttpContext http, string? a, string? b, [FromQuery] string[]? run) =>
         {
             // The list of runs submits the selection newest first. The older run is the baseline, from which
             // differences are measured.

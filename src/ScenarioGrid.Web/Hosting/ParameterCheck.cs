@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
+using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Web.Hosting;
 
@@ -9,7 +10,7 @@ namespace ScenarioGrid.Web.Hosting;
 /// <remarks>The generated handlers would ignore an empty value, and reject a wrong one without naming it.</remarks>
 internal static class ParameterCheck
 {
-    /// <summary>Adds the check, which throws a <see cref="BadHttpRequestException"/>. It must follow routing.</summary>
+    /// <summary>Adds the check, which responds with status 400. It must follow routing.</summary>
     public static void UseParameterCheck(this WebApplication app) => app.Use((context, next) =>
     {
         var parameters = context.GetEndpoint()?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>() ?? [];
@@ -18,7 +19,8 @@ internal static class ParameterCheck
             var text = context.Request.RouteValues[parameter.Name] as string ?? context.Request.Query[parameter.Name];
             if (text is not null && FindMissedFormat(parameter.ParameterInfo.ParameterType, text) is { } format)
             {
-                throw new BadHttpRequestException($"the parameter '{parameter.Name}' must be {format}");
+                var code = HttpProblem.GetCode(StatusCodes.Status400BadRequest);
+                return HttpProblem.WriteAsync(context, code, $"the parameter '{parameter.Name}' must be {format}");
             }
         }
 
@@ -34,6 +36,7 @@ internal static class ParameterCheck
         var type = Nullable.GetUnderlyingType(declaredType) ?? declaredType;
         return Type.GetTypeCode(type) switch
         {
+            _ when type.IsEnum => null,
             TypeCode.Boolean => Is<bool>() ? null : "true or false",
             TypeCode.Int32 => Is<int>() ? null : "a whole number of at most 32 bits",
             TypeCode.Int64 => Is<long>() ? null : "a whole number of at most 64 bits",

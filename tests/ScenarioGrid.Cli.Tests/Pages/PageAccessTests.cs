@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
@@ -31,6 +32,20 @@ public sealed class PageAccessTests : IAsyncLifetime
 
         Assert.Equal(HttpStatusCode.Forbidden, (await stranger.SendAsync(request)).StatusCode);
         Assert.Empty(_service.Calls);
+    }
+
+    [Theory]
+    [InlineData("/events?after=x", "'after'")]
+    [InlineData("/events?after=", "'after'")]
+    [InlineData("/monitors/m?before=", "'before'")]
+    public async Task An_invalid_parameter_is_named_in_a_response_with_the_security_headers(string path, string name)
+    {
+        var response = await _site.Client.GetAsync(path);
+
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.True(response.Headers.Contains("Content-Security-Policy"));
+        var problem = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+        Assert.Contains(name, (string?)problem["detail"], StringComparison.Ordinal);
     }
 
     [Fact]
