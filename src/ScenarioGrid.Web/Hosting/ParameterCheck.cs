@@ -6,7 +6,7 @@ using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Web.Hosting;
 
-/// <summary>Rejects a parameter of a route or a query whose text does not fit its type.</summary>
+/// <summary>Rejects a route or query parameter that cannot be parsed as its type.</summary>
 /// <remarks>The generated handlers would ignore an empty value, and reject a wrong one without naming it.</remarks>
 internal static class ParameterCheck
 {
@@ -17,7 +17,7 @@ internal static class ParameterCheck
         foreach (var parameter in parameters.Where(parameter => parameter.HasTryParse))
         {
             var text = context.Request.RouteValues[parameter.Name] as string ?? context.Request.Query[parameter.Name];
-            if (text is not null && FindMissedFormat(parameter.ParameterInfo.ParameterType, text) is { } format)
+            if (text is not null && CheckFormat(parameter.ParameterInfo.ParameterType, text) is { } format)
             {
                 var code = HttpProblem.GetCode(StatusCodes.Status400BadRequest);
                 return HttpProblem.WriteAsync(context, code, $"the parameter '{parameter.Name}' must be {format}");
@@ -27,22 +27,23 @@ internal static class ParameterCheck
         return next(context);
     });
 
-    /// <summary>Returns the format that a text should have had, or null if it is valid.</summary>
-    private static string? FindMissedFormat(Type declaredType, string text)
+    /// <summary>Returns null if the text is valid, and otherwise describes the expected format.</summary>
+    private static string? CheckFormat(Type declaredType, string text)
     {
         bool Is<T>()
             where T : IParsable<T> => T.TryParse(text, CultureInfo.InvariantCulture, out _);
 
         var type = Nullable.GetUnderlyingType(declaredType) ?? declaredType;
-        return Type.GetTypeCode(type) switch
+        var typeCode = type.IsEnum ? TypeCode.Object : Type.GetTypeCode(type);
+        return typeCode switch
         {
-            _ when type.IsEnum => null,
             TypeCode.Boolean => Is<bool>() ? null : "true or false",
             TypeCode.Int32 => Is<int>() ? null : "a whole number of at most 32 bits",
             TypeCode.Int64 => Is<long>() ? null : "a whole number of at most 64 bits",
             TypeCode.Double => Is<double>() ? null : "a number",
             _ when type == typeof(DateTimeOffset) => Is<DateTimeOffset>() ? null : "a time such as 2026-01-31T12:00Z",
-            _ => null,
+            _ when type == typeof(string) || type == typeof(string[]) => null,
+            _ => throw new NotSupportedException($"Add the parameter type {type.Name} to {nameof(ParameterCheck)}."),
         };
     }
 }
