@@ -11,7 +11,7 @@ namespace ScenarioGrid.Kernel.Components;
 /// <summary>Metadata of a component, shock or attack class, with factory methods for its instances.</summary>
 public sealed class ComponentKind
 {
-    /// <summary>What attributes state about each port. A kind reads its ports again for every book.</summary>
+    /// <summary>Caches each port's attributes, because a kind reads its ports again for every book.</summary>
     private static readonly ConcurrentDictionary<PortDeclaration, PortInfo> DeclaredPorts = new();
 
     private static readonly ConcurrentDictionary<Type, ParameterRecords> MultiAssetRecords = new();

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Formulas.Routing;
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>Keeps the ladder of one <see cref="ExpectedBids"/>, which a large book evaluates for every loan.</summary>
-/// <remarks>It is scratch memory, valid for one vector of paths in one step, and no part of the state.</remarks>
+/// <remarks>It is scratch memory, valid for one vector of paths in one step, and is not checkpointed.</remarks>
 internal sealed class LadderCache
 {
     public Vec[] Memory { get; } = new Vec[LiquidityLadder.ExtendedMemorySize];
