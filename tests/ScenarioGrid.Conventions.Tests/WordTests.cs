@@ -21,6 +21,10 @@ public partial class WordTests
             Sleeps(), keepComments: false));
 
     [Fact]
+    public void Browser_tests_assert_the_URL_instead_of_waiting_for_a_load_event() =>
+        Violations.AssertNone(Find(Repository.Files("tests", ".cs"), LoadEventWaits(), keepComments: false));
+
+    [Fact]
     public void No_test_is_disabled() =>
         Violations.AssertNone(Find(Repository.Files("tests", ".cs"), Skips(), keepComments: false));
 
@@ -43,6 +47,11 @@ public partial class WordTests
     // A delay with a time provider is allowed, because tests advance that clock themselves.
     [GeneratedRegex(@"\bThread\.Sleep\b|\bTask\.Delay\b(?![^;]*\bTime\b)|\bSpinWait\b")]
     private static partial Regex Sleeps();
+
+    // These methods check the state before they subscribe, and miss an event that arrives in between.
+    // See https://github.com/microsoft/playwright-dotnet/issues/3364.
+    [GeneratedRegex(@"WaitFor(URL|LoadState|Navigation)Async\b")]
+    private static partial Regex LoadEventWaits();
 
     [GeneratedRegex(@"\bSkip\s*=\s")]
     private static partial Regex Skips();

@@ -36,7 +36,7 @@ public class EditorPageTests
         await completion.ClickAsync();
 
         await runButton.ClickAsync();
-        await page.WaitForURLAsync("**/runs/oracle-window-01");
+        await Expect(page).ToHaveURLAsync(new Regex("/runs/oracle-window-01$"));
     }
 
     [SkippableFact]
@@ -67,9 +67,8 @@ public class EditorPageTests
 
         await ReplaceAsync(page, "[^]*", BookCampaign.Text);
         await page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" }).ClickAsync();
-        await page.WaitForURLAsync("**/runs/book-01");
-        await Expect(page.FrameLocator("iframe").Locator("#input-data"))
-            .ToContainTextAsync("200M USD", new() { Timeout = 60_000 });
+        await Expect(page).ToHaveURLAsync(new Regex("/runs/book-01$"));
+        await Expect(page.FrameLocator("iframe").Locator("#input-data")).ToContainTextAsync("200M USD");
     }
 
     /// <summary>Replaces the first match in the editor, and leaves the cursor after the new text.</summary>

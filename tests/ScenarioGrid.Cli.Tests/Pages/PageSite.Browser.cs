@@ -21,6 +21,8 @@ internal sealed partial class PageSite
     /// <summary>Saves a screenshot, and asserts that there are no errors, external requests or overflow.</summary>
     public async Task AssertHealthyAsync(IPage page, string screenshotName)
     {
+        // After a click on a link, the text of the new page can arrive before its styles and scripts.
+        await page.WaitForFunctionAsync("() => document.readyState === 'complete'");
         await Browser.SaveScreenshotAsync(page, screenshotName);
 
         // No page has images, so an image can only come from a name that was not encoded.

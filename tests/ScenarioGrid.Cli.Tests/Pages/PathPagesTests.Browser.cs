@@ -30,7 +30,7 @@ public sealed partial class PathPagesTests
         var pathField = page.Locator("input[name=path]");
         await pathField.FillAsync("3");
         await pathField.PressAsync("Enter");
-        await page.WaitForURLAsync(url => url.EndsWith("/replay?cell=1&path=3", StringComparison.Ordinal));
+        await Expect(page).ToHaveURLAsync(new Regex(@"/replay\?cell=1&path=3$"));
         await Expect(heading).ToContainTextAsync(new Regex(@"path 3\s*$"));
         await _site.AssertHealthyAsync(page, $"path-other-{width}-{scheme}");
     }

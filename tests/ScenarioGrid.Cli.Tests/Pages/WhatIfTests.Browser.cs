@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using ScenarioGrid.Cli.Tests.Commands;
 using static Microsoft.Playwright.Assertions;
@@ -63,10 +64,10 @@ public sealed partial class WhatIfTests
 
         await page.ReloadAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" }).ClickAsync();
-        await page.WaitForURLAsync("**/runs/crash-01");
+        await Expect(page).ToHaveURLAsync(new Regex("/runs/crash-01$"));
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
         await Expect(size).ToHaveAttributeAsync("data-stated", "-1 %");
         await page.GetByLabel("Tabs").GetByText("Frontier").ClickAsync();
-        await page.WaitForURLAsync("**/runs/crash-01/frontier*");
+        await Expect(page).ToHaveURLAsync(new Regex(@"/runs/crash-01/frontier(\?|$)"));
     }
 }
