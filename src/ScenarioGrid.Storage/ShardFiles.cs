@@ -32,9 +32,22 @@ internal sealed class ShardFiles(string runPath, int shards)
         }
     }
 
+    private static string[] ListFiles(string folder, string pattern)
+    {
+        try
+        {
+            return Directory.Exists(folder) ? Directory.GetFiles(folder, pattern) : [];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The run has just completed and deleted its journals.
+            return [];
+        }
+    }
+
     private IEnumerable<int> FindShards(string folder, string prefix, string suffix)
     {
-        foreach (var file in Directory.Exists(folder) ? Directory.GetFiles(folder, prefix + "*" + suffix) : [])
+        foreach (var file in ListFiles(folder, prefix + "*" + suffix))
         {
             if (int.TryParse(Path.GetFileName(file)[prefix.Length..^suffix.Length], out var shard) && shard < shards)
             {

@@ -48,8 +48,8 @@ public sealed record RunListItem(
         var id = Path.GetFileName(path);
         try
         {
-            var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
-            var (state, done) = await GetStateAsync(path, manifest, catalog);
+            var (manifest, isLocked) = ReadManifestAndLock(path);
+            var (state, done) = await GetStateAsync(path, manifest, isLocked, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
             var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(
                 manifest.IsFinished, manifest.DisputedCells);
@@ -86,19 +86,34 @@ public sealed record RunListItem(
         DateTime.TryParse(startedUtc, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var at)
             ? Math.Max(0, (nowUtc - at).TotalSeconds) : null;
 
+    /// <summary>Returns the manifest, and whether a process holds the lock of a run that has not completed.</summary>
+    private static (RunManifest Manifest, bool IsLocked) ReadManifestAndLock(string path)
+    {
+        var file = Path.Combine(path, "manifest.json");
+        var manifest = RunManifest.Read(file);
+        if (manifest.State == "completed")
+        {
+            return (manifest, false);
+        }
+
+        // A process records its end before it releases the lock, and may have done both since the first read.
+        var isLocked = RunFolder.IsLocked(path);
+        var seemsKilled = manifest.State == "running" && !isLocked;
+        return (seemsKilled ? RunManifest.Read(file) : manifest, isLocked);
+    }
+
     /// <summary>
     /// Returns the state and the number of results. If the manifest records a run as running, only the lock shows
     /// whether its process is still alive.
     /// </summary>
     private static async Task<(string State, long Done)> GetStateAsync(
-        string path, RunManifest manifest, ComponentCatalog catalog)
+        string path, RunManifest manifest, bool isLocked, ComponentCatalog catalog)
     {
         if (manifest.State == "completed")
         {
             return ("completed", manifest.Cells);
         }
 
-        var isLocked = RunFolder.IsLocked(path);
         if (isLocked && manifest.Cells > RunFolder.MaxCellsInMemory)
         {
             return ("running", manifest.Attempts[^1].CellsKnown);

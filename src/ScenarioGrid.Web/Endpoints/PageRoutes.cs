@@ -101,8 +101,10 @@ internal static class PageRoutes
         Func<HttpContext, RunSnapshot, long, Task<IResult>> respond) =>
         app.MapGet($"/runs/{{id}}{path}", async (HttpContext http, string id) =>
         {
+            // The revision must not be newer than the run, or the page would miss the change between them.
+            var runs = await cache.GetRunsAsync(http.Caller(), http.RequestAborted);
             return await cache.FindAsync(http, id) is { } run
-                ? await respond(http, run, (await cache.GetRunsAsync(http.Caller(), http.RequestAborted)).Revision)
+                ? await respond(http, run, runs.Revision)
                 : RunNotFound(http, id);
         });
 

@@ -28,6 +28,11 @@
     if (!current) {
       body.append(updated);
     } else if (current.dataset.version !== updated.dataset.version) {
+      // Until its first report has arrived, the frame has no URL to reload.
+      if (current.contentDocument.URL === 'about:blank') {
+        current.replaceWith(updated);
+        return;
+      }
       const scrollY = current.contentWindow.scrollY;
       const unfolded = [...current.contentDocument.querySelectorAll('.fold[open]')].map(fold => fold.parentElement.id);
       current.dataset.version = updated.dataset.version;

@@ -7,8 +7,8 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <remarks>A test that starts one must be skippable and carry <c>[Trait("Length", "Long")]</c>.</remarks>
 internal sealed class Browser : IAsyncDisposable
 {
-    // This only guards against a hung browser. It is long enough for the largest report on a heavily loaded machine.
-    private const float TimeoutMilliseconds = 120_000;
+    /// <summary>Guards against a hung browser. It suffices for the largest report on a loaded machine.</summary>
+    public const float TimeoutMilliseconds = 120_000;
 
     private static readonly string? ExecutablePath = FindExecutable();
 
@@ -47,6 +47,23 @@ internal sealed class Browser : IAsyncDisposable
             var file = Path.Combine(AppContext.BaseDirectory, "artifacts", name + ".png");
             await page.ScreenshotAsync(new() { Path = file, FullPage = true, Caret = ScreenshotCaret.Initial });
         }
+    }
+
+    /// <summary>Clicks a button that a pending update may move, once it is visible and enabled.</summary>
+    /// <remarks>A mouse click is lost if the button moves between the press and the release.</remarks>
+    public static async Task ClickMovingButtonAsync(IPage page, string name)
+    {
+        var button = page.GetByRole(AriaRole.Button, new() { Name = name });
+        await Assertions.Expect(button).ToBeVisibleAsync();
+        await Assertions.Expect(button).ToBeEnabledAsync();
+        await button.DispatchEventAsync("click");
+    }
+
+    /// <summary>Focuses an element with the mouse out of the way, because scrolling causes hover events.</summary>
+    public static async Task FocusAsync(ILocator element)
+    {
+        await element.Page.Mouse.MoveAsync(0, 0);
+        await element.FocusAsync();
     }
 
     /// <summary>Opens a page with its own cookies and storage, and waits until it has loaded.</summary>

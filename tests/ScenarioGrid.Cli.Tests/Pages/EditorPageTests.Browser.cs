@@ -17,7 +17,6 @@ public class EditorPageTests
     {
         await using var site = await PageSite.StartAsync();
         var page = await site.OpenAsync("what-if?source=example/oracle-window&tab=yaml", width, scheme);
-        var runButton = page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" });
         await Expect(page.Locator("#facts")).ToContainTextAsync("configurations");
         await ReplaceAsync(page, "^paths: .*$", "paths: 8");
 
@@ -35,8 +34,9 @@ public class EditorPageTests
         await site.AssertHealthyAsync(page, $"editor-hint-{width}-{scheme}");
         await completion.ClickAsync();
 
-        await runButton.ClickAsync();
+        await Browser.ClickMovingButtonAsync(page, "Run all checks");
         await Expect(page).ToHaveURLAsync(new Regex("/runs/oracle-window-01$"));
+        await Expect(page.GetByLabel("Pages of the run")).ToBeVisibleAsync();
     }
 
     [SkippableFact]
@@ -66,7 +66,7 @@ public class EditorPageTests
         await site.AssertHealthyAsync(page, "editor-files");
 
         await ReplaceAsync(page, "[^]*", BookCampaign.Text);
-        await page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" }).ClickAsync();
+        await Browser.ClickMovingButtonAsync(page, "Run all checks");
         await Expect(page).ToHaveURLAsync(new Regex("/runs/book-01$"));
         await Expect(page.FrameLocator("iframe").Locator("#input-data")).ToContainTextAsync("200M USD");
     }

@@ -59,7 +59,7 @@ public sealed partial class PathPagesTests
         await page.WaitForFunctionAsync("() => document.getElementById('clock').textContent > '0d 16:00'");
         await page.Locator("#play").ClickAsync();
 
-        await FindInstance(page, "vaults").FocusAsync();
+        await Browser.FocusAsync(FindInstance(page, "vaults"));
         await Expect(tooltip).ToContainTextAsync("Mean over all paths: bad debt");
         await _site.AssertHealthyAsync(page, $"map-{width}-{scheme}");
     }
@@ -88,7 +88,7 @@ public sealed partial class PathPagesTests
         await SeekAsync(page, 3 * 3600);
         await Expect(losers).ToHaveCountAsync(48);
 
-        await FindInstance(page, "router-7-1").FocusAsync();
+        await Browser.FocusAsync(FindInstance(page, "router-7-1"));
         await Expect(page.Locator("#edges g.near")).ToHaveCountAsync(7);
         await page.Keyboard.PressAsync("Escape");
         await page.SetViewportSizeAsync(420, 900);

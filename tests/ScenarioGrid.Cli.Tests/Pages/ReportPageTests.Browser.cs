@@ -150,8 +150,10 @@ public sealed class ReportPageTests
         var colour = await GetThemeColourAsync(page, "--lit");
         var highlighted = $"path:is([fill='{colour}'], [stroke='{colour}'])";
         var row = page.Locator("#frontier tr[tabindex]").First;
+        await Expect(FindChart(page, "pareto").Locator(".plot svg")).ToBeVisibleAsync();
+        await Expect(FindChart(page, "parallel").Locator(".plot svg")).ToBeVisibleAsync();
 
-        await row.FocusAsync();
+        await Browser.FocusAsync(row);
 
         await Expect(FindChart(page, "pareto").Locator(highlighted)).Not.ToHaveCountAsync(0);
         await Expect(FindChart(page, "parallel").Locator(highlighted)).Not.ToHaveCountAsync(0);

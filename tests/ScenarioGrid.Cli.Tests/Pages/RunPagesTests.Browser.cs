@@ -36,6 +36,28 @@ public sealed partial class RunPagesTests
 
     [SkippableFact]
     [Trait("Length", "Long")]
+    public async Task A_report_that_changes_before_it_has_arrived_is_requested_again()
+    {
+        using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
+        using var run = RunFolder.Create(
+            _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
+        var page = await _site.OpenAsync("runs/live");
+
+        // The first request for the report is never answered.
+        var requested = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await page.RouteAsync(
+            "**/report", route => requested.TrySetResult() ? Task.CompletedTask : route.ContinueAsync());
+        run.Add([.. source.Results.Take(2)]);
+        await requested.Task.WaitAsync(TimeSpan.FromMilliseconds(Browser.TimeoutMilliseconds));
+
+        run.Add([.. source.Results.Skip(2)]);
+        run.End("completed", 1);
+
+        await Expect(page.FrameLocator("iframe").Locator("#chart svg")).ToBeVisibleAsync();
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task The_list_keeps_its_selection_on_updates_and_warns_when_offline()
     {
         Copy("second");

@@ -63,11 +63,12 @@ public sealed partial class WhatIfTests
         await site.AssertHealthyAsync(page, $"what-if-{width}-{scheme}");
 
         await page.ReloadAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" }).ClickAsync();
+        await Browser.ClickMovingButtonAsync(page, "Run all checks");
         await Expect(page).ToHaveURLAsync(new Regex("/runs/crash-01$"));
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
         await Expect(size).ToHaveAttributeAsync("data-stated", "-1 %");
         await page.GetByLabel("Tabs").GetByText("Frontier").ClickAsync();
         await Expect(page).ToHaveURLAsync(new Regex(@"/runs/crash-01/frontier(\?|$)"));
+        await Expect(page.GetByLabel("Tabs").Locator("[aria-current]")).ToHaveTextAsync("Frontier");
     }
 }
