@@ -49,13 +49,12 @@ internal sealed class Browser : IAsyncDisposable
         }
     }
 
-    /// <summary>Clicks a button that a pending update may move, once it is visible and enabled.</summary>
+    /// <summary>Clicks a button that a pending update may move, once it is visible, enabled and not covered.</summary>
     /// <remarks>A mouse click is lost if the button moves between the press and the release.</remarks>
     public static async Task ClickMovingButtonAsync(IPage page, string name)
     {
         var button = page.GetByRole(AriaRole.Button, new() { Name = name });
-        await Assertions.Expect(button).ToBeVisibleAsync();
-        await Assertions.Expect(button).ToBeEnabledAsync();
+        await button.ClickAsync(new() { Trial = true });
         await button.DispatchEventAsync("click");
     }
 

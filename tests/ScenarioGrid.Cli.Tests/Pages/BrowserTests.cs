@@ -46,6 +46,26 @@ public sealed class BrowserTests
         Assert.True(await page.EvaluateAsync<bool>("matchMedia('(prefers-color-scheme: dark)').matches"));
     }
 
+    [SkippableFact]
+    public async Task A_button_is_clicked_once_and_only_if_nothing_covers_it()
+    {
+        const string Html = """
+            <button onclick="document.title += 'clicked'">Run</button>
+            <div style="position: fixed; inset: 0" hidden></div>
+            """;
+        await using var browser = await Browser.StartAsync();
+        using var folder = new TempFolder();
+        var page = await browser.OpenAsync(WritePage(folder, Html));
+        await Browser.ClickMovingButtonAsync(page, "Run");
+
+        await page.Locator("div").EvaluateAsync("cover => cover.hidden = false");
+        page.SetDefaultTimeout(1_000);
+
+        await Assert.ThrowsAsync<TimeoutException>(() => Browser.ClickMovingButtonAsync(page, "Run"));
+        page.SetDefaultTimeout(Browser.TimeoutMilliseconds);
+        Assert.Equal("clicked", await page.TitleAsync());
+    }
+
     private static Uri WritePage(TempFolder folder, string html)
     {
         var file = Path.Combine(folder.Path, "page.html");
