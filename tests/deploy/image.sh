@@ -180,7 +180,7 @@ open_every_page() {
   local path
   local paths=(/ /login /what-if '/what-if?source=run/large' /what-if/completions.json /reference /cluster
     '/compare?a=large&b=small'
-    /runs/large{,/report,/frontier,/configurations,/configurations/0,/configurations/measures/0,/replay})
+    /runs/large{,/report,/replay})
   for path in "${paths[@]}"; do
     page ada "$path"
   done >"$work/pages"
@@ -197,7 +197,7 @@ fingerprint() {
   api bob /campaigns/small | jq -ec '[.state, .done, .resultHash] | select(.[2] != null)'
   page ada /runs/large/report | grep -c 'id="verdict"'
   page bob /runs/small/report | grep -c 'id="verdict"'
-  page ada /runs/large/configurations | sha256sum
+  page ada '/compare?a=large&b=small' | sha256sum
 }
 
 if [ $# -gt 0 ]; then

@@ -10,7 +10,4 @@ public static class ChartJson
 
     /// <summary>Serialises a report object to a string.</summary>
     public static string Serialise(object value) => JsonSerializer.Serialize(value, Options);
-
-    /// <summary>Serialises a report object to UTF-8.</summary>
-    public static byte[] SerialiseToUtf8(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
 }

@@ -38,14 +38,6 @@ public static class ConfigurationText
             : $"{prefix}with {differences}";
     }
 
-    /// <summary>Returns, for example, "2 of 6 stress cases, with 1 more undecided".</summary>
-    public static string DescribePassedCases(EvaluatedCell cell)
-    {
-        var undecided = cell.StressCases.Count(result => result.IsInconclusive);
-        return $"{cell.PassedCaseCount} of {Prose.Count(cell.StressCases.Count, "stress case")}"
-            + (undecided > 0 ? $", with {undecided} more undecided" : "");
-    }
-
     /// <summary>
     /// Describes the limit with the least headroom among those that are not clearly met, as in "VaR 99 of bad debt is
     /// 12M USD, above the limit of 8M USD".

@@ -74,7 +74,6 @@ internal static class PageRoutes
                 await cache.GetReportAsync(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
         });
         app.MapReplay(cache);
-        app.MapExplore(cache);
         app.MapCompare(cache);
         app.MapGet("/events", IResult (HttpContext http, IHostApplicationLifetime lifetime, long after) =>
         {

@@ -198,7 +198,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             using var folder = await source.OpenAsync(run.Summary.Id, caller, CancellationToken.None);
             var value = await Task.Run(() => compute(folder), CancellationToken.None);
             var until = time.GetUtcNow() + ReuseFactor * time.GetElapsedTime(started);
-            AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value, folder)));
+            AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value)));
             return value;
         }
         finally
@@ -215,15 +215,8 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
         }
     }
 
-    /// <summary>
-    /// Estimates the memory that a value retains. Only reports and explorer models grow with the run.
-    /// </summary>
-    private static long EstimateBytes(object value, RunFolder folder) => value switch
-    {
-        byte[] report => report.Length,
-        ExplorerModel => folder.ResultBytes,
-        _ => 0,
-    };
+    /// <summary>Estimates the memory that a value retains. Only reports grow with the run.</summary>
+    private static long EstimateBytes(object value) => value is byte[] report ? report.Length : 0;
 
     /// <summary>Returns the cached value for the displayed version of the results, or null.</summary>
     private object? FindValue(RunSnapshot run, string name)

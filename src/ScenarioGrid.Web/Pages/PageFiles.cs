@@ -8,11 +8,11 @@ namespace ScenarioGrid.Web.Pages;
 internal static class PageFiles
 {
     private static readonly string[] StyleSheets =
-        ["codemirror.css", "page.css", "what-if.css", "path.css", "explore.css", "reference.css", "monitors.css"];
+        ["codemirror.css", "page.css", "what-if.css", "path.css", "reference.css", "monitors.css"];
 
     private static readonly string[] Scripts =
     [
-        "page.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js", "editor.js", "reference.js",
+        "page.js", "system.js", "codemirror.js", "editor.js", "reference.js",
         "what-if.js",
     ];
 

@@ -11,12 +11,6 @@ internal static class PageUrls
     public const string Monitors = "/monitors";
     public const string Instances = "/instances";
 
-    /// <summary>The explorer, relative to a run.</summary>
-    public const string Frontier = "/frontier";
-
-    /// <summary>The data of the explorer, relative to a run.</summary>
-    public const string Configurations = "/configurations";
-
     /// <summary>The replay of a path, relative to a run.</summary>
     public const string Replay = "/replay";
 

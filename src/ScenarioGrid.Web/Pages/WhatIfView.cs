@@ -14,7 +14,6 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     internal const string InputsTab = "inputs";
     internal const string BookTab = "book";
     internal const string YamlTab = "yaml";
-    internal const string FrontierTab = "frontier";
 
     private const string Title = "What if";
 
@@ -57,26 +56,14 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         _ => Inputs.Count > 0 ? InputsTab : YamlTab,
     };
 
-    public IEnumerable<LinkView> Tabs => CreateTabs(Choice.Source, Choice.Run, Tab);
+    public IEnumerable<LinkView> Tabs =>
+        [CreateTab("Inputs", InputsTab), CreateTab("Book", BookTab), CreateTab("YAML", YamlTab)];
 
     public SelectField SourceField => new("source", "Campaign", Choice.Source, Sources);
 
     public string ResetUrl => PageUrls.ForWhatIf(Choice.Source);
 
     public IEnumerable<InputSection> Sections => Inputs.GroupBy(input => input.Group).Select(CreateSection);
-
-    /// <summary>Returns the links to the tabs. Only a run has a frontier.</summary>
-    internal static IEnumerable<LinkView> CreateTabs(string source, string? run, string open)
-    {
-        LinkView Link(string text, string tab) => new(text, $"{PageUrls.ForWhatIf(source)}&tab={tab}", tab == open);
-        yield return Link("Inputs", InputsTab);
-        yield return Link("Book", BookTab);
-        yield return Link("YAML", YamlTab);
-        if (run is not null)
-        {
-            yield return new LinkView("Frontier", PageUrls.ForRun(run) + PageUrls.Frontier, open == FrontierTab);
-        }
-    }
 
     private static string GetTitle(InputGroup group) => group switch
     {
@@ -87,6 +74,9 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
         InputGroup.Limits => "Limits",
         _ => "Other parameters",
     };
+
+    private LinkView CreateTab(string text, string tab) =>
+        new(text, $"{PageUrls.ForWhatIf(Choice.Source)}&tab={tab}", tab == Tab);
 
     private InputSection CreateSection(IGrouping<InputGroup, WhatIfInput> group)
     {

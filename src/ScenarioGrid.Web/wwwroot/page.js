@@ -47,8 +47,6 @@
 
   const applyUpdate = updated => {
     const [main, incoming] = [document, updated].map(page => page.querySelector('main'));
-    // A page with its own script can cancel this event and apply the update itself.
-    if (!main.dispatchEvent(new CustomEvent('pageupdate', { detail: incoming, cancelable: true }))) return;
     // A new run shifts the rows below it, so check boxes are restored by value and not by position.
     const checkedValues = [...main.querySelectorAll('input:checked')].map(box => box.value);
     patchNode(main, incoming);

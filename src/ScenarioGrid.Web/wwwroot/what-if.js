@@ -130,7 +130,7 @@
   // --- Tabs ---
 
   const tabs = [...document.querySelectorAll('.tabs a')]
-    .map(link => ({ link, name: new URL(link.href).searchParams.get('tab') })).filter(tab => tab.name);
+    .map(link => ({ link, name: new URL(link.href).searchParams.get('tab') }));
   tabs.forEach(chosen => chosen.link.addEventListener('click', event => {
     event.preventDefault();
     for (const { link, name } of tabs) {

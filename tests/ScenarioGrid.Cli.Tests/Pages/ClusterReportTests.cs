@@ -29,7 +29,7 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         var runs = CreateRuns(long.MaxValue);
         await using var site = await PageSite.StartAsync(runs);
 
-        string[] pages = ["report", "configurations", "configurations/0", "replay"];
+        string[] pages = ["report", "replay"];
         foreach (var page in pages)
         {
             Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/runs/{Id}/{page}")).StatusCode);

@@ -25,7 +25,7 @@ public sealed partial class PathPagesTests : IAsyncLifetime
     [Fact]
     public async Task The_pages_of_a_run_can_be_requested_in_any_order()
     {
-        foreach (var page in new[] { "configurations", "replay", "frontier", "report", "configurations" })
+        foreach (var page in new[] { "replay", "report", "replay" })
         {
             using var response = await _site.Client.GetAsync(Address(page));
             Assert.True(response.IsSuccessStatusCode, page);

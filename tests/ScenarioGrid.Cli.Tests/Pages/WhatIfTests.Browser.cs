@@ -67,8 +67,5 @@ public sealed partial class WhatIfTests
         await Expect(page).ToHaveURLAsync(new Regex("/runs/crash-01$"));
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
         await Expect(size).ToHaveAttributeAsync("data-stated", "-1 %");
-        await page.GetByLabel("Tabs").GetByText("Frontier").ClickAsync();
-        await Expect(page).ToHaveURLAsync(new Regex(@"/runs/crash-01/frontier(\?|$)"));
-        await Expect(page.GetByLabel("Tabs").Locator("[aria-current]")).ToHaveTextAsync("Frontier");
     }
 }

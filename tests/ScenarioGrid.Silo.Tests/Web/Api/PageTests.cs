@@ -30,7 +30,7 @@ public sealed class PageTests : IAsyncLifetime
     [Fact]
     public async Task The_login_redirects_to_the_requested_page()
     {
-        const string Link = "/runs/mine/frontier?x=pool.fee&cell=3";
+        const string Link = "/runs/mine/replay?cell=3&path=worst";
         using var reader = Browser();
         var login = (await reader.GetAsync(Link)).Headers.Location!.OriginalString;
 

@@ -169,18 +169,6 @@ public sealed class RacingTests
     }
 
     [Fact]
-    public void A_stopped_cell_does_not_pass_when_the_case_that_stopped_it_is_left_out()
-    {
-        var state = Sweep(Create(Uncertain));
-        var variation = new RuleVariation(0, [null], state.Campaign.StressCases.All.Select(c => c.Name).ToHashSet());
-
-        var (cells, _) = variation.Apply(state.Campaign, state.Grid, state.Frontier);
-
-        Assert.Contains(cells, cell => cell is { IsStopped: true, Verdict: Verdict.Undecided });
-        Assert.DoesNotContain(cells, cell => cell is { IsStopped: true, Passes: true });
-    }
-
-    [Fact]
     public void The_budgets_after_the_sweep_are_those_of_an_exhaustive_run()
     {
         var campaign = Create(Uncertain);
