@@ -49,7 +49,6 @@ internal static class CommandList
             ResumeCommand.Create(),
             BalanceCommand.Create(),
             ReverseStressCommand.Create(),
-            ConvergenceCommand.Create(),
             BacktestCommand.Create(),
             ModelCheckCommand.Create(),
         ]),

@@ -23,6 +23,15 @@ public class ConsoleAppTests
     }
 
     [Theory]
+    [InlineData("there is no command 'convergence'", "convergence", "a.yaml")]
+    public async Task An_unknown_command_or_option_is_named_in_the_error(string start, params string[] args)
+    {
+        var ended = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Usage);
+
+        Assert.StartsWith(start, ended.ErrorLines[0], StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("help", "nothing")]
     [InlineData("list", "--progress", "loud")]
     [InlineData("show")]

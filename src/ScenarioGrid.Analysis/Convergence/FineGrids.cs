@@ -26,9 +26,6 @@ public static class FineGrids
     /// <summary>Returns the grid with the fewest ticks that is clearly finer, or null if all are too large.</summary>
     public static TimeGrid? FindCoarsest(Campaign campaign) => GetCandidates(campaign).MinBy(grid => grid.Count);
 
-    /// <summary>Returns a grid without ticks above the given length, or null if it would be too large.</summary>
-    public static TimeGrid? Create(Campaign campaign, double longestTick) => Refine(campaign.Grid, _ => longestTick);
-
     private static IEnumerable<TimeGrid> GetCandidates(Campaign campaign) => Factors
         .Select(factor => Refine(campaign.Grid, tick => Math.Max(campaign.BlockSeconds, tick / factor)))
         .OfType<TimeGrid>();

@@ -87,7 +87,7 @@ public static class TimeStepText
         .Select(result => CreateTable(campaign, Prose.Capitalise(DescribeCase(campaign, result)), result.Means));
 
     /// <summary>Returns a table of the means on both grids.</summary>
-    public static MemoTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
+    private static MemoTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
     {
         string[] CreateRow(MeanComparison mean)
         {

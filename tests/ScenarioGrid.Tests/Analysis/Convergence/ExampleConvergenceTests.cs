@@ -10,7 +10,7 @@ namespace ScenarioGrid.Tests.Analysis.Convergence;
 
 /// <summary>
 /// Compares the judged means of every example with those on the finest affordable grid. The configuration is the
-/// current one, or else the middle cell. <c>scenariogrid convergence</c> prints the same comparison.
+/// current one, or else the middle cell.
 /// </summary>
 [Trait("Length", "Long")]
 public class ExampleConvergenceTests(ITestOutputHelper output)
