@@ -178,7 +178,7 @@ run_campaign() {
 # Opens the pages of both campaigns, all other pages, and every page, script and style that they refer to.
 open_every_page() {
   local path
-  local paths=(/ /login /what-if '/what-if?source=run/large' /what-if/completions.json /reference /cluster
+  local paths=(/ /login /what-if '/what-if?source=run/large' /what-if/completions.json /cluster
     '/compare?a=large&b=small'
     /runs/large{,/report,/replay})
   for path in "${paths[@]}"; do

@@ -10,17 +10,6 @@ public static class SlotCompatibility
     public static IReadOnlyList<string> FindKindsForSlot(ComponentCatalog catalog, SlotInfo slot) =>
         [.. InOrder(catalog).Where(k => Fits(k, slot)).Select(k => k.Name)];
 
-    /// <summary>Returns the names of the components, attacks and shocks that can use a kind.</summary>
-    public static IReadOnlyList<string> FindUsers(ComponentCatalog catalog, ComponentKind kind)
-    {
-        ArgumentNullException.ThrowIfNull(kind);
-        return
-        [
-            .. InOrder(catalog).Where(k => k.Slots.Any(s => Fits(kind, s))).Select(k => k.Name),
-            .. catalog.Shocks.Values.Where(s => IsTarget(kind, s)).Select(s => s.Name).Order(StringComparer.Ordinal),
-        ];
-    }
-
     /// <summary>Returns the names of the kinds that have the stress input to which a shock applies.</summary>
     public static IReadOnlyList<string> FindTargets(ComponentCatalog catalog, ComponentKind shock) =>
         [.. InOrder(catalog).Where(k => IsTarget(k, shock)).Select(k => k.Name)];

@@ -30,13 +30,13 @@ public static partial class ExampleCampaigns
             .Where(n => n.StartsWith(InputPrefix, StringComparison.Ordinal))
             .ToDictionary(n => n[InputPrefix.Length..].Replace('\\', '/'), StringComparer.Ordinal);
 
-    /// <summary>The names of the examples by the kinds, shocks, attacks, crises and statistics that they use.</summary>
+    /// <summary>The names of the examples by the kinds of components and attacks that they use.</summary>
     private static readonly Lazy<ILookup<string, string>> Uses = new(() => Names
         .SelectMany(n => UsedName().Matches(Encoding.UTF8.GetString(Read(n)))
             .Select(m => (Used: m.Groups["name"].Value, n)))
         .Distinct().ToLookup(u => u.Used, u => u.n));
 
-    /// <summary>Returns the names of the examples that use a kind, shock, attack, crisis or statistic.</summary>
+    /// <summary>Returns the names of the examples that use a kind of component or attack.</summary>
     public static IReadOnlyList<string> FindByUsage(string name) => [.. Uses.Value[name]];
 
     /// <summary>Returns the campaign file of an example, for use in a folder that contains the schema.</summary>
@@ -71,8 +71,7 @@ public static partial class ExampleCampaigns
         }
     }
 
-    /// <summary>Matches the value of keys such as "kind:", and the statistic of an objective or limit.</summary>
-    [GeneratedRegex(@"\b(?:kind|shock|attack|crisis|shape): *(?<name>[a-z][\w-]*)"
-        + @"|(?:imi[sz]e|-) +[\w.-]+\.(?<name>[a-z]+[0-9.]*)(?![\w.])")]
+    /// <summary>Matches the value of the keys "kind" and "attack".</summary>
+    [GeneratedRegex(@"\b(?:kind|attack): *(?<name>[a-z][\w-]*)")]
     private static partial Regex UsedName();
 }

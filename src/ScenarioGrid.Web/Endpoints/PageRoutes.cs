@@ -50,7 +50,6 @@ internal static class PageRoutes
         });
         app.MapEditor(cache);
         app.MapWhatIf(cache);
-        app.MapReference(cache.Source.Catalog);
         app.MapClusterPage(cache);
         app.MapMonitorPages(cache);
         app.MapRun(cache, "", (http, run, revision) => ShowRunAsync(cache, http, run, revision));

@@ -23,7 +23,6 @@ public sealed record LayoutView(PageFrame Frame, bool ShowsCluster, RenderFragme
             yield return CreateLink("Campaigns", PageUrls.Home);
             yield return CreateLink("Monitors", PageUrls.Monitors);
             yield return CreateLink("What if", PageUrls.WhatIf);
-            yield return CreateLink("Reference", PageUrls.Reference);
             if (ShowsCluster)
             {
                 yield return CreateLink("Cluster", PageUrls.Cluster);

@@ -8,13 +8,9 @@ namespace ScenarioGrid.Web.Pages;
 internal static class PageFiles
 {
     private static readonly string[] StyleSheets =
-        ["codemirror.css", "page.css", "what-if.css", "path.css", "reference.css", "monitors.css"];
+        ["codemirror.css", "page.css", "what-if.css", "path.css", "monitors.css"];
 
-    private static readonly string[] Scripts =
-    [
-        "page.js", "system.js", "codemirror.js", "editor.js", "reference.js",
-        "what-if.js",
-    ];
+    private static readonly string[] Scripts = ["page.js", "system.js", "codemirror.js", "editor.js", "what-if.js"];
 
     /// <summary>All files by name.</summary>
     public static IReadOnlyDictionary<string, PageFile> All { get; } = Load().ToDictionary(file => file.Name);

@@ -5,7 +5,6 @@ internal static class PageUrls
 {
     public const string Home = "/";
     public const string WhatIf = "/what-if";
-    public const string Reference = "/reference";
     public const string Cluster = "/cluster";
     public const string Compare = "/compare";
     public const string Monitors = "/monitors";
@@ -23,15 +22,10 @@ internal static class PageUrls
     public static string ForInstance(string owner, string name) =>
         $"{Instances}/{Uri.EscapeDataString($"{owner}:{name}")}";
 
-    public static string ForReferenceEntry(string name) => $"{Reference}/{Uri.EscapeDataString(name)}";
-
     public static string ForComparison(string baseline, string candidate) =>
         $"{Compare}?a={Uri.EscapeDataString(baseline)}&b={Uri.EscapeDataString(candidate)}";
 
     /// <summary>Returns the query string that selects a path of a cell.</summary>
     public static string CreatePathQuery(long cell, string path, long stressCase) =>
         $"?cell={cell}&path={Uri.EscapeDataString(path)}" + (stressCase == 0 ? "" : $"&case={stressCase}");
-
-    /// <summary>Returns the element id of the section with the given title.</summary>
-    public static string CreateAnchor(string title) => title.ToLowerInvariant().Replace(' ', '-');
 }

@@ -51,14 +51,14 @@ public sealed class PageAccessTests : IAsyncLifetime
     [Fact]
     public async Task A_URL_admits_only_the_first_browser_that_opens_it()
     {
-        var url = _site.GetLoginUrl("reference?text=oracle");
+        var url = _site.GetLoginUrl("cluster?text=oracle");
         using var first = new HttpClient();
         using var second = new HttpClient();
 
         var admitted = await first.GetAsync(url);
 
         Assert.Equal(HttpStatusCode.OK, admitted.StatusCode);
-        Assert.Equal("/reference?text=oracle", admitted.RequestMessage!.RequestUri!.PathAndQuery);
+        Assert.Equal("/cluster?text=oracle", admitted.RequestMessage!.RequestUri!.PathAndQuery);
         Assert.Equal(HttpStatusCode.Forbidden, (await second.GetAsync(url)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await first.GetAsync(url)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await second.GetAsync(_site.GetLoginUrl(""))).StatusCode);

@@ -19,6 +19,14 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
+    public async Task Without_a_cluster_the_cluster_page_explains_how_to_start_one()
+    {
+        Assert.Contains(
+            "scenariogrid cluster up", await _site.Client.GetStringAsync("/cluster"), StringComparison.Ordinal);
+        Assert.DoesNotContain("href=\"/cluster\"", await _site.Client.GetStringAsync("/"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_list_is_filtered_by_the_query_string()
     {
         Copy("first");

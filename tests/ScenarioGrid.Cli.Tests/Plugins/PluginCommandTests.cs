@@ -145,7 +145,7 @@ public sealed class PluginCommandTests : IDisposable
         var catalog = PluginLoader.Load(BuiltInComponents.Catalog, [PluginCopy.Original]);
         await using var site = await PageSite.StartAsync(UiCommand.OpenFolder(_runs.Path, catalog));
 
-        Assert.Contains("Capital that absorbs", await site.Client.GetStringAsync("/reference/reserve-fund"));
+        Assert.Contains("reserve-fund", await site.Client.GetStringAsync("/what-if/completions.json"));
         Assert.Contains("reserve fund", await site.Client.GetStringAsync("/runs/first/replay"));
     }
 
