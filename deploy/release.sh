@@ -118,9 +118,7 @@ build_archive() {
   local runtime=$1
   local name=scenariogrid-$version-$runtime
   local folder=$work/$name
-  local duckdb=$runtime
   local extension=
-  [[ $runtime != osx-* ]] || duckdb=osx
   [[ $runtime != win-* ]] || extension=.exe
 
   step "building the archive for $runtime"
@@ -128,8 +126,7 @@ build_archive() {
   # The archive is neither trimmed nor a single file, because plug-ins need the whole framework, and explain reads the
   # XML files beside the assemblies.
   quietly dotnet publish src/ScenarioGrid.Cli -c Release --no-restore -r "$runtime" --self-contained -o "$folder" \
-    -p:BuildProjectReferences=false -p:PublishReadyToRun=true -p:DuckDbSystem="$duckdb" -p:CopyOtherSystems=Never
-  [ "$(ls "$folder/runtimes")" = "$duckdb" ] || fail "the archive for $runtime must contain DuckDB for $duckdb only"
+    -p:BuildProjectReferences=false -p:PublishReadyToRun=true
   mv "$folder/ScenarioGrid.Cli$extension" "$folder/scenariogrid$extension"
   add_licences "$folder"
 

@@ -60,7 +60,6 @@ internal static class CommandList
             ReportCommand.Create(),
             CompareCommand.Create(),
             TraceCommand.Create(),
-            QueryCommand.Create(),
             ExportCommand.Create(),
             VerifyCommand.Create(),
             RemoveCommand.Create(),

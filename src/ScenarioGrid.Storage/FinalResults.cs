@@ -10,6 +10,7 @@ public sealed class FinalResults
 {
     private readonly RunFolder _folder;
     private readonly Dictionary<long, CellResult> _revisedByCell;
+    private readonly CellResult[] _added;
 
     /// <summary>Reads the evidence of a run. An unfinished run has none.</summary>
     public FinalResults(RunFolder folder)
@@ -20,7 +21,7 @@ public sealed class FinalResults
         Campaign = DecisionState.AddCells(folder.Campaign, evidence.ExtraCells);
         _folder = folder;
         _revisedByCell = evidence.Results.ToDictionary(result => result.Cell);
-        Revised = evidence.Results;
+        _added = [.. evidence.Results.Where(result => result.Cell >= folder.Grid.Count)];
         Grid = evidence.ExtraCells.Count == 0 ? folder.Grid : new CellGrid(Campaign.Sweep, Campaign.Seed);
         Table = new ResultTable(Campaign, Grid);
     }
@@ -34,44 +35,8 @@ public sealed class FinalResults
     /// <summary>The layout of the results.</summary>
     public ResultTable Table { get; }
 
-    /// <summary>The results of the added cells and of the cells that received more paths, in cell order.</summary>
-    public IReadOnlyList<CellResult> Revised { get; }
-
-    private IEnumerable<CellResult> Added => Revised.Where(result => result.Cell >= _folder.Grid.Count);
-
     /// <summary>Returns the results in cell order.</summary>
-    public IEnumerable<CellResult> Read() => _folder.Read().Select(Revise).Concat(Added);
-
-    /// <summary>Returns the Parquet files of the results. Only those with revised cells are rewritten.</summary>
-    /// <param name="sweepFiles">The run's own files of the table <c>cells</c>.</param>
-    /// <param name="scratch">The folder for new files.</param>
-    public async Task<IReadOnlyList<string>> ReviseFilesAsync(IReadOnlyList<string> sweepFiles, string scratch)
-    {
-        List<string> files = [.. sweepFiles];
-        var replaced = Revised.Where(result => result.Cell < _folder.Grid.Count);
-        foreach (var shard in replaced.Select(result => result.Cell / RunFolder.CellsPerShard).Distinct())
-        {
-            var name = FormattableString.Invariant($"part-{shard}.parquet");
-            var index = files.FindIndex(file => Path.GetFileName(file) == name);
-            var swept = await Table.ReadAsync(files[index]);
-            files[index] = await WriteAsync(scratch, index, [.. swept.Select(Revise)]);
-        }
-
-        if (Added.Any())
-        {
-            files.Add(await WriteAsync(scratch, files.Count, [.. Added]));
-        }
-
-        return files;
-    }
+    public IEnumerable<CellResult> Read() => _folder.Read().Select(Revise).Concat(_added);
 
     private CellResult Revise(CellResult result) => _revisedByCell.GetValueOrDefault(result.Cell, result);
-
-    private async Task<string> WriteAsync(string scratch, int number, IReadOnlyList<CellResult> results)
-    {
-        var file = Path.Combine(scratch, FormattableString.Invariant($"cells-{number}.parquet"));
-        await using var stream = File.Create(file);
-        await Table.WriteAsync(stream, results);
-        return file;
-    }
 }

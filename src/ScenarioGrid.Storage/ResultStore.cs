@@ -144,15 +144,6 @@ internal sealed class ResultStore : IDisposable
         }
     }
 
-    /// <inheritdoc cref="RunFolder.Files"/>
-    public IReadOnlyList<string> GetVerifiedFiles(string table)
-    {
-        var folder = Path.Combine(RunPath, table);
-        string[] files = Directory.Exists(folder) ? Directory.GetFiles(folder, "part-*.parquet") : [];
-        Array.ForEach(files, CheckFile);
-        return files;
-    }
-
     /// <inheritdoc cref="RunFolder.ThrowIfResultsWereDropped"/>
     public void ThrowIfResultsWereDropped()
     {

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Storage;
 /// </summary>
 public sealed class ResultTable
 {
-    /// <summary>The largest number of columns that is stored or queried as one Parquet table.</summary>
+    /// <summary>The largest number of columns that is stored as one Parquet table.</summary>
     /// <remarks>The Parquet library takes time quadratic in the number of columns. A system of 336 instances has about
     /// 100,000 columns, and reading one file with all of them takes minutes.</remarks>
     public const int MaxColumns = 10_000;
@@ -82,29 +82,15 @@ public sealed class ResultTable
     }
 
     /// <summary>Writes one row per result, with all columns.</summary>
-    public Task WriteAsync(Stream to, IReadOnlyList<CellResult> results) => WriteColumnsAsync(to, results, _ => true);
-
-    /// <summary>
-    /// Writes one row per result, with the cell, its settings, paths and error, and some other columns.
-    /// </summary>
-    /// <param name="to">Receives the Parquet file.</param>
-    /// <param name="results">The results, in cell order.</param>
-    /// <param name="isIncluded">Selects the other columns by name.</param>
-    public Task WriteColumnsAsync(Stream to, IReadOnlyList<CellResult> results, Func<string, bool> isIncluded)
-    {
-        var columns = Enumerable.Range(KeyColumns, _fields.Length - KeyColumns)
-            .Where(column => isIncluded(_fields[column].Name))
-            .ToList();
-        DataField[] fields = [.. _fields[..KeyColumns], .. columns.Select(column => _fields[column])];
-        return ChecksummedParquet.WriteAsync(to, fields, async group =>
+    public Task WriteAsync(Stream to, IReadOnlyList<CellResult> results) =>
+        ChecksummedParquet.WriteAsync(to, _fields, async group =>
         {
             await WriteKeyColumnsAsync(group, results);
-            foreach (var column in columns)
+            for (var column = KeyColumns; column < _fields.Length; column++)
             {
                 await WriteValueColumnAsync(group, column, results);
             }
         }, ChecksummedParquet.Compressed);
-    }
 
     /// <summary>Writes the file of one shard (a part), which <see cref="ReadAsync"/> reads back.</summary>
     /// <remarks>A wide table has one binary column in place of its value columns.</remarks>

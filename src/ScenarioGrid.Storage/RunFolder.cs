@@ -182,13 +182,6 @@ public sealed class RunFolder : IDisposable
     /// <exception cref="IOException">The disk is full. Results that were stored earlier remain intact.</exception>
     public void Add(IReadOnlyList<CellResult> results) => _store.Add(results);
 
-    /// <summary>
-    /// Returns the Parquet files of one of the run's result tables, such as <c>cells</c> or <c>paths</c>, after
-    /// verifying their checksums.
-    /// </summary>
-    /// <exception cref="RunFolderException">A file is damaged.</exception>
-    public IReadOnlyList<string> Files(string table) => _store.GetVerifiedFiles(table);
-
     /// <summary>Returns the full path of a file of the run, or null if the run has no such file.</summary>
     /// <param name="relativePath">The path within the run's folder.</param>
     public string? FindFile(string relativePath)

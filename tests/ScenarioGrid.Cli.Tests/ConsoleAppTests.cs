@@ -24,6 +24,7 @@ public class ConsoleAppTests
 
     [Theory]
     [InlineData("there is no command 'convergence'", "convergence", "a.yaml")]
+    [InlineData("there is no command 'query'", "query", "done", "select 1")]
     public async Task An_unknown_command_or_option_is_named_in_the_error(string start, params string[] args)
     {
         var ended = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Usage);

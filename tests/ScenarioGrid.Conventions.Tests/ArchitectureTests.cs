@@ -28,15 +28,14 @@ public class ArchitectureTests
         ["Monitoring"] = ["Grains", "Import", "Reporting"],
         ["Web"] = ["Reporting", "Starters", "Client"],
         ["Silo"] = ["Web", "Monitoring", "Models"],
-        ["Query"] = [],
         ["Server"] = ["Silo"],
         ["Store"] = [],
-        ["Cli"] = ["Silo", "Import", "Query", "Store"],
+        ["Cli"] = ["Silo", "Import", "Store"],
     };
 
     /// <summary>The projects that have folders and are loaded into this test process.</summary>
     public static TheoryData<string> ProjectsWithFolders { get; } =
-        [.. AllowedReferences.Keys.Except(["Query", "Server", "Store", "Testing"])];
+        [.. AllowedReferences.Keys.Except(["Server", "Store", "Testing"])];
 
     [Fact]
     public void Every_project_references_only_the_layers_below_it() => Violations.AssertNone(

@@ -75,12 +75,12 @@ quietly scenariogrid init cap-increase
 quietly has_verdict scenariogrid run campaign.yaml --paths 64 --id first
 [ -s runs/first/report.html ] || fail "the run has no report"
 
-step "the results equal those of an ordinary build, and query reads them"
+step "the results equal those of an ordinary build, and export reads them"
 quietly ordinary run "$campaign" --id ordinary
 quietly scenariogrid run "$campaign" --id alone
 expect_same_results alone
-quietly scenariogrid query alone "select 'cells=' || count(distinct cell) from cells"
-expect_output "cells=4"
+quietly scenariogrid export alone --format jsonl
+expect_output '"cell":3,'
 
 step "ui"
 mkfifo ui-output

@@ -15,10 +15,6 @@ try {
     Invoke-Step { dotnet pack $project -c Release --no-build -o feed "-p:PublishDir=$work/publish/" }
     Invoke-Step { dotnet tool install ScenarioGrid.Cli --source (Join-Path $work feed) --tool-path tool }
     $env:PATH = (Join-Path $work tool) + [IO.Path]::PathSeparator + $env:PATH
-    $systems = (Get-ChildItem tool -Recurse -Force -Include duckdb.dll, libduckdb.*).Directory.Parent.Name
-    foreach ($system in 'linux-x64', 'linux-arm64', 'osx', 'win-x64', 'win-arm64') {
-        if ($system -notin $systems) { throw "the tool contains no DuckDB library for $system" }
-    }
 
     Invoke-Step { scenariogrid doctor }
     Invoke-Step { scenariogrid init bridge }
@@ -26,7 +22,7 @@ try {
     Invoke-Step { scenariogrid run campaign.yaml --id first --progress json } -ExitCodes 0, 99
     $run = Join-Path $work runs first
     Invoke-Step { scenariogrid verify $run }
-    Invoke-Step { scenariogrid query first 'select count(*) from cells' }
+    Invoke-Step { scenariogrid export first --format parquet --out cells.parquet }
 
     scenariogrid completion pwsh | Out-String | Invoke-Expression
     $line = 'scenariogrid show '

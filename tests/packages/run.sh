@@ -38,10 +38,6 @@ step "pack"
 grep -qF "<ScenarioGridVersion>$release<" samples/Directory.Build.props || fail "the samples do not use $release"
 quietly dotnet pack -c Release --no-build -o "$feed" -p:PackageVersion="$version" -p:PublishDir="$work/publish/"
 
-for system in linux-x64 linux-arm64 osx win-x64 win-arm64; do
-  [ -n "$(find "$work/publish/runtimes/$system" -name '*duckdb*')" ] || fail "the portable tool lacks DuckDB for $system"
-done
-
 step "install the tool"
 # Only a pack that builds the tool precompiles it.
 quietly dotnet pack src/ScenarioGrid.Cli -c Release -o "$work/tool-feed" -p:BuildProjectReferences=false
@@ -69,13 +65,13 @@ quietly scenariogrid run "$root/samples/Library/lending.yaml" --id lending
 quietly dotnet build/bin/Library/release/Library.dll
 expect_output "Result hash: $(result_hash lending)"
 
-step "init, explain and query work without the repository"
+step "init, explain and export work without the repository"
 quietly scenariogrid init aave-v3
 quietly scenariogrid validate campaign.yaml
 quietly scenariogrid explain ema-oracle
 expect_output "exponential moving average"
-quietly scenariogrid query lending "select 'cells=' || count(distinct cell) from cells"
-expect_output "cells=4"
+quietly scenariogrid export lending --format jsonl
+expect_output '"cell":3,'
 
 step "the commands of the documentation work in an empty folder"
 (cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
@@ -113,8 +109,4 @@ alone=$(result_hash alone)
 clustered=$(result_hash clustered)
 [ "$alone" = "$clustered" ] || fail "the result hash is $alone in one process, but $clustered on the cluster"
 
-step "query reports a missing DuckDB library"
-find tool -path '*/native/*duckdb*' -delete
-if scenariogrid query lending "select 1" >output 2>&1; then fail "query succeeded without DuckDB"; fi
-expect_output "DuckDB library could not be loaded"
 step "done"

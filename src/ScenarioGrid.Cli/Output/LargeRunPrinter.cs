@@ -46,9 +46,7 @@ internal static class LargeRunPrinter
         terminal.WriteMessage(string.Create(CultureInfo.InvariantCulture,
             $"runs with more than {RunFolder.MaxCellsInMemory:N0} cells, or whose results do not fit in memory, ")
             + "have no frontier, recommendation or report; "
-            + $"read the results with: scenariogrid query {folder.Id} \"select ...\", "
-            + $"or: scenariogrid export {folder.Id} "
-            + "--format csv --out cells.csv");
+            + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
     }
 
     private static void PrintTable(RunFolder folder, LargeRunSummary summary, Terminal terminal)

@@ -107,14 +107,14 @@ internal static class RunCompletion
         return outcome;
     }
 
-    /// <summary>Prints the locations of the report and the forum post, or how to query a large run.</summary>
+    /// <summary>Prints the locations of the report and the forum post, or how to export a large run.</summary>
     public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {
         terminal.WriteMessage(folder.IsLarge
             ? $"{message}; folder: {folder.FullPath}"
             : $"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
         terminal.WriteMessage(folder.IsLarge
-            ? $"next: {ShellCommand.Format(["query", GetShortPath(folder)])} \"select ...\""
+            ? $"next: {ShellCommand.Format(["export", GetShortPath(folder)])} --out cells.csv"
             : $"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
     }
 

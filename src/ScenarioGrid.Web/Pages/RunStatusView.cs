@@ -50,7 +50,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
         { Cells: > RunFolder.MaxCellsInMemory } =>
-            $"The run is too large for a report. Query it with: scenariogrid query {run.Id} \"select ...\"",
+            $"The run is too large for a report. Export it with: scenariogrid export {run.Id} --out cells.csv",
         { Done: 0 } => "There are no results yet.",
         { State: "completed" } => "",
         { State: "running" } => "The run is not complete, so the recommendation may still change.",

@@ -24,7 +24,7 @@ public sealed class FeedbackTableTests : IDisposable
 
         FeedbackTable.Write(folder, Attributions);
 
-        using var file = ChecksummedParquet.Open(Assert.Single(folder.Files(FeedbackTable.Name)));
+        using var file = ChecksummedParquet.Open(Path.Combine(folder.FullPath, FeedbackTable.Name, "part-0.parquet"));
         Assert.Equal(Attributions.Select(loop => loop.Cell), await file.ReadAsync<long>(0));
         Assert.Equal(Attributions.Select(loop => loop.Instance), await file.ReadTextsAsync(1));
         Assert.Equal(Attributions.Select(loop => loop.Liquidated.AddedLowerBound), await file.ReadAsync<double>(4));

@@ -37,9 +37,10 @@ public sealed class RunFolderTests : IDisposable
         using var folder = RunFolder.Create(_root, "run", SmallCampaign, BlockPaths, DateTime.UnixEpoch);
         folder.Add([.. Enumerable.Range(0, RunFolder.CellsPerShard).Select(c => Succeeded(c))]);
         var reordered = SmallCampaign with { Measures = [.. SmallCampaign.Measures.Reverse()] };
+        var part = Path.Combine(folder.FullPath, "cells", "part-0.parquet");
 
         await Assert.ThrowsAsync<InvalidDataException>(
-            () => new ResultTable(reordered, folder.Grid).ReadAsync(folder.Files("cells")[0]));
+            () => new ResultTable(reordered, folder.Grid).ReadAsync(part));
     }
 
     [Fact]
@@ -158,7 +159,6 @@ public sealed class RunFolderTests : IDisposable
         await File.WriteAllBytesAsync(part, bytes);
         using var damaged = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog);
         Assert.Throws<RunFolderException>(() => damaged.Read().Count());
-        Assert.Throws<RunFolderException>(() => damaged.Files("cells"));
         using var repaired = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog, repair: true);
         Assert.Equal(256, repaired.Count);
         repaired.Resume(DateTime.UnixEpoch);

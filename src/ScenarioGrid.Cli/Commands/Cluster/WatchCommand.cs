@@ -20,7 +20,7 @@ internal static class WatchCommand
             HelpName = "id",
             Arity = ArgumentArity.OneOrMore,
         };
-        var timeout = TimeoutOption.Create(defaultValue: null);
+        var timeout = TimeoutOption.Create();
         var cluster = ClusterOption.Create();
         var noColor = CommonOptions.NoColor();
         var command = new Command("watch", "Wait for campaigns and show their progress (alias: wait).\n\n"

@@ -56,7 +56,6 @@ internal static class DoctorCommand
         yield return Run("vectors", MachineChecks.CheckVectors);
         yield return Run("runs-folder", () => MachineChecks.CheckRunsFolder(runs));
         yield return Run("disk-space", () => MachineChecks.CheckDiskSpace(runs));
-        yield return Run("duckdb", () => MachineChecks.CheckDuckDb(stop));
         yield return Run("reproducibility", () => ReferenceSimulation.Check(ReferenceSimulation.Hash, stop));
         yield return Run("plugins", () => SettingChecks.CheckPlugins(plugins));
         foreach (var diagnosis in SettingChecks.CheckVariables())

@@ -7,7 +7,6 @@ using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
-using ScenarioGrid.Query;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Storage;
 
@@ -84,22 +83,6 @@ internal static class MachineChecks
         {
             // A network share on Windows is not a drive.
             return Diagnosis.Skip($"the free space of {runs} cannot be read");
-        }
-    }
-
-    public static Diagnosis CheckDuckDb(CancellationToken stop)
-    {
-        try
-        {
-            using var query = new RunQuery(new Dictionary<string, IReadOnlyList<string>>(), Gibibyte);
-            object? version = null;
-            query.Run("select version()", _ => { }, row => version = row[0], stop);
-            return Diagnosis.Pass($"DuckDB {version} runs queries");
-        }
-        catch (QueryException e)
-        {
-            var step = OperatingSystem.IsWindows() ? "Install the Visual C++ Redistributable" : "Reinstall the tool";
-            return Diagnosis.Fail(e.Message, $"{step}. Only 'query' needs this library.");
         }
     }
 

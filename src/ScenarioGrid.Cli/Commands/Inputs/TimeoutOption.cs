@@ -9,12 +9,10 @@ namespace ScenarioGrid.Cli.Commands.Inputs;
 internal static class TimeoutOption
 {
     /// <summary>Creates the option.</summary>
-    /// <param name="defaultValue">The default, or null for no timeout.</param>
-    public static Option<string?> Create(string? defaultValue) => new("--timeout")
+    public static Option<string?> Create() => new("--timeout")
     {
         Description = "Time limit such as 90s, 10m or 2h; the exit code is 124 if it expires",
         HelpName = "time",
-        DefaultValueFactory = _ => defaultValue,
     };
 
     /// <summary>Parses a duration such as 90s, 10m, 2h or 7d. A number without a unit is in seconds.</summary>

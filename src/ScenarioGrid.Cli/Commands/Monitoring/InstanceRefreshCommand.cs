@@ -47,7 +47,7 @@ internal sealed class InstanceRefreshCommand
 
     private readonly Option<bool> _off = new("--off") { Description = "Clear the schedule and keep the snapshots" };
     private readonly Option<bool> _noWait = new("--no-wait") { Description = "Return before the refresh has ended" };
-    private readonly Option<string?> _timeout = TimeoutOption.Create(null);
+    private readonly Option<string?> _timeout = TimeoutOption.Create();
 
     private Option<string?>[] ScheduleOptions => [_endpoint, _kind, _address, _every];
 

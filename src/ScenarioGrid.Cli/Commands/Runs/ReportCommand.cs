@@ -36,7 +36,7 @@ internal static class ReportCommand
             using var folder = await run.OpenAsync(parsed, terminal, stop);
             CommonOptions.Require(!folder.IsLarge, FormattableString.Invariant(
                 $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.MaxCellsInMemory}; ")
-                + $"read the results with: scenariogrid query {folder.Id} \"select ...\"");
+                + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
             var outcome = await RunCompletion.RunCancellableAsync(
                 () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder, withSeries: true)), stop);

@@ -70,14 +70,11 @@ public class LargeCampaignTests
         Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
         Assert.Contains($" in cell {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
         Assert.Contains(
-            "or report; read the results with: scenariogrid query big", ended.Error, StringComparison.Ordinal);
+            "or report; read the results with: scenariogrid export big", ended.Error, StringComparison.Ordinal);
         var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));
         Assert.Equal(hash.ToString(), manifest.ResultHash);
-        var query = await ConsoleRun.RunAsync(
-            "query", "big", "--runs", folder["runs"], "select count(*) as n, max(eth_price_mean) as m from cells", "-o",
-            "csv");
-        Assert.Equal(
-            FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(ExitCode.Ok).OutLines[1]);
+        using var stored = await RunFolder.OpenAsync(Path.Combine(folder["runs"], "big"), BuiltInComponents.Catalog);
+        Assert.Equal(grid.Count, stored.Read().LongCount(result => result.Estimates[0].Value == result.Cell));
         Assert.InRange(await peak, 1, MaxMemoryMegabytes);
     }
 

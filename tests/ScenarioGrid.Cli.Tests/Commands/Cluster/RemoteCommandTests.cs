@@ -184,7 +184,6 @@ public class RemoteCommandTests(SmallRun run)
     [InlineData("export")]
     [InlineData("verify", "--cells", "3")]
     [InlineData("report", "--format", "md", "--out", "-")]
-    [InlineData("query", "select count(*) as n from cells")]
     [InlineData("trace", "--cell", "2", "--path", "1", "--ticks", "0..1")]
     public async Task Commands_print_the_same_for_a_remote_campaign_as_for_a_local_run(
         string command, params string[] rest)

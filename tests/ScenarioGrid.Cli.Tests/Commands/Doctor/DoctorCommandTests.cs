@@ -17,7 +17,7 @@ public partial class DoctorCommandTests
 
         Assert.Subset(
             FindChecks(ended.Expect(ExitCode.Ok), "ok").ToHashSet(),
-            new HashSet<string> { "runs-folder", "duckdb", "reproducibility" });
+            new HashSet<string> { "runs-folder", "reproducibility" });
         Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
     }
 

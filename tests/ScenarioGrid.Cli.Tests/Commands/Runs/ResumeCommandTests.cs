@@ -29,7 +29,7 @@ public class ResumeCommandTests(SmallRun run)
         // Missing and damaged path files are recomputed.
         File.Delete(Path.Combine(copy["done"], "paths", "part-3.parquet"));
         Flip(Path.Combine(copy["done"], "paths", "part-5.parquet"), 0.5);
-        (await ConsoleRun.RunAsync("query", "done", "select cell from cells", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("export", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
         (await ConsoleRun.RunAsync("resume", "done", "--paths", "100", "--runs", copy.Path)).Expect(ExitCode.Ok);
         (await ConsoleRun.RunAsync("run", SmallRun.File, "--paths", "100", "--runs", copy["new"])).Expect(ExitCode.Ok);
         Assert.Equal(HashFiles(Path.Combine(copy["new"], "small-01")), HashFiles(copy["small-01"]));
@@ -80,21 +80,17 @@ public class ResumeCommandTests(SmallRun run)
     [Theory]
     [InlineData("status", "\"incomplete\"")]
     [InlineData("disputedCells", "2")]
-    public async Task Export_and_query_note_a_finished_run_that_is_incomplete_or_disputed(string key, string value)
+    public async Task Export_notes_a_finished_run_that_is_incomplete_or_disputed(string key, string value)
     {
         using var copy = Copy();
-        string[][] commands = [["export", "done"], ["query", "done", "select cell from cells"]];
         var path = Path.Combine(copy["done"], "manifest.json");
         var manifest = JsonNode.Parse(await File.ReadAllTextAsync(path))!;
         manifest[key] = JsonNode.Parse(value);
         await File.WriteAllTextAsync(path, manifest.ToJsonString());
 
-        foreach (var command in commands)
-        {
-            Assert.Empty((await ConsoleRun.RunAsync([.. command, "--runs", run.Root])).Expect(ExitCode.Ok).ErrorLines);
-            Assert.Single(
-                (await ConsoleRun.RunAsync([.. command, "--runs", copy.Path])).Expect(ExitCode.Ok).ErrorLines);
-        }
+        Assert.Empty((await ConsoleRun.RunAsync("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).ErrorLines);
+        var ended = await ConsoleRun.RunAsync("export", "done", "--runs", copy.Path);
+        Assert.Single(ended.Expect(ExitCode.Ok).ErrorLines);
     }
 
     [Fact]
@@ -110,7 +106,6 @@ public class ResumeCommandTests(SmallRun run)
     [Theory]
     [InlineData("show")]
     [InlineData("report", "--out", "-")]
-    [InlineData("query", "select * from cells")]
     [InlineData("export")]
     [InlineData("verify")]
     [InlineData("trace", "--cell", "0")]
@@ -126,14 +121,14 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_series_with_one_bit_flipped_is_never_shown()
+    public async Task A_series_with_one_bit_flipped_is_written_again()
     {
         using var copy = Copy();
-        Flip(Path.Combine(copy["done"], "series", "part-0.parquet"), 0.4);
-        string[] query = ["query", "done", "select * from series", "--runs", copy.Path];
-        Assert.Single((await ConsoleRun.RunAsync(query)).Expect(ExitCode.NotFound).ErrorLines);
+        var series = Path.Combine(copy["done"], "series", "part-0.parquet");
+        var before = await File.ReadAllBytesAsync(series);
+        Flip(series, 0.4);
         (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        (await ConsoleRun.RunAsync(query)).Expect(ExitCode.Ok);
+        Assert.Equal(before, await File.ReadAllBytesAsync(series));
     }
 
     [Theory]

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Parquet;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
@@ -35,7 +36,7 @@ public sealed class WideRunTests : IDisposable
     public async Task Results_are_stored_in_few_columns_and_read_back_bit_for_bit()
     {
         using var run = await RunFolder.OpenAsync(_folder["wide"], BuiltInComponents.Catalog);
-        await using var part = await ParquetReader.CreateAsync(Assert.Single(run.Files("cells")));
+        await using var part = await ParquetReader.CreateAsync(Path.Combine(run.FullPath, "cells", "part-0.parquet"));
 
         Assert.True(new ResultTable(run.Campaign, run.Grid).IsWide);
         Assert.Equal(["cell", "twap0_window", "paths", "error", "result"], part.Schema.Fields.Select(f => f.Name));
@@ -44,31 +45,18 @@ public sealed class WideRunTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task A_query_reads_the_columns_that_it_names()
+    public async Task The_export_has_a_column_for_each_statistic()
     {
         var measure = _campaign.Measures.Index().Single(m => m.Item.Name == "twap111.lag").Index;
         var expected = measure * _campaign.Statistics.Count + _campaign.Statistics.Count - 1;
         var column = ResultTable.GetColumnName("twap111.lag", _campaign.Statistics[^1]);
 
-        var ended = await QueryAsync(
-            $"select twap0_window, {column.ToUpperInvariant()} * 2, c.\"{column}_ciLo\", count(*) over () "
-            + "from cells c where error = ''");
+        var ended = await ConsoleRun.RunAsync("export", "wide", "--runs", _folder.Path, "--format", "jsonl");
 
-        Assert.Equal($"600,{2 * expected},{expected - 1}.5,1", ended.Expect(ExitCode.Ok).OutLines[1]);
-    }
-
-    [Theory]
-    [Trait("Length", "Long")]
-    [InlineData("select * from cells")]
-    [InlineData("from cells")]
-    [InlineData("describe cells")]
-    [InlineData("select max(columns('.*_lag_.*')) from cells")]
-    [InlineData("select #5 from cells")]
-    public async Task A_query_for_unnamed_columns_is_rejected_rather_than_answered_in_part(string sql)
-    {
-        var ended = (await QueryAsync(sql)).Expect(ExitCode.Usage);
-
-        Assert.Contains("scenariogrid export wide", ended.Error, StringComparison.Ordinal);
+        using var row = JsonDocument.Parse(ended.Expect(ExitCode.Ok).OutLines[0]);
+        Assert.Equal(600, row.RootElement.GetProperty("twap0_window").GetDouble());
+        Assert.Equal(expected, row.RootElement.GetProperty(column).GetDouble());
+        Assert.Equal(expected - 0.5, row.RootElement.GetProperty($"{column}_ciLo").GetDouble());
     }
 
     private static Campaign CreateCampaign()
@@ -94,7 +82,4 @@ public sealed class WideRunTests : IDisposable
         return CampaignFile.Read("wide", System.Text.Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
     }
-
-    private Task<CliResult> QueryAsync(string sql) =>
-        ConsoleRun.RunAsync("query", "wide", sql, "--runs", _folder.Path, "-o", "csv");
 }
