@@ -11,7 +11,6 @@ COPY src/ScenarioGrid.Kernel/ScenarioGrid.Kernel.csproj src/ScenarioGrid.Kernel/
 COPY src/ScenarioGrid.Models/ScenarioGrid.Models.csproj src/ScenarioGrid.Models/packages.lock.json src/ScenarioGrid.Models/
 COPY src/ScenarioGrid.Engine/ScenarioGrid.Engine.csproj src/ScenarioGrid.Engine/packages.lock.json src/ScenarioGrid.Engine/
 COPY src/ScenarioGrid.Analysis/ScenarioGrid.Analysis.csproj src/ScenarioGrid.Analysis/packages.lock.json src/ScenarioGrid.Analysis/
-COPY src/ScenarioGrid.ModelChecking/ScenarioGrid.ModelChecking.csproj src/ScenarioGrid.ModelChecking/packages.lock.json src/ScenarioGrid.ModelChecking/
 COPY src/ScenarioGrid.Storage/ScenarioGrid.Storage.csproj src/ScenarioGrid.Storage/packages.lock.json src/ScenarioGrid.Storage/
 COPY src/ScenarioGrid.Reporting/ScenarioGrid.Reporting.csproj src/ScenarioGrid.Reporting/packages.lock.json src/ScenarioGrid.Reporting/
 COPY src/ScenarioGrid.Client/ScenarioGrid.Client.csproj src/ScenarioGrid.Client/packages.lock.json src/ScenarioGrid.Client/

@@ -9,8 +9,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Client;
 
 /// <summary>
-/// The client of a grid, which is a cluster or the silo inside this process. Runs, searches and model checks all use
-/// this class.
+/// The client of a grid, which is a cluster or the silo inside this process. Runs and searches both use this class.
 /// </summary>
 /// <remarks>This class contains the only code that collects results. It returns the status of a completed campaign only
 /// after the collected results match the hash that the grid's audit recorded.</remarks>
@@ -121,46 +120,6 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     {
         var reader = new ResultReader(service, status.Campaign, caller, results.IsSettled);
         return CollectAsync(status.Campaign, reader, status, results, stop);
-    }
-
-    /// <summary>Submits a model check and returns once it is admitted.</summary>
-    /// <exception cref="GridException">INVALID, BUSY, FORBIDDEN.</exception>
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request) => service.SubmitCheckAsync(request, caller);
-
-    /// <summary>Cancels a model check.</summary>
-    /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
-    public Task<CheckJob> CancelCheckAsync(string check, string reason) =>
-        service.CancelCheckAsync(check, reason, caller);
-
-    /// <summary>Polls a model check until it has completed.</summary>
-    /// <param name="check">The check's id.</param>
-    /// <param name="progress">Receives the counts after each poll.</param>
-    /// <param name="stop">Stops polling. The check keeps running.</param>
-    /// <returns>The completed check with its result.</returns>
-    /// <exception cref="GridException">CANCELLED, or the error that ended the check, such as INVALID or
-    /// BUSY.</exception>
-    public async Task<CheckJob> FollowCheckAsync(string check, Action<CheckStatus> progress, CancellationToken stop)
-    {
-        var backoff = new PollingBackoff(MaxPollInterval);
-        var statesBefore = 0L;
-        while (true)
-        {
-            var job = await service.PollCheckAsync(check, caller);
-            switch (job.State)
-            {
-                case CheckState.Completed:
-                    return job;
-                case CheckState.Failed:
-                    throw GridException.FromResponse(job.ErrorCode!, job.Reason!);
-                case CheckState.Cancelled:
-                    throw new GridException(GridErrorCode.Cancelled, $"{check} was cancelled: {job.Reason}");
-            }
-
-            var status = job.Status!;
-            progress(status);
-            await backoff.WaitAsync(status.Distinct > statesBefore, stop);
-            statesBefore = status.Distinct;
-        }
     }
 
     /// <summary>Simulates the cells of a campaign without its decision, and leaves nothing on the cluster.</summary>

@@ -11,7 +11,6 @@ namespace ScenarioGrid.Client;
 public sealed class HttpCampaignService : ICampaignService, IDisposable
 {
     private const string Campaigns = "api/v1/campaigns";
-    private const string Checks = "api/v1/checks";
 
     private readonly HttpTransport _http;
 
@@ -95,28 +94,6 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
 
     public Task DrainAsync(string silo, Caller caller) => _http.SendAsync(
         HttpMethod.Post, $"api/v1/cluster/silos/{Uri.EscapeDataString(silo)}/drain");
-
-    public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
-    {
-        var constants = string.Concat(request.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}"));
-        var path = $"{Checks}?states={Format(request.MaxStates)}{constants}";
-        var response = await _http.RequestJsonAsync<CheckDocument>(
-            HttpMethod.Post, path, () => CreateYamlContent(request.Text));
-        return response.Check;
-    }
-
-    public async Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
-        (await _http.RequestJsonAsync<CheckDocument>(HttpMethod.Get, $"{Checks}/{Uri.EscapeDataString(check)}"))
-            .Check;
-
-    public async Task<CheckJob[]> ListChecksAsync(Caller caller) =>
-        (await _http.RequestJsonAsync<CheckListDocument>(HttpMethod.Get, Checks)).Checks;
-
-    public async Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller)
-    {
-        var path = $"{Checks}/{Uri.EscapeDataString(check)}/cancel?reason={Uri.EscapeDataString(reason)}";
-        return (await _http.RequestJsonAsync<CheckDocument>(HttpMethod.Post, path)).Check;
-    }
 
     public void Dispose() => _http.Dispose();
 

@@ -93,16 +93,6 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
 
     public Task DrainAsync(string silo, Caller caller) => _grain.DrainAsync(silo, caller);
 
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        _grain.SubmitCheckAsync(request, caller);
-
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => _grain.PollCheckAsync(check, caller);
-
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => _grain.ListChecksAsync(caller);
-
-    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        _grain.CancelCheckAsync(check, reason, caller);
-
     public async ValueTask DisposeAsync()
     {
         // A clean disconnect is optional. An unreachable cluster must not delay the exit of the process.

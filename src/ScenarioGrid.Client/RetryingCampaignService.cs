@@ -64,15 +64,4 @@ public sealed class RetryingCampaignService(
         _retries.CallAsync(() => inner.GetClusterStatusAsync(caller));
 
     public Task DrainAsync(string silo, Caller caller) => _retries.CallAsync(() => inner.DrainAsync(silo, caller));
-
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        _retries.CallAsync(() => inner.SubmitCheckAsync(request, caller));
-
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
-        _retries.CallAsync(() => inner.PollCheckAsync(check, caller));
-
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => _retries.CallAsync(() => inner.ListChecksAsync(caller));
-
-    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        _retries.CallAsync(() => inner.CancelCheckAsync(check, reason, caller));
 }

@@ -85,9 +85,6 @@ public sealed class CheckModel
     /// <summary>The <c>replay</c> section, which maps actions to shocks and attacks in a campaign, or null.</summary>
     public SpecMap? Replay { get; init; }
 
-    /// <summary>True if a search visits only one of the states that differ by a symmetry.</summary>
-    public bool HasSymmetry => Symmetry.Length > 0;
-
     /// <summary>Verified groups of arrays whose elements can be permuted together.</summary>
     internal StateField[][] Symmetry { get; init; } = [];
 
@@ -97,7 +94,7 @@ public sealed class CheckModel
     /// <summary>Returns the representative of all states that differ only by a symmetry.</summary>
     public (ulong Low, ulong High) Canonicalise(ulong low, ulong high)
     {
-        if (!HasSymmetry)
+        if (Symmetry.Length == 0)
         {
             return (low, high);
         }

@@ -14,7 +14,7 @@ namespace ScenarioGrid.ModelChecking;
 /// The check needs the whole state graph in memory. If the graph is too large, the properties remain unproven.
 /// </para>
 /// </remarks>
-public static class LivenessChecker
+internal static class LivenessChecker
 {
     /// <summary>Default memory limit for the state graph: about four million states with seven steps each.</summary>
     public const long DefaultMaxBytes = 1L << 30;
@@ -26,9 +26,8 @@ public static class LivenessChecker
     public static long EstimateBytes(long states, long steps) => (BytesPerState * states) + (BytesPerStep * steps);
 
     /// <summary>Returns whether an exhaustive search has leads-to properties that are not yet decided.</summary>
-    public static bool IsPending(CheckOutcome outcome)
+    private static bool IsPending(CheckOutcome outcome)
     {
-        ArgumentNullException.ThrowIfNull(outcome);
         return outcome.IsExhaustive
             && outcome.Rules.Any(rule => rule is { Kind: RuleKind.LeadsTo, Holds: null, NotTested: null })
             && outcome.Rules.All(rule => rule.Kind != RuleKind.Error);
@@ -42,7 +41,6 @@ public static class LivenessChecker
     public static CheckOutcome Decide(
         CheckModel model, CheckOutcome outcome, long maxBytes = DefaultMaxBytes, CancellationToken stop = default)
     {
-        ArgumentNullException.ThrowIfNull(model);
         if (!IsPending(outcome) || EstimateBytes(outcome.Progress.Distinct, outcome.Progress.Generated - 1) > maxBytes)
         {
             return outcome;

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.ModelChecking;
 
-/// <summary>Size limits of a model. They are the same on a laptop and on a cluster.</summary>
+/// <summary>Size limits of a model.</summary>
 /// <remarks>A short file can expand to an enormous model, so the limits apply to the expanded form.</remarks>
 internal static class ModelLimits
 {

@@ -4,25 +4,25 @@ namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Turns the first states that a search found for each event into results with traces.</summary>
 /// <param name="model">The model.</param>
-/// <param name="parts">The partitions that hold the visited states.</param>
+/// <param name="states">The visited states.</param>
 /// <param name="firsts">The first state for each event, indexed by <see cref="CheckModel.Events"/>.</param>
 /// <param name="isExhaustive">True if every reachable state was visited.</param>
-internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, FoundState?[] firsts, bool isExhaustive)
+internal sealed class OutcomeBuilder(CheckModel model, StateSpace states, FoundState?[] firsts, bool isExhaustive)
 {
     private readonly Successors _successors = new();
 
     /// <summary>Returns all results. Leads-to properties are left to <see cref="LivenessChecker"/>.</summary>
-    public async Task<List<RuleOutcome>> BuildAsync()
+    public List<RuleOutcome> Build()
     {
         var results = new List<RuleOutcome>();
         for (var rule = 0; rule < model.Rules.Count; rule++)
         {
-            results.Add(await DecideRuleAsync(rule));
+            results.Add(DecideRule(rule));
         }
 
         if (model.ChecksDeadlock)
         {
-            results.Add(await DecideAbsenceAsync(
+            results.Add(DecideAbsence(
                 model.Events.Deadlock, RuleKind.Deadlock, "deadlock", "some action can always be taken"));
         }
 
@@ -33,7 +33,7 @@ internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, F
             var enabled = model.Events.Enabled(index);
             if (action.IsDeclaredNeverEnabled)
             {
-                results.Add(await DecideAbsenceAsync(enabled, RuleKind.Action, action.Name, "declared never enabled"));
+                results.Add(DecideAbsence(enabled, RuleKind.Action, action.Name, "declared never enabled"));
             }
             else if (isExhaustive && firsts[enabled] is null)
             {
@@ -54,17 +54,17 @@ internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, F
 
         if (firsts[model.Events.Error] is { } error)
         {
-            results.Add(DescribeError(await TraceAsync(error)));
+            results.Add(DescribeError(BuildTrace(error)));
         }
 
         return results;
     }
 
-    private async Task<RuleOutcome> DecideRuleAsync(int index)
+    private RuleOutcome DecideRule(int index)
     {
         var rule = model.Rules[index];
         var kind = rule.IsGoal ? RuleKind.Goal : RuleKind.Invariant;
-        var absence = await DecideAbsenceAsync(index, kind, rule.Name, rule.Text);
+        var absence = DecideAbsence(index, kind, rule.Name, rule.Text);
         if (rule.IsGoal)
         {
             return absence with { Holds = !absence.Holds };
@@ -77,25 +77,25 @@ internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, F
     }
 
     /// <summary>Decides the claim that an event occurs in no reachable state.</summary>
-    private async Task<RuleOutcome> DecideAbsenceAsync(int searchEvent, RuleKind kind, string name, string text)
+    private RuleOutcome DecideAbsence(int searchEvent, RuleKind kind, string name, string text)
     {
         if (firsts[searchEvent] is { } found)
         {
-            return new RuleOutcome(kind, name, text, false, await TraceAsync(found));
+            return new RuleOutcome(kind, name, text, false, BuildTrace(found));
         }
 
         return new RuleOutcome(kind, name, text, isExhaustive ? true : null, []);
     }
 
     /// <summary>Returns a shortest execution that ends in a state, or in a permutation of it.</summary>
-    private async Task<List<TraceStep>> TraceAsync(FoundState last)
+    private List<TraceStep> BuildTrace(FoundState last)
     {
         var representatives = new Stack<(ulong Low, ulong High)>();
         var found = last;
         while (found.Level > 0)
         {
             representatives.Push((found.Low, found.High));
-            found = await parts.FindPredecessorAsync(found.Level - 1, found.Low, found.High);
+            found = states.FindPredecessor(found.Level - 1, found.Low, found.High);
         }
 
         // With symmetry, consecutive representatives need not be connected by an action. Replay the path instead.

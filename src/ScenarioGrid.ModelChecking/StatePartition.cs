@@ -10,7 +10,7 @@ namespace ScenarioGrid.ModelChecking;
 /// <param name="Low">First word of the state.</param>
 /// <param name="High">Second word.</param>
 /// <param name="Action">The action that leads from it to the next state of a trace, or -1.</param>
-public readonly record struct FoundState(int Level, ulong Low, ulong High, int Action = -1)
+internal readonly record struct FoundState(int Level, ulong Low, ulong High, int Action = -1)
 {
     /// <summary>
     /// Returns the state with the lower level, or the smaller state in a tie. The result does not depend on the order
@@ -35,7 +35,7 @@ public readonly record struct FoundState(int Level, ulong Low, ulong High, int A
 /// All partitions finish a level before the next one begins. The counts, the depth and the first violation therefore do
 /// not depend on the number of partitions.
 /// </remarks>
-public sealed class StatePartition : IDisposable
+internal sealed class StatePartition : IDisposable
 {
     private const int BatchSize = 256;
     private const int SentCacheBits = 15;
@@ -70,7 +70,6 @@ public sealed class StatePartition : IDisposable
     /// <param name="memory">The memory limit in bytes for the state log. Older states are spilled to a file.</param>
     public StatePartition(CheckModel model, int part, int parts, long memory)
     {
-        ArgumentNullException.ThrowIfNull(model);
         _model = model;
         _part = part;
         _parts = parts;
@@ -113,9 +112,6 @@ public sealed class StatePartition : IDisposable
         _levelStarts.Add(_log.Count);
         return new LevelSummary(_log.Count - _cursor, Distinct, Generated, Bytes, Firsts);
     }
-
-    /// <summary>Returns the number of states in a level.</summary>
-    public long GetLevelSize(int level) => _levelStarts[level + 1] - _levelStarts[level];
 
     /// <summary>Expands up to the given number of frontier states.</summary>
     /// <returns>True if the current level has more states to expand.</returns>
@@ -166,18 +162,15 @@ public sealed class StatePartition : IDisposable
 
     /// <summary>
     /// Finds the smallest predecessor of a state in the given level, with the action that connects them. Returns null
-    /// if this partition has none in the searched range.
+    /// if this partition has none.
     /// </summary>
     /// <param name="level">The level.</param>
     /// <param name="low">First word of the state.</param>
     /// <param name="high">Second word.</param>
-    /// <param name="from">The offset within the level at which the search starts.</param>
-    /// <param name="maxCount">The maximum number of states to examine.</param>
-    public FoundState? FindPredecessor(int level, ulong low, ulong high, long from, long maxCount)
+    public FoundState? FindPredecessor(int level, ulong low, ulong high)
     {
         FoundState? smallest = null;
-        var first = _levelStarts[level] + from;
-        for (var index = first; index < _levelStarts[level + 1] && index - first < maxCount; index++)
+        for (var index = _levelStarts[level]; index < _levelStarts[level + 1]; index++)
         {
             var (candidateLow, candidateHigh) = _log[index];
             _model.FindSuccessors(candidateLow, candidateHigh, _successors);

@@ -25,6 +25,8 @@ public class ConsoleAppTests
     [Theory]
     [InlineData("there is no command 'convergence'", "convergence", "a.yaml")]
     [InlineData("there is no command 'query'", "query", "done", "select 1")]
+    [InlineData("there is no option '--cluster'", "model-check", "a.yaml", "--cluster", "local")]
+    [InlineData("there is no option '--checks'", "list", "--checks")]
     public async Task An_unknown_command_or_option_is_named_in_the_error(string start, params string[] args)
     {
         var ended = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Usage);

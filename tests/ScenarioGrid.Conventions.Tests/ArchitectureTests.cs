@@ -23,14 +23,14 @@ public class ArchitectureTests
         ["Reporting"] = ["Storage"],
         ["Starters"] = ["Analysis"],
         ["Import"] = ["Starters", "Storage"],
-        ["Client"] = ["Storage", "ModelChecking"],
+        ["Client"] = ["Storage"],
         ["Grains"] = ["Client"],
         ["Monitoring"] = ["Grains", "Import", "Reporting"],
         ["Web"] = ["Reporting", "Starters", "Client"],
         ["Silo"] = ["Web", "Monitoring", "Models"],
         ["Server"] = ["Silo"],
         ["Store"] = [],
-        ["Cli"] = ["Silo", "Import", "Store"],
+        ["Cli"] = ["Silo", "Import", "ModelChecking", "Store"],
     };
 
     /// <summary>The projects that have folders and are loaded into this test process.</summary>

@@ -54,15 +54,6 @@ hash() { sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$1/manifest.jso
 test -n "$(hash searched)"
 test "$(hash searched)" = "$(hash searched-alone)"
 cmp runs/searched/notes.txt runs/searched-alone/notes.txt
-# Model checking gives the same state counts, verdicts and traces.
-for model in "two-phase --set n=7" lending bridge; do
-  read -ra options <<<"$model"
-  check() { ignore_verdict grid model-check "$root/examples/model-checking/${options[0]}.yaml" "${options[@]:1}" -o json "$@"; }
-  check >checked-alone
-  check --cluster local >checked
-  grep -q '"exhaustive": true' checked
-  cmp checked checked-alone
-done
 last=$(sed -n 's/^silo 3 *pid \([0-9]*\).*/\1/p' up)
 grid cluster drain "$(hostname)/$last" --cluster local
 grid cluster down | tee down

@@ -94,7 +94,7 @@ internal static class ExitCode
     {
         GridErrorCode.Invalid or GridErrorCode.Conflict or GridErrorCode.NotEnded or GridErrorCode.TooLarge => Usage,
         GridErrorCode.StoreDown or GridErrorCode.Timeout => Unreachable,
-        GridErrorCode.UnknownCampaign or GridErrorCode.UnknownCheck or GridErrorCode.UnknownSilo
+        GridErrorCode.UnknownCampaign or GridErrorCode.UnknownSilo
             or GridErrorCode.UnknownInstance or GridErrorCode.UnknownSnapshot or GridErrorCode.UnknownMonitor
             or GridErrorCode.NotFound => NotFound,
         GridErrorCode.Forbidden or GridErrorCode.Unauthenticated or GridErrorCode.HostNotAllowed

@@ -2,25 +2,23 @@ using System.Reflection;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>The version that silos must share in order to work on the same campaign or model check.</summary>
+/// <summary>The version that silos must share in order to work on the same campaign.</summary>
 /// <remarks>
-/// It consists of the <see cref="EngineVersion"/>, a dot, and a hash of the analysis and model checking code. Silos
-/// need the same analysis code to audit a finished campaign, and the same model checker to explore states together.
-/// Reporting and web code are not part of it.
+/// It consists of the <see cref="EngineVersion"/>, a dot, and a hash of the analysis code, which silos need to audit a
+/// finished campaign. Reporting and web code are not part of it.
 /// </remarks>
 public static class ClusterVersion
 {
-    private static readonly Assembly[] ExtraAssemblies = [typeof(RunAssessor).Assembly, typeof(CheckModel).Assembly];
-    private static readonly string ExtraHash = EngineVersion.Hash(ExtraAssemblies);
+    private static readonly Assembly AnalysisAssembly = typeof(RunAssessor).Assembly;
+    private static readonly string AnalysisHash = EngineVersion.Hash([AnalysisAssembly]);
 
     /// <summary>Returns the version of a silo that uses a catalog.</summary>
-    public static string Compute(ComponentCatalog catalog) => $"{EngineVersion.Compute(catalog)}.{ExtraHash}";
+    public static string Compute(ComponentCatalog catalog) => $"{EngineVersion.Compute(catalog)}.{AnalysisHash}";
 
     /// <summary>Returns the assemblies that the cluster version covers.</summary>
     public static IReadOnlyList<Assembly> GetAssemblies(ComponentCatalog catalog) =>
-        [.. EngineVersion.GetAssemblies(catalog), .. ExtraAssemblies];
+        [.. EngineVersion.GetAssemblies(catalog), AnalysisAssembly];
 }

@@ -10,7 +10,7 @@ public enum GridErrorCode
     /// <summary>An unexpected error in the silo. Its log has the details.</summary>
     Internal,
 
-    /// <summary>The request, campaign or model is not valid.</summary>
+    /// <summary>The request or campaign is not valid.</summary>
     Invalid,
 
     /// <summary>The request contradicts the current state, for example because its id is already in use.</summary>
@@ -19,7 +19,7 @@ public enum GridErrorCode
     /// <summary>The operation requires a campaign that has ended.</summary>
     NotEnded,
 
-    /// <summary>The model check was cancelled.</summary>
+    /// <summary>The campaign was stopped before it completed.</summary>
     Cancelled,
 
     /// <summary>A quota is used up or a resource is in use. A later attempt may succeed.</summary>
@@ -27,9 +27,6 @@ public enum GridErrorCode
 
     /// <summary>The campaign does not exist, or the caller may not see it.</summary>
     UnknownCampaign,
-
-    /// <summary>The model check does not exist, or the caller may not see it.</summary>
-    UnknownCheck,
 
     /// <summary>The silo does not exist.</summary>
     UnknownSilo,

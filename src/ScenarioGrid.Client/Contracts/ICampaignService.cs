@@ -106,28 +106,4 @@ public interface ICampaignService
     /// <exception cref="GridException">UNKNOWN_SILO, FORBIDDEN.</exception>
     [Alias("Drain")]
     Task DrainAsync(string silo, Caller caller);
-
-    /// <summary>
-    /// Admits and starts a model check, or returns the caller's identical check if that is still running.
-    /// </summary>
-    /// <remarks>A running check counts against the same quota as a running campaign.</remarks>
-    /// <exception cref="GridException">INVALID: the text is too large. BUSY: the owner's quota is used up. FORBIDDEN:
-    /// the caller is a viewer.</exception>
-    [Alias("SubmitCheck")]
-    Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller);
-
-    /// <summary>Returns a model check with its progress or result. A check that is not polled for five minutes is
-    /// cancelled.</summary>
-    /// <exception cref="GridException">UNKNOWN_CHECK.</exception>
-    [Alias("PollCheck")]
-    Task<CheckJob> PollCheckAsync(string check, Caller caller);
-
-    /// <summary>Lists the running and recently ended model checks that the caller may see, newest first.</summary>
-    [Alias("ListChecks")]
-    Task<CheckJob[]> ListChecksAsync(Caller caller);
-
-    /// <summary>Cancels a running model check. Does nothing to an ended one.</summary>
-    /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
-    [Alias("CancelCheck")]
-    Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller);
 }

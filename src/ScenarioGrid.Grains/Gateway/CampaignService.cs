@@ -18,7 +18,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </summary>
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
-    LocalSilo host, StoreMonitor monitor, IGrainFactory grains, SpaceReclaimer space, ILogger<CampaignService> log)
+    LocalSilo host, StoreMonitor monitor, SpaceReclaimer space, ILogger<CampaignService> log)
     : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
@@ -29,7 +29,6 @@ internal sealed class CampaignService(
     private const int MaxTextLength = 256 * 1024;
 
     private readonly CampaignIds _ids = new(campaigns);
-    private readonly CheckService _checks = new(store, campaigns, grains, log, host.Engine);
 
     public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
@@ -222,33 +221,6 @@ internal sealed class CampaignService(
         await GuardAsync(() => store.ApplyAsync(new StoreChange(StoreKeys.Drain(silo), 0, [1])));
         log.LogInformation("{Caller} asked silo {Silo} to drain", caller.Name, silo);
     }
-
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) => GuardAsync(() =>
-    {
-        RequireRole(caller, Role.Submitter);
-        CheckStore();
-        CheckSize(request.Text);
-        return _checks.SubmitAsync(request, caller);
-    });
-
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => GuardAsync(() =>
-    {
-        CheckStore();
-        return _checks.PollAsync(check, caller);
-    });
-
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => GuardAsync(() =>
-    {
-        CheckStore();
-        return _checks.ListAsync(caller);
-    });
-
-    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) => GuardAsync(() =>
-    {
-        RequireRole(caller, Role.Submitter);
-        CheckStore();
-        return _checks.CancelAsync(check, reason, caller);
-    });
 
     private static void RequireRole(Caller caller, Role requiredRole)
     {

@@ -45,14 +45,4 @@ internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICa
     public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) => service.GetClusterStatusAsync(caller);
 
     public Task DrainAsync(string silo, Caller caller) => service.DrainAsync(silo, caller);
-
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        service.SubmitCheckAsync(request, caller);
-
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => service.PollCheckAsync(check, caller);
-
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => service.ListChecksAsync(caller);
-
-    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        service.CancelCheckAsync(check, reason, caller);
 }

@@ -12,7 +12,6 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
-using ScenarioGrid.Grains.ModelChecking;
 using ScenarioGrid.Grains.Scheduling;
 using ScenarioGrid.Kernel.Components;
 
@@ -64,11 +63,8 @@ public static class GridHosting
         services.AddSingleton<PartitionPlacement>();
         services.AddSingleton<SpareWorkers>();
         services.AddSingleton<SplitServices>();
-        services.AddSingleton<CheckMemoryBudget>();
         services.AddSingleton<DecisionMemoryBudget>();
         services.AddSingleton<SpaceReclaimer>();
-        services.AddSingleton<CheckRepository>();
-        services.AddSingleton<CheckRunner>();
         services.AddSingleton<IDecisionService, DecisionService>();
         services.AddSingleton<CompletionAudit>();
         services.AddSingleton<CoordinatorServices>();

@@ -13,10 +13,10 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     /// </summary>
     private const double MaxStoreUsage = 0.8;
 
-    /// <summary>Checks whether a campaign or a model check may be accepted.</summary>
+    /// <summary>Checks whether a campaign may be accepted.</summary>
     /// <param name="campaigns">The stored campaigns.</param>
     /// <param name="owner">The owner of the new work.</param>
-    /// <param name="cells">Number of new cells, or 0 for a model check.</param>
+    /// <param name="cells">Number of new cells.</param>
     /// <param name="engine">Version of the engine that will compute the work.</param>
     /// <param name="size">Size of one cell.</param>
     /// <returns>
@@ -36,7 +36,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
 
         var workload = await ReadWorkloadAsync(campaigns, engine);
         CheckQuota(owner, workload);
-        var (queuedCells, reservedBytes) = await campaigns.GetBacklogAsync(workload.Campaigns);
+        var (queuedCells, reservedBytes) = await campaigns.GetBacklogAsync(workload);
         if (queuedCells + cells > limits.MaxQueuedCells)
         {
             throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
@@ -62,28 +62,19 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         }
     }
 
-    /// <summary>Reads the work that counts against the limits.</summary>
+    /// <summary>Reads the campaigns that count against the limits.</summary>
     /// <remarks>Campaigns of a replaced engine do not count, because they would keep out their successors.</remarks>
-    public async Task<Workload> ReadWorkloadAsync(CampaignRepository campaigns, string engine)
-    {
-        var active = campaigns.ListAsync(isActive: true);
-        var checks = CheckRepository.ListAsync(store);
-        await Task.WhenAll(active, checks);
-        return new Workload(
-            [.. (await active).Where(record => record.Engine == engine)],
-            [.. (await checks).Where(check => check.IsRunning)]);
-    }
+    public async Task<CampaignRecord[]> ReadWorkloadAsync(CampaignRepository campaigns, string engine) =>
+        [.. (await campaigns.ListAsync(isActive: true)).Where(record => record.Engine == engine)];
 
     /// <summary>Checks whether an owner may start another campaign.</summary>
     /// <exception cref="GridException">BUSY.</exception>
-    public void CheckQuota(string owner, Workload workload)
+    public void CheckQuota(string owner, IReadOnlyList<CampaignRecord> workload)
     {
-        var campaigns = workload.Campaigns.Count(record => record.Owner == owner);
-        var checks = workload.Checks.Count(check => check.Job.Owner == owner);
-        if (campaigns + checks >= limits.MaxCampaignsPerOwner)
+        var campaigns = workload.Count(record => record.Owner == owner);
+        if (campaigns >= limits.MaxCampaignsPerOwner)
         {
-            var checksText = checks == 0 ? "" : $" and {checks} running model checks";
-            throw new GridException(GridErrorCode.Busy, $"{owner} has {campaigns} running campaigns{checksText}, "
+            throw new GridException(GridErrorCode.Busy, $"{owner} has {campaigns} running campaigns, "
                 + $"and the limit is {limits.MaxCampaignsPerOwner}: wait or cancel one");
         }
     }
@@ -114,7 +105,4 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
 
     private static GridException LacksMemory(string message) =>
         new(GridErrorCode.Busy, message) { Shortage = Shortage.StoreMemory };
-
-    /// <summary>The campaigns and model checks that have not ended.</summary>
-    internal sealed record Workload(IReadOnlyList<CampaignRecord> Campaigns, IReadOnlyList<CheckRecord> Checks);
 }

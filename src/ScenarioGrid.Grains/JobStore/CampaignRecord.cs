@@ -187,7 +187,7 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
 }
 
 /// <summary>The limits on the workload that the grid accepts.</summary>
-/// <param name="MaxCampaignsPerOwner">Maximum number of running campaigns and model checks per owner, in total.</param>
+/// <param name="MaxCampaignsPerOwner">Maximum number of running campaigns per owner.</param>
 /// <param name="MaxQueuedCells">Maximum number of cells without a result in all campaigns.</param>
 /// <param name="WorkerBytes">
 /// Maximum memory per worker, in bytes, or null for an equal share of the silo's memory.

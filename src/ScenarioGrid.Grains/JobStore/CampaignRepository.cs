@@ -23,11 +23,10 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
     private static readonly TimeSpan DataLossReportPeriod = TimeSpan.FromDays(30);
 
+    private readonly AdmissionControl _admission = new(store, limits);
+
     /// <summary>The ids in the latest list of active campaigns. They are only a guess at the next list.</summary>
     private volatile string[] _lastActiveIds = [];
-
-    /// <summary>The admission control that campaigns and model checks share.</summary>
-    internal AdmissionControl Admission { get; } = new(store, limits);
 
     /// <summary>The tables that campaigns refer to.</summary>
     public TableRepository Tables { get; } = new(store, limits);
@@ -65,7 +64,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
             // The content hash is mapped to the id first, so that concurrent identical submissions get the same id.
             // The campaign is then created, unless another campaign has taken the id.
-            var lastAdmission = await Admission.AdmitAsync(this, owner, cells, engine, size);
+            var lastAdmission = await _admission.AdmitAsync(this, owner, cells, engine, size);
             var id = lookup.Id is null || known is not null ? await AllocateIdAsync(name) : lookup.Id;
             var isClaimed = id == lookup.Id && lookup.Mapping.Value is not null;
             var claim = new StoreChange(
@@ -104,13 +103,13 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     internal async Task<SubmissionIdentity> PrecheckAsync(Task<SubmissionIdentity> pending, string owner, string engine)
     {
         // The reads run concurrently, because each round trip can be delayed while the store syncs to disk.
-        var workload = Admission.ReadWorkloadAsync(this, engine);
+        var workload = _admission.ReadWorkloadAsync(this, engine);
         await Task.WhenAll(pending, workload);
         var identity = await pending;
         if (identity.Existing is null)
         {
-            Admission.CheckQuota(owner, await workload);
-            await Admission.CheckStoreAsync();
+            _admission.CheckQuota(owner, await workload);
+            await _admission.CheckStoreAsync();
         }
 
         return identity;
@@ -236,8 +235,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         }
 
         var failed = (await GetCountersAsync(id)).GetValueOrDefault(CounterNames.Failed);
-        await Admission.CheckStoreAsync();
-        var lastAdmission = await Admission.AdmitAsync(this, record.Owner, failed, record.Engine, record.Size);
+        await _admission.CheckStoreAsync();
+        var lastAdmission = await _admission.AdmitAsync(this, record.Owner, failed, record.Engine, record.Size);
         var retrying = record with
         {
             State = CampaignState.Running, IsRetrying = true,

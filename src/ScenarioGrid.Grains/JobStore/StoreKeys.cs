@@ -12,7 +12,7 @@ public static class StoreKeys
     public const string Active = "active";
 
     /// <summary>
-    /// A value that changes whenever a campaign, a retry or a model check is admitted. It lets a submission detect that
+    /// A value that changes whenever a campaign or a retry is admitted. It lets a submission detect that
     /// other work was admitted after the limits were checked.
     /// </summary>
     public const string Admission = "admission";
@@ -34,18 +34,6 @@ public static class StoreKeys
 
     /// <summary>The set of owners who have uploaded a table.</summary>
     public const string TableOwners = "table-owners";
-
-    /// <summary>Set of all model checks.</summary>
-    public const string Checks = "checks";
-
-    /// <summary>Record of a model check.</summary>
-    public static string Check(string id) => $"check/{id}";
-
-    /// <summary>Model and constants of a running check.</summary>
-    public static string CheckRequest(string id) => $"check-question/{id}";
-
-    /// <summary>Result of a completed check.</summary>
-    public static string CheckResult(string id) => $"check-result/{id}";
 
     /// <summary>Marker that exists while a silo is asked to drain and shut down.</summary>
     public static string Drain(string silo) => $"drain/{silo}";

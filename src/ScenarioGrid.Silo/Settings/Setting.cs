@@ -59,7 +59,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "requests-per-second", "20", "HTTP requests per second and token on this silo; bursts may be twice as large");
 
     public static Setting SubmitsPerMinute { get; } = new(
-        "submits-per-minute", "10", "campaigns and model checks that one token may submit to this silo in a minute");
+        "submits-per-minute", "10", "campaigns that one token may submit to this silo in a minute");
 
     public static Setting OrleansDashboard { get; } = new(
         "orleans-dashboard", "false", "true to serve the Orleans dashboard to operators at /orleans (image only)");
@@ -77,7 +77,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "retention-days", "30", "days for which the results of an ended campaign are kept; 0: no limit");
 
     public static Setting CampaignsPerOwner { get; } = new(
-        "campaigns-per-owner", "8", "campaigns and model checks that one owner may have running");
+        "campaigns-per-owner", "8", "campaigns that one owner may have running");
 
     public static Setting TableMegabytesPerOwner { get; } = new(
         "table-megabytes-per-owner", "128", "MiB of tables, such as price series, that one owner may have stored");

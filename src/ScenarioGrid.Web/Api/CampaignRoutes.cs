@@ -41,7 +41,7 @@ internal static class CampaignRoutes
         changing.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).ProducesErrors(400, 409, 413, 429)
             .WithName("submitCampaign")
             .WithSummary("Submits the campaign file in the body. The response is sent once the campaign is stored.")
-            .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml("campaign");
+            .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml();
         changing.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().ProducesErrors(404)
             .WithName("cancelCampaign").WithSummary("Cancels a running campaign. Finished cells stay readable.");
         changing.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().ProducesErrors(404, 409)
@@ -134,7 +134,7 @@ internal static class CampaignRoutes
     }
 
     /// <summary>Rejects a reason for a cancellation that is too long to store.</summary>
-    internal static void ValidateReason(string reason)
+    private static void ValidateReason(string reason)
     {
         if (reason.Length > MaxReasonLength)
         {

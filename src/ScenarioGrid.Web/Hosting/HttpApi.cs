@@ -92,7 +92,6 @@ public static class HttpApi
         app.MapTables();
         app.MapEvents();
         app.MapCluster();
-        app.MapChecks();
         app.MapInstances();
         app.MapMonitors();
         app.MapWhatIfStream(app.Services.GetRequiredService<RunCache>()).ConfigureForSilo();

@@ -17,7 +17,7 @@ internal static class HttpProblem
         GridErrorCode.Invalid or GridErrorCode.HostNotAllowed => StatusCodes.Status400BadRequest,
         GridErrorCode.Unauthenticated => StatusCodes.Status401Unauthorized,
         GridErrorCode.Forbidden or GridErrorCode.OriginNotAllowed => StatusCodes.Status403Forbidden,
-        GridErrorCode.UnknownCampaign or GridErrorCode.UnknownCheck => StatusCodes.Status404NotFound,
+        GridErrorCode.UnknownCampaign => StatusCodes.Status404NotFound,
         GridErrorCode.UnknownSilo or GridErrorCode.NotFound => StatusCodes.Status404NotFound,
         GridErrorCode.UnknownInstance or GridErrorCode.UnknownSnapshot or GridErrorCode.UnknownMonitor =>
             StatusCodes.Status404NotFound,

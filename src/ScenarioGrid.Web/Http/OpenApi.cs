@@ -34,15 +34,15 @@ internal static class OpenApi
         return route;
     }
 
-    /// <summary>Documents that the request body is a campaign or model file, which the route reads itself.</summary>
-    public static void AcceptsYaml(this RouteHandlerBuilder route, string fileKind) =>
+    /// <summary>Documents that the request body is a campaign file, which the route reads itself.</summary>
+    public static void AcceptsYaml(this RouteHandlerBuilder route) =>
         route.AddOpenApiOperationTransformer((operation, _, _) =>
         {
             var text = new OpenApiMediaType { Schema = new OpenApiSchema { Type = JsonSchemaType.String } };
             operation.RequestBody = new OpenApiRequestBody
             {
                 Required = true,
-                Description = $"The {fileKind} file, at most 256 KiB of UTF-8.",
+                Description = "The campaign file, at most 256 KiB of UTF-8.",
                 Content = new Dictionary<string, OpenApiMediaType> { ["application/yaml"] = text },
             };
             return Task.CompletedTask;

@@ -35,20 +35,6 @@ public sealed class AuditLog(ILoggerFactory loggers)
             "{Action} campaign={Campaign} by={Name} token={Token} from={Address}",
             action, campaign, by.Name, by.Token, by.Address));
 
-    /// <summary>Logs the submission of a model check once it is admitted.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="model">The bytes of the model file; their hash is logged.</param>
-    /// <param name="task">The pending response.</param>
-    public Task LogCheckSubmissionAsync(HttpContext context, byte[] model, Task<CheckJob> task) =>
-        LogWhenDoneAsync(context, task, by => _log.LogInformation(
-            "submit check={Check} spec={Hash} by={Name} token={Token} from={Address}",
-            task.Result.Id, Convert.ToHexStringLower(SHA256.HashData(model)), by.Name, by.Token, by.Address));
-
-    /// <summary>Logs the cancellation of a model check once it is stored.</summary>
-    public Task LogCheckCancellationAsync(HttpContext context, string check, Task change) =>
-        LogWhenDoneAsync(context, change, by => _log.LogInformation(
-            "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
-
     /// <summary>Logs the first chunk of a table once it is stored.</summary>
     public Task LogUploadAsync(HttpContext context, TableChunk chunk, Task change) =>
         LogWhenDoneAsync(context, change, by => _log.LogInformation(

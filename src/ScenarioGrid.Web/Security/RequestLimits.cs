@@ -14,7 +14,7 @@ namespace ScenarioGrid.Web.Security;
 /// </remarks>
 internal static class RequestLimits
 {
-    /// <summary>The policy for the routes that start work, such as campaigns, model checks and refreshes.</summary>
+    /// <summary>The policy for the routes that start work, such as campaigns and refreshes.</summary>
     public const string Submit = "submit";
 
     private const int Segments = 6;

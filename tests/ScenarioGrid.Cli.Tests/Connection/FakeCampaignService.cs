@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.ModelChecking;
 using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
@@ -15,7 +14,6 @@ namespace ScenarioGrid.Cli.Tests.Connection;
 internal sealed class FakeCampaignService : ICampaignService
 {
     private readonly ConcurrentDictionary<string, bool> _drained = new(StringComparer.Ordinal);
-    private CheckRequest? _checkRequest;
 
     public ConcurrentDictionary<string, FakeCampaign> Campaigns { get; } = new(StringComparer.Ordinal);
 
@@ -30,12 +28,6 @@ internal sealed class FakeCampaignService : ICampaignService
 
     /// <summary>Runs after a campaign was retried; may complete it again.</summary>
     public Action<FakeCampaign> OnRetry { get; set; } = _ => { };
-
-    /// <summary>The model check that was submitted last, or null.</summary>
-    public CheckJob? Check { get; private set; }
-
-    /// <summary>True if model checks never complete.</summary>
-    public bool AreChecksEndless { get; set; }
 
     public FakeCampaign this[string id] => Campaigns[id];
 
@@ -137,44 +129,6 @@ internal sealed class FakeCampaignService : ICampaignService
     {
         await RecordCallAsync(nameof(DrainAsync));
         _drained[silo] = true;
-    }
-
-    public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
-    {
-        await RecordCallAsync(nameof(SubmitCheckAsync));
-        _checkRequest = request;
-        Check = new CheckJob(
-            "check:1", caller.Name, CheckState.Running, 1_000, ClusterVersion.Compute(BuiltInComponents.Catalog));
-        return Check;
-    }
-
-    /// <summary>Reports progress on the first poll, and explores the model on one thread on the second.</summary>
-    public async Task<CheckJob> PollCheckAsync(string check, Caller caller)
-    {
-        await RecordCallAsync(nameof(PollCheckAsync));
-        if (AreChecksEndless || Calls.Count(call => call == nameof(PollCheckAsync)) == 1)
-        {
-            return Check! with { Status = CheckStatus.From(new ExplorationProgress(1, 1, 1, 1)) };
-        }
-
-        var outcome = Exploration.Run(
-            _checkRequest!.ParseModel(), 1, _checkRequest.MaxStates, 1 << 24, _ => { }, default);
-        return Check! with { State = CheckState.Completed,
-            Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
-    }
-
-    public async Task<CheckJob[]> ListChecksAsync(Caller caller)
-    {
-        await RecordCallAsync(nameof(ListChecksAsync));
-        return Check is null ? [] : [Check];
-    }
-
-    public async Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller)
-    {
-        await RecordCallAsync(nameof(CancelCheckAsync));
-        Assert.Equal(Check!.Id, check);
-        Check = Check with { State = CheckState.Cancelled, Reason = reason };
-        return Check;
     }
 
     private FakeCampaign GetCampaign(string id) => Campaigns.TryGetValue(id, out var known)

@@ -56,17 +56,6 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
         return true;
     });
 
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        Call(service => service.SubmitCheckAsync(request, caller));
-
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
-        Call(service => service.PollCheckAsync(check, caller));
-
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => Call(service => service.ListChecksAsync(caller));
-
-    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        Call(service => service.CancelCheckAsync(check, reason, caller));
-
     private async Task<T> Call<T>(Func<ICampaignService, Task<T>> call)
     {
         while (true)

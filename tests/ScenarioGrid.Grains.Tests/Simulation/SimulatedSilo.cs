@@ -47,7 +47,7 @@ public sealed class SimulatedSilo
         _dispatcher = new Dispatcher(campaigns, _plans, new(Local, _runtime, time, log.Create<Dispatcher>()));
         _isolation = new StoreIsolationCheck(Local, monitor, cluster);
         Service = new CampaignService(
-            store, campaigns, _plans, cluster, _dispatcher, Local, monitor, null!,
+            store, campaigns, _plans, cluster, _dispatcher, Local, monitor,
             new SpaceReclaimer(campaigns, log.Create<SpaceReclaimer>()), log.Create<CampaignService>());
         Node.Start(Run);
     }

@@ -25,7 +25,7 @@ internal static class MinimalSilo
         var workers = new WorkerServices(silo, runtime: null!, time, NullLogger<Dispatcher>.Instance);
         var service = new CampaignService(
             store, campaigns, plans, new ClusterView(runtime: null!, time), new Dispatcher(campaigns, plans, workers),
-            silo, monitor, grains: null!, new SpaceReclaimer(campaigns, NullLogger<SpaceReclaimer>.Instance),
+            silo, monitor, new SpaceReclaimer(campaigns, NullLogger<SpaceReclaimer>.Instance),
             NullLogger<CampaignService>.Instance);
         return (service, monitor);
     }

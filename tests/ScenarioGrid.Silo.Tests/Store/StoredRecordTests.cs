@@ -15,12 +15,4 @@ public sealed class StoredRecordTests
 
         Assert.Equal(new CampaignSubmission("a: b", 64, true, Priority.High, "mine"), submission);
     }
-
-    [Fact]
-    public void A_stored_model_check_keeps_its_state_limit()
-    {
-        const string stored = """{"Text":"a: b","Constants":["n=7"],"MaxStates":1000}""";
-
-        Assert.Equal(1000, JsonSerializer.Deserialize<CheckRequest>(stored)!.MaxStates);
-    }
 }

@@ -25,6 +25,8 @@ public class ModelLimitsTests
         ["long sum"] = Invariant("d: 0", $"v{Repeat(" + v", 50_000)} >= 0"),
         ["deep brackets"] = Invariant("d: 0", Nest("(", "true", ")", 50_000)),
         ["deep negation"] = Invariant("d: 0", $"{Repeat("- ", 50_000)}v = 0"),
+        ["deep logical negation"] = Invariant("d: 0", $"{Repeat("not ", 20_000)}v = 0"),
+        ["long conjunction"] = Invariant("d: 0", $"{Repeat("v = 1 and ", 20_000)}v = 1"),
         ["one action instance too many"] = Head + "  b(i in 1..10000): i = 10000 -> v = 0",
         ["action range beyond 32 bits"] = Head + "  b(i in 1..4294967297): true -> v = 0",
         ["many parameters"] = Head + "  b(i in 1..999, j in 1..999, k in 1..999, l in 1..0): true -> v = 0",

@@ -1,12 +1,9 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Numerics;
-using System.Text;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
-using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.ModelChecking;
@@ -38,11 +35,10 @@ internal static class ModelCheckCommand
         {
             Description = "Write a campaign that reproduces the first counterexample", HelpName = "file",
         };
-        var cluster = ClusterOption.Create("Run the check on this cluster instead of this machine");
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
         var command = new Command("model-check", Description) { file };
-        CommonOptions.AddTo(command, set, threads, stateLimit, memory, cluster, replay, output, noColor);
+        CommonOptions.AddTo(command, set, threads, stateLimit, memory, replay, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var path = parsed.GetValue(file)!;
@@ -51,9 +47,6 @@ internal static class ModelCheckCommand
             var constants = ParseConstants(parsed.GetValue(set) ?? []);
             var problems = new DiagnosticBag();
             var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
-            await using var link = parsed.GetValue(cluster) is { } address
-                ? await ClusterConnection.OpenAsync(ClusterOption.GetRequired(address), terminal, stop)
-                : null;
             foreach (var point in GetSweepPoints(path, bytes, constants))
             {
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
@@ -70,12 +63,9 @@ internal static class ModelCheckCommand
                 CheckOutcome Explore() => Exploration.Run(
                     model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), maxStates,
                     parsed.GetValue(memory) * 1024L * 1024, Show, stop);
-                var request = CreateRequest(bytes, values, maxStates);
-                var (outcome, time) = link is not null
-                    ? await new ClusterCheck(link, parsed.GetCatalog(), terminal).RunAsync(model, request, Show, stop)
-                    : (await RunCompletion.RunCancellableAsync(Explore, stop), clock.Elapsed);
+                var outcome = await RunCompletion.RunCancellableAsync(Explore, stop);
                 terminal.HideProgress();
-                printer.Add(model, outcome, point, time);
+                printer.Add(model, outcome, point, clock.Elapsed);
                 if (parsed.GetValue(replay) is { } replayFile
                     && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } violated)
                 {
@@ -102,12 +92,6 @@ internal static class ModelCheckCommand
         HelpName = "MiB",
         DefaultValueFactory = _ => 2048,
     };
-
-    private static CheckRequest CreateRequest(byte[] text, Dictionary<string, BigInteger> constants, long maxStates)
-    {
-        string[] overrides = [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))];
-        return new CheckRequest(Encoding.UTF8.GetString(text), overrides, maxStates);
-    }
 
     /// <summary>Rejects a model whose counterexamples cannot be replayed, before time is spent on the search.</summary>
     private static void CheckReplay(CheckModel model, ComponentCatalog catalog)

@@ -1,11 +1,10 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>The <c>cancel</c> command: cancels a campaign or a model check on a cluster.</summary>
+/// <summary>The <c>cancel</c> command: cancels a campaign on a cluster.</summary>
 internal static class CancelCommand
 {
     public static Command Create()
@@ -17,18 +16,11 @@ internal static class CancelCommand
             HelpName = "text",
             DefaultValueFactory = _ => "",
         };
-        return builder.Create("cancel", "Cancel a campaign or a model check.\n\n"
+        return builder.Create("cancel", "Cancel a campaign.\n\n"
             + "The finished cells of a campaign remain available to 'show'.\n\n"
             + "Example: scenariogrid cancel coupled-crisis-01 --reason \"wrong seed\"", async (link, parsed, _, _) =>
         {
             var name = parsed.GetValue(builder.Campaign)!;
-            if (name.StartsWith(CheckJob.IdPrefix, StringComparison.Ordinal))
-            {
-                var job = await link.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);
-                Terminal.WriteLine($"{job.Id} {job.State.ToString().ToLowerInvariant()}");
-                return ExitCode.Ok;
-            }
-
             var id = (await link.FindAsync(name)).Campaign;
             var status = await link.Service.CancelAsync(id, parsed.GetValue(reason)!, ClusterConnection.Caller);
             Terminal.WriteLine(ClusterProgress.Summarise(status));

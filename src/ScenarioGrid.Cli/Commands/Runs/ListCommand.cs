@@ -24,7 +24,6 @@ internal static class ListCommand
     {
         var runs = CommonOptions.Runs();
         var cluster = ClusterOption.Create();
-        var checks = new Option<bool>("--checks") { Description = "List the model checks on the cluster instead" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("list",
@@ -32,20 +31,12 @@ internal static class ListCommand
             + "With --cluster or SCENARIOGRID_CLUSTER, lists the campaigns on that cluster.\n\n"
             + "Example: scenariogrid list -o json\n         scenariogrid list --cluster local")
         {
-            runs, cluster, checks, output, noColor,
+            runs, cluster, output, noColor,
         };
         command.SetAction(async (parsed, stop) =>
         {
             var root = parsed.GetValue(runs)!;
             var terminal = new Terminal(parsed.GetValue(noColor));
-            if (parsed.GetValue(checks))
-            {
-                await using var link = await ClusterConnection.OpenAsync(
-                    ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, stop);
-                await ListChecksAsync(link, parsed.GetValue(output)!, terminal);
-                return ExitCode.Ok;
-            }
-
             if (ClusterOption.FindSpecified(parsed.GetValue(cluster)) is { } address)
             {
                 await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
@@ -78,19 +69,6 @@ internal static class ListCommand
             return ExitCode.Ok;
         });
         return command;
-    }
-
-    private static async Task ListChecksAsync(ClusterConnection link, string output, Terminal terminal)
-    {
-        var checks = await link.Service.ListChecksAsync(ClusterConnection.Caller);
-        using var rows = new RowWriter(Console.Out, output, ["id", "owner", "state", "submitted"], terminal);
-        foreach (var check in checks)
-        {
-            var submitted = DateTimeOffset.FromUnixTimeMilliseconds(check.SubmittedMs).UtcDateTime;
-            var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
-            rows.Add(check.Id, check.Owner, check.State.ToString().ToLowerInvariant(),
-                new FormattedValue(text, Age(text, DateTime.UtcNow)));
-        }
     }
 
     private static async Task ListCampaignsAsync(ClusterConnection link, string output, Terminal terminal)

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Cli.Tests.Connection;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
@@ -48,23 +47,6 @@ public class ModelCheckCommandTests
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("lending", "G=1", ExitCode.LimitViolated)]
-    [InlineData("bridge", "C=2", ExitCode.Ok)]
-    public async Task A_check_on_a_cluster_is_polled_until_it_ends_and_matches_the_local_result(
-        string model, string constant, int exit)
-    {
-        await using var cluster = await FakeCluster.StartAsync();
-        var file = Repository.Path("examples", "model-checking", $"{model}.yaml");
-        string[] command = ["model-check", file, "--set", constant, "-o", "json"];
-
-        var remote = (await ConsoleRun.RunAsync([.. command, "--cluster", cluster.Address])).Expect(exit);
-
-        Assert.Equal(["SubmitCheckAsync", "PollCheckAsync", "PollCheckAsync"], cluster.Service.Calls);
-        Assert.Equal((await ConsoleRun.RunAsync(command)).Expect(exit).Out, remote.Out);
-    }
-
-    [Theory]
-    [Trait("Length", "Long")]
     [InlineData("overflow", "", ExitCode.LimitViolated, "fail", "capped: BROKEN in 11")]
     [InlineData("rounding-18-decimals", "", ExitCode.LimitViolated, "fail", "worth: BROKEN in 2")]
     [InlineData("rounding-18-decimals", "UP=1", ExitCode.Ok, "pass", "worth: holds in 0")]
@@ -72,12 +54,10 @@ public class ModelCheckCommandTests
     [InlineData(
         "vacuous", "", ExitCode.Undecided, "not-tested",
         "served: not tested in 0, ask: not tested in 0, pay: not tested in 0")]
-    public async Task A_case_has_the_same_result_locally_and_over_HTTP_in_both_formats(
+    public async Task A_case_has_the_same_result_in_both_formats(
         string name, string constant, int exit, string verdict, string rules)
     {
         string[] command = ["model-check", CasePath(name), .. constant.Length == 0 ? [] : new[] { "--set", constant }];
-        await using var cluster = await FakeCluster.StartAsync();
-        string[] remote = [.. command, "--cluster", cluster.Address];
 
         var json = (await ConsoleRun.RunAsync([.. command, "-o", "json"])).Expect(exit).Out;
         var table = (await ConsoleRun.RunAsync(command)).Expect(exit);
@@ -89,8 +69,6 @@ public class ModelCheckCommandTests
         Assert.Equal(rules, string.Join(", ", results));
         Assert.Equal(verdict, document.RootElement.GetProperty("verdict").GetString());
         Assert.Equal($"Verdict: {verdict.Replace('-', ' ')}", table.OutLines[^1]);
-        Assert.Equal(json, (await ConsoleRun.RunAsync([.. remote, "-o", "json"])).Expect(exit).Out);
-        Assert.Equal(WithoutSpeed(table), WithoutSpeed((await ConsoleRun.RunAsync(remote)).Expect(exit)));
     }
 
     [Theory]
@@ -132,7 +110,4 @@ public class ModelCheckCommandTests
     }
 
     private static string CasePath(string name) => Repository.Path("tests", "cases", "models", $"{name}.yaml");
-
-    private static IEnumerable<string> WithoutSpeed(CliResult ended) =>
-        ended.OutLines.Select(line => line.Contains("states/s", StringComparison.Ordinal) ? line.Split(';')[0] : line);
 }

@@ -10,10 +10,10 @@ public sealed class ClusterVersionTests
     private static readonly string[] EngineAssemblies =
         ["ScenarioGrid.Engine", "ScenarioGrid.Kernel", "ScenarioGrid.Models"];
 
-    private static readonly string[] ExtraAssemblies = ["ScenarioGrid.Analysis", "ScenarioGrid.ModelChecking"];
+    private static readonly string[] ExtraAssemblies = ["ScenarioGrid.Analysis"];
 
     [Fact]
-    public void The_cluster_version_is_the_engine_version_plus_a_hash_of_analysis_and_model_checking()
+    public void The_cluster_version_is_the_engine_version_plus_a_hash_of_the_analysis_code()
     {
         var engine = EngineVersion.Compute(BuiltInComponents.Catalog);
         var extraHash = EngineVersion.Hash(ExtraAssemblies.Select(Assembly.Load));

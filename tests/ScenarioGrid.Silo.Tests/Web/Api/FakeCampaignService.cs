@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Silo.Tests.Web.Api;
 
@@ -124,30 +123,6 @@ public sealed class FakeCampaignService : ICampaignService
         await BeginCallAsync();
         Changes.Enqueue($"drain {silo}");
     }
-
-    public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
-    {
-        await BeginCallAsync();
-        var status = CheckStatus.From(new ExplorationProgress(request.Text.Length, request.MaxStates, 2, 3)) with
-        {
-            Rules = [.. request.Constants.Select(c => new CheckedRule(c, "", null, ["", "go"], ["0", "1"]))],
-        };
-        return RunningCheck(Mine) with { Status = status };
-    }
-
-    public async Task<CheckJob> PollCheckAsync(string check, Caller caller)
-    {
-        await BeginCallAsync();
-        return check == Mine
-            ? RunningCheck(check) : throw new GridException(GridErrorCode.UnknownCheck, "no such check");
-    }
-
-    public async Task<CheckJob[]> ListChecksAsync(Caller caller) => [await PollCheckAsync(Mine, caller)];
-
-    public async Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        await PollCheckAsync(check, caller) with { State = CheckState.Cancelled, Reason = reason };
-
-    private static CheckJob RunningCheck(string id) => new(id, Owner, CheckState.Running, 1000, "0.1.0");
 
     private CampaignStatus Status(string campaign, string owner) => new(
         campaign, owner, State, 36, Done, 0, new() { ["done"] = Done }, null, null, 1_767_225_600_000, 0, "0.1.0",
