@@ -16,7 +16,7 @@ namespace ScenarioGrid.Analysis.Convergence;
 /// <param name="campaign">The campaign.</param>
 /// <param name="results">The results of its cells.</param>
 /// <param name="frontier">The evaluated cells and the recommendation.</param>
-public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult> results, Frontier frontier)
+internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult> results, Frontier frontier)
 {
     /// <summary>The number of paths of each case, if the campaign has as many and the budget allows it.</summary>
     public const int MaxPaths = 64;

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// An index of adjacent cells in a sweep. Two cells are adjacent if they differ in only one parameter, and no cell lies
 /// between them along it.
 /// </summary>
-public sealed class Neighbourhood
+internal sealed class Neighbourhood
 {
     /// <summary>For each parameter, the cells sorted by all other parameters and then by that one.</summary>
     private readonly EvaluatedCell[][] _lines;

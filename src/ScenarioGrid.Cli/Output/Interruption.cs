@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>A bound on the time between a signal or a timeout and the end of a command.</summary>
+/// <summary>A bound on the time between a signal and the end of a command.</summary>
 /// <remarks>Native code, libraries and long computations do not observe a cancellation token. Work that has not stopped
 /// after a grace period is abandoned and ends with the process. Run folders stay valid, as they do after a crash.
 /// </remarks>

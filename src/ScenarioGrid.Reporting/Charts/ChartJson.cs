@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>Serialises report objects as JSON that is safe to embed in HTML.</summary>
-public static class ChartJson
+internal static class ChartJson
 {
     /// <summary>Camel case without indentation. The default encoder escapes markup characters.</summary>
     public static JsonSerializerOptions Options { get; } = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The keys of a campaign file, for the reference pages.</summary>
-public static class CampaignKeywords
+internal static class CampaignKeywords
 {
     /// <summary>Every key with its meaning and an example. Nested keys follow their parent.</summary>
     public static IReadOnlyList<CampaignKeyword> All { get; } =

@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>Finds the kinds that can be wired to each other.</summary>
-public static class SlotCompatibility
+internal static class SlotCompatibility
 {
     /// <summary>Returns the names of the kinds that fit a slot, ordered by stage and then by name.</summary>
     public static IReadOnlyList<string> FindKindsForSlot(ComponentCatalog catalog, SlotInfo slot) =>

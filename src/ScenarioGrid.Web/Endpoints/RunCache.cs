@@ -4,7 +4,6 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
-using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;

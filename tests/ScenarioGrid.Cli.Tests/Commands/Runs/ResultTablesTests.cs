@@ -1,5 +1,4 @@
 using System.Text.Json;
-using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
