@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -26,11 +25,6 @@ public sealed record RemoteCluster(ICampaignService Service, Caller Caller, stri
     public RunOrigin GetOrigin(CampaignStatus status) => new(Address, status.Engine, status.Layout);
 }
 
-/// <summary>Writes the report of a run whose results are complete and verified.</summary>
-/// <param name="folder">The run.</param>
-/// <param name="outcome">Its analysis.</param>
-public delegate void ReportWriter(RunFolder folder, RunOutcome outcome);
-
 /// <summary>The download of a cluster campaign's results into a local run folder.</summary>
 /// <remarks>
 /// The results are the only state, so an interrupted download can always be resumed. A shard is read again as long as
@@ -41,12 +35,6 @@ public delegate void ReportWriter(RunFolder folder, RunOutcome outcome);
 public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-
-    /// <summary>
-    /// The outcome of the completed run. It is null until then, and always null for a run that is too large to analyse
-    /// in memory.
-    /// </summary>
-    public RunOutcome? Outcome { get; private set; }
 
     /// <summary>Opens or creates the run folder of a campaign.</summary>
     /// <param name="cluster">The cluster.</param>
@@ -91,50 +79,6 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow, origin);
     }
 
-    /// <summary>Opens the run folder of a campaign and downloads all results that the cluster currently has.</summary>
-    /// <remarks>If another process is writing to the folder, it is returned with its current content.</remarks>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="status">The campaign's current status.</param>
-    /// <param name="root">The folder that contains all runs.</param>
-    /// <param name="writeReport">Writes the report if the campaign is complete.</param>
-    /// <param name="fetching">Receives the number of results that will be downloaded.</param>
-    /// <param name="stop">Cancels the download.</param>
-    public static async Task<RunFolder> FetchAsync(
-        RemoteCluster cluster, CampaignStatus status, string root, ReportWriter writeReport, Action<long> fetching,
-        CancellationToken stop)
-    {
-        var folder = await OpenAsync(cluster, status.Campaign, root);
-        try
-        {
-            var isUpToDate = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
-                && folder.Count == folder.Grid.Count && status.DisputedCells == folder.Manifest.DisputedCells;
-
-            // A retry can correct the cases after the sweep without changing any cell.
-            isUpToDate = isUpToDate
-                && !StoredDecision.IsSupersededBy(folder, await cluster.Client.GetDecisionAsync(status.Campaign));
-            if (isUpToDate || (!folder.HasLock && RunFolder.IsLocked(folder.FullPath)))
-            {
-                return folder;
-            }
-
-            folder.Continue(DateTime.UtcNow);
-            fetching(status.Done - folder.Count);
-            var run = new RemoteRun(cluster.Client, folder);
-            await run.CollectAsync(async sink =>
-            {
-                await cluster.Client.FetchAsync(status, sink, stop);
-                return status;
-            });
-            await run.FinishAsync(status, writeReport, stop);
-            return folder;
-        }
-        catch
-        {
-            folder.Dispose();
-            throw;
-        }
-    }
-
     /// <summary>Fetches the results that the cluster has now into memory, without writing any file.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="status">The status of the campaign.</param>
@@ -160,9 +104,8 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         folder.Add(earlier?.Results ?? []);
         try
         {
-            await cluster.Client.FetchAsync(status, new FolderSink(folder), stop);
             var run = new RemoteRun(cluster.Client, folder);
-            await run.FetchDecisionAsync(status);
+            await run.FetchAsync(status, stop);
             run.RecordState(status);
         }
         catch (RunFolderException) when (folder.IsLarge)
@@ -173,31 +116,72 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return folder;
     }
 
-    /// <summary>
-    /// Collects results as they arrive until the campaign ends, and writes the report if it completed.
-    /// </summary>
-    /// <param name="writeReport">Writes the report if the campaign completes.</param>
+    /// <summary>Returns true if the folder has all results and the latest evidence of a completed campaign.</summary>
+    public async Task<bool> IsUpToDateAsync(CampaignStatus status)
+    {
+        var hasResults = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
+            && folder.Count == folder.Grid.Count && status.DisputedCells == folder.Manifest.DisputedCells;
+
+        // A retry can correct the cases after the sweep without changing any cell.
+        return hasResults && !StoredDecision.IsSupersededBy(folder, await client.GetDecisionAsync(folder.Id));
+    }
+
+    /// <summary>Downloads the results and the evidence that the cluster has now.</summary>
+    /// <param name="status">The campaign's current status.</param>
+    /// <param name="stop">Cancels the download.</param>
+    /// <returns>True if the campaign has completed and its evidence is intact.</returns>
+    public async Task<bool> FetchAsync(CampaignStatus status, CancellationToken stop)
+    {
+        await client.FetchAsync(status, new FolderSink(folder), stop);
+        await FetchDecisionAsync(status);
+        return status is { State: CampaignState.Completed, ResultHash: { } hash }
+            && StoredDecision.Exists(folder, hash);
+    }
+
+    /// <summary>Collects results as they arrive until the campaign ends, and then its evidence.</summary>
     /// <param name="progress">Receives the status after each poll.</param>
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
-    public async Task<CampaignStatus> FollowAsync(
-        ReportWriter writeReport, Func<CampaignStatus, Task> progress, CancellationToken stop)
+    public async Task<CampaignStatus> FollowAsync(Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
-        var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
-        await FinishAsync(status, writeReport, stop);
+        var status = await client.FollowAsync(folder.Id, new FolderSink(folder), progress, stop);
+        await FetchDecisionAsync(status);
         return status;
     }
 
-    /// <summary>Collects results until the campaign ends, like <see cref="FollowAsync"/>, but writes no
-    /// report.</summary>
+    /// <summary>Collects the results of a campaign that needs no verdict, and records how it has ended.</summary>
     /// <param name="progress">Receives the status after each poll.</param>
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
     public async Task<CampaignStatus> FollowWithoutReportAsync(
         Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
-        var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
-        RecordState(status);
-        return status;
+        try
+        {
+            var status = await client.FollowAsync(folder.Id, new FolderSink(folder), progress, stop);
+            RecordState(status);
+            return status;
+        }
+        catch (GridException e) when (e.Code is GridErrorCode.ResultsDamaged or GridErrorCode.ResultsDiffer)
+        {
+            RecordInterruption();
+            throw;
+        }
     }
+
+    /// <summary>Ends the download, and records the campaign's state and work in the manifest.</summary>
+    public void RecordState(CampaignStatus status)
+    {
+        var state = status.State switch
+        {
+            CampaignState.Completed => "completed",
+            CampaignState.Cancelled => "cancelled",
+            _ => "interrupted",
+        };
+        folder.Work.Reset(status.GetPhases());
+        folder.End(state, _clock.Elapsed.TotalSeconds, status.DisputedCells);
+    }
+
+    /// <summary>Records in the manifest that the download was interrupted or has failed.</summary>
+    public void RecordInterruption() => folder.End("interrupted", _clock.Elapsed.TotalSeconds);
 
     private static async Task<Campaign> ReadCampaignAsync(RemoteCluster cluster, CampaignStatus status, string text)
     {
@@ -225,20 +209,6 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             + $"({string.Join(", ", missing)}). Add {options}";
     }
 
-    /// <summary>Collects results into the folder, and marks the run as interrupted if verification fails.</summary>
-    private async Task<CampaignStatus> CollectAsync(Func<IResultSink, Task<CampaignStatus>> collect)
-    {
-        try
-        {
-            return await collect(new FolderSink(folder));
-        }
-        catch (GridException e) when (e.Code is GridErrorCode.ResultsDamaged or GridErrorCode.ResultsDiffer)
-        {
-            folder.End("interrupted", _clock.Elapsed.TotalSeconds);
-            throw;
-        }
-    }
-
     /// <summary>Downloads the evidence for the decision of a completed campaign.</summary>
     private async Task FetchDecisionAsync(CampaignStatus status)
     {
@@ -246,37 +216,6 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         {
             StoredDecision.Save(folder, evidence);
         }
-    }
-
-    /// <summary>Writes the report if the results are complete, then records the state.</summary>
-    private async Task FinishAsync(CampaignStatus status, ReportWriter writeReport, CancellationToken stop)
-    {
-        if (status.State == CampaignState.Completed)
-        {
-            // Evidence that the cluster lacks or has damaged is gathered here, with the same result.
-            await FetchDecisionAsync(status);
-            await Task.Run(() => StoredDecision.GetOrCompute(folder, folder.ResultHash), stop).WaitAsync(stop);
-            if (!folder.IsLarge)
-            {
-                var analysis = Task.Run(() => StoredRun.AnalyseCompleted(folder, status.DisputedCells), stop);
-                Outcome = await analysis.WaitAsync(stop);
-                await Task.Run(() => writeReport(folder, Outcome), stop).WaitAsync(stop);
-            }
-        }
-
-        RecordState(status);
-    }
-
-    private void RecordState(CampaignStatus status)
-    {
-        var state = status.State switch
-        {
-            CampaignState.Completed => "completed",
-            CampaignState.Cancelled => "cancelled",
-            _ => "interrupted",
-        };
-        folder.Work.Reset(status.GetPhases());
-        folder.End(state, _clock.Elapsed.TotalSeconds, status.DisputedCells);
     }
 
     private sealed class FolderSink(RunFolder folder) : IResultSink

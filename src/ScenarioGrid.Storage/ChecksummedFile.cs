@@ -13,6 +13,9 @@ internal sealed class ChecksummedFile(RunFolder folder, string name, string sour
         Path.Combine(folder.FullPath, name), to => to.Write(Checksum.Prepend(content, source)));
 
     /// <summary>Reads the content. Returns null if it is missing, damaged or derived from another source.</summary>
-    public byte[]? Read() =>
-        folder.FindFile(name) is { } path ? Checksum.Verify(BoundedFile.ReadToLength(path), source) : null;
+    public byte[]? Read() => folder.FindFile(name) is { } path ? Read(path, source) : null;
+
+    /// <summary>Reads the content of a file whose run is not open, like <see cref="Read()"/>.</summary>
+    public static byte[]? Read(string path, string source) =>
+        File.Exists(path) ? Checksum.Verify(BoundedFile.ReadToLength(path), source) : null;
 }

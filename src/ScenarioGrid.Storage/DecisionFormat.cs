@@ -31,6 +31,10 @@ public static class DecisionFormat
             ? JsonSerializer.Deserialize<DecisionEvidence>(json, Options)
             : null;
 
+    /// <summary>Returns true if <see cref="Read"/> would return evidence. It only verifies the checksum.</summary>
+    internal static bool IsIntact(byte[] bytes, string resultHash) =>
+        Checksum.Verify(bytes, resultHash + Layout) is not null;
+
     private sealed class CellResultConverter : JsonConverter<CellResult>
     {
         public override CellResult Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

@@ -16,7 +16,7 @@ public sealed class FinalResults
     public FinalResults(RunFolder folder)
     {
         var evidence = folder.Manifest.ResultHash is { } hash
-            ? StoredDecision.GetOrCompute(folder, hash)
+            ? StoredDecision.ReadOrPending(folder, hash)
             : DecisionEvidence.None;
         Campaign = DecisionState.AddCells(folder.Campaign, evidence.ExtraCells);
         _folder = folder;

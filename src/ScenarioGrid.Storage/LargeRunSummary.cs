@@ -44,7 +44,7 @@ public sealed record LargeRunSummary(
         }
 
         var resultHash = hash.ToString();
-        var evidence = StoredDecision.GetOrCompute(folder, resultHash);
+        var evidence = StoredDecision.ReadOrPending(folder, resultHash);
         var assessment = decision.Assess(evidence, folder.Manifest.IsFinished, folder.Manifest.DisputedCells);
 
         // A cell that an attacker's best response breaks must not be listed as passing.

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Deciding;
-using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
@@ -23,7 +22,7 @@ internal sealed record ResultSummary(string Hash, RunStatus Status)
         }
 
         var resultHash = hash.ToString();
-        var evidence = StoredDecision.Read(folder, resultHash) ?? DecisionEvidence.None;
+        var evidence = StoredDecision.ReadOrPending(folder, resultHash);
         var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
         return new ResultSummary(resultHash, assessment.Status);
     }

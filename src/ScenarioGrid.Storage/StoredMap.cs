@@ -2,8 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.StressMaps;
-using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
 
@@ -16,24 +14,6 @@ public static class StoredMap
     {
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals, IgnoreReadOnlyProperties = true,
     };
-
-    /// <summary>Computes the map of the configuration that a completed run reports.</summary>
-    /// <param name="folder">The run.</param>
-    /// <param name="outcome">Its outcome.</param>
-    /// <param name="options">The number of workers and the cancellation token.</param>
-    /// <returns>The map, or null if the run can have none.</returns>
-    public static async Task<StressMap?> ComputeAsync(RunFolder folder, RunOutcome outcome, ParallelOptions options)
-    {
-        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed
-            || outcome.Frontier.FindReported(outcome.Campaign.Current) is not { } cell)
-        {
-            return null;
-        }
-
-        var result = outcome.Results.First(other => other.Cell == cell.Index);
-        var runner = new LocalCaseRunner(folder.Campaign, options);
-        return await StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner).ConfigureAwait(false);
-    }
 
     /// <summary>Stores the map of an outcome in a run that this process may write.</summary>
     public static void Save(RunFolder folder, RunOutcome outcome) =>

@@ -4,32 +4,26 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>The analysis of a run that is stored in a folder.</summary>
+/// <summary>The analysis of a run that is stored in a folder. It never simulates.</summary>
 /// <remarks>For a large run, use <see cref="LargeRunSummary"/> instead.</remarks>
 public static class StoredRun
 {
     /// <summary>Analyses the results that a run has so far.</summary>
-    /// <param name="folder">The run.</param>
-    /// <param name="withSeries">
-    /// True to simulate the <see cref="DiagnosticReruns"/> here if the evidence lacks them, as that of an unfinished
-    /// run does. They do not affect the assessment, and are never simulated for a cluster's campaign.
-    /// </param>
-    public static RunOutcome Analyse(RunFolder folder, bool withSeries) =>
-        AddDetails(
-            folder, Assess(folder, StoredDecision.GetState(folder)), withSeries && folder.Manifest.Cluster is null);
+    public static RunOutcome Analyse(RunFolder folder) =>
+        AddDetails(folder, Assess(folder, StoredDecision.GetState(folder)));
 
     /// <summary>Analyses a run that has just completed, before its manifest records that.</summary>
     /// <param name="folder">The run, with all its results.</param>
+    /// <param name="evidence">The evidence for them.</param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public static RunOutcome AnalyseCompleted(RunFolder folder, long disputedCells)
+    public static RunOutcome AnalyseCompleted(RunFolder folder, DecisionEvidence evidence, long disputedCells)
     {
-        var outcome = Assess(folder, StoredDecision.GetState(folder), isFinished: true, disputedCells);
-        return AddDetails(folder, outcome, withSeries: true);
+        var state = new DecisionState(folder.Campaign, folder.Results, evidence);
+        return AddDetails(folder, Assess(folder, state, isFinished: true, disputedCells));
     }
 
     /// <summary>Returns the verdict and the recommendation, without the Pareto frontier or any diagnostics.</summary>
@@ -49,15 +43,14 @@ public static class StoredRun
         return new RunOutcome(state.Campaign, state.Grid, state.Results, state.Frontier, assessment, provenance)
         {
             Evidence = state.Evidence,
+            HasLostEvidence = isFinished && state.Evidence.IsPending,
         };
     }
 
-    private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome, bool withSeries)
+    private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome)
     {
         var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence);
-        var runner = new LocalCaseRunner(folder.Campaign, new ParallelOptions());
-        var reruns = outcome.Evidence.Reruns
-            ?? (withSeries ? DiagnosticReruns.Run(outcome.Campaign, frontier, runner) : DiagnosticResults.None);
+        var reruns = outcome.Evidence.Reruns ?? DiagnosticResults.None;
         return outcome with
         {
             Frontier = frontier,

@@ -61,10 +61,10 @@ public class ArchitectureTests
     {
         string[] entryPoints =
         [
-            "RunAssessor.", "SweepDecision.", "DecisionProcess.", "StoredDecision.", "StoredRun.", "CampaignRunner.",
+            "RunAssessor.", "SweepDecision.", "DecisionProcess.", "StoredDecision.GetState", "StoredRun.",
             "CellRunner.", "CaseSimulator.", "ICaseRunner.", "LocalCaseRunner.", "LocalWorkers.", "ICellSource.",
             "ScenarioFactory.", "CellPaths.", "PathTrace.", "DiagnosticReruns.Run", "PathRecording.Record",
-            "RankedPath.Find", "Frontier.Compute", "Frontier.Recommend", "LargeRunSummary.Compute",
+            "RankedPath.Find", "Frontier.Compute", "Frontier.Recommend", "LargeRunSummary.Compute", "CampaignRunner.",
         ];
         var declared = GetLayersBelow("Reporting").SelectMany(layer => Load(layer).GetExportedTypes())
             .SelectMany(type => type.GetMembers().Select(member => $"{type.Name}.{member.Name}")).ToList();
@@ -73,6 +73,19 @@ public class ArchitectureTests
         // A renamed entry point must not drop out of the rule unnoticed.
         Violations.AssertNone(entryPoints.Where(entry => !declared.Any(member => Matches(member, entry))));
         Violations.AssertNone(GetUsedMembers("Reporting").Where(member => entryPoints.Any(e => Matches(member, e))));
+    }
+
+    [Fact]
+    public void Storage_starts_no_simulation()
+    {
+        string[] simulators =
+        [
+            "LocalCaseRunner.", "CaseSimulator.", "CellRunner.", "CampaignRunner.", "DecisionProcess.",
+            "SweepDecision.GatherEvidence", "DiagnosticReruns.Run", "StressMapper.",
+        ];
+        bool Simulates(string member) => simulators.Any(name => member.StartsWith(name, StringComparison.Ordinal));
+
+        Violations.AssertNone(GetUsedMembers("Storage").Where(Simulates));
     }
 
     [Fact]

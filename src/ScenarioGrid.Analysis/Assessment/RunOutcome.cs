@@ -33,6 +33,9 @@ public sealed record RunOutcome(
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
 
+    /// <summary>True if the run has completed, but its stored evidence is missing or damaged.</summary>
+    public bool HasLostEvidence { get; init; }
+
     /// <summary>The stress map of the reported configuration, or null if none was computed.</summary>
     public StressMap? Map { get; init; }
 

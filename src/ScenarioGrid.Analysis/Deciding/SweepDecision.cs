@@ -120,11 +120,11 @@ public sealed class SweepDecision
         new(_campaign, Shortlist, SearchWork is null ? evidence : DecisionEvidence.None);
 
     /// <summary>Returns the verdict of the run and its findings. Every host obtains them here.</summary>
-    /// <param name="evidence">The evidence for these results.</param>
+    /// <param name="evidence">The evidence for these results. While it is pending, the run is incomplete.</param>
     /// <param name="isFinished">True if the run has completed.</param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
     public RunAssessment Assess(DecisionEvidence evidence, bool isFinished, long disputedCells) =>
-        RunAssessor.Assess(GetState(evidence), isFinished, disputedCells, _omitted);
+        RunAssessor.Assess(GetState(evidence), isFinished && !evidence.IsPending, disputedCells, _omitted);
 
     private Promise GetPromise(CellResult result)
     {

@@ -1,10 +1,11 @@
 using System.Text;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.LocalMonitors;
@@ -53,7 +54,8 @@ internal sealed class RunArchiver(ICampaignService service, ComponentCatalog cat
         {
             using var folder = await CreateFolderAsync(status);
             var run = new RemoteRun(new CampaignClient(service, Caller.Local), folder);
-            await run.FollowAsync(RunWriter.Write, _ => Task.CompletedTask, stop);
+            var sweep = new FollowedSweep(run, progress: _ => Task.CompletedTask);
+            await new RunPipeline(folder, sweep, new SilentScreen()).RunAsync(stop);
         }
         catch (Exception e) when (e is not (OperationCanceledException or OutOfMemoryException))
         {

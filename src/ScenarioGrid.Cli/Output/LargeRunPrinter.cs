@@ -59,7 +59,7 @@ internal static class LargeRunPrinter
         Terminal.WriteLine(VerdictText.GetHeadline(summary.Assessment, campaign.Limits.Count));
         if (summary.Assessment.PathsNeeded is { } paths)
         {
-            var note = MorePathsNote.Create(campaign, paths, "the status", RunCompletion.GetShortPath(folder));
+            var note = MorePathsNote.Create(campaign, paths, "the status", RunHints.GetShortPath(folder));
             Terminal.WriteLine($"{note.Text}\n{note.Command}".TrimEnd());
         }
 

@@ -17,7 +17,7 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
         ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop)
     {
-        if (known.Count == plan.Cells.Count && StoredDecision.Read(folder, folder.ResultHash) is not null)
+        if (known.Count == plan.Cells.Count && StoredDecision.Exists(folder, folder.ResultHash))
         {
             return;
         }

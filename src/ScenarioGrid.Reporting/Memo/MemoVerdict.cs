@@ -198,6 +198,13 @@ internal sealed class MemoVerdict(MemoContext context)
 
     private IEnumerable<string> DescribeUnreliableRun()
     {
+        if (context is { Status: RunStatus.Incomplete, Data.Outcome.HasLostEvidence: true })
+        {
+            yield return $"{Prose.Capitalise(VerdictText.LostEvidence)}.";
+            yield return "The figures below are provisional until 'scenariogrid resume' has computed it.";
+            yield break;
+        }
+
         var reason = context.Status == RunStatus.Disputed
             ? VerdictText.DescribeDispute(Counts.Disputed)
             : VerdictText.DescribeIncomplete(Counts);

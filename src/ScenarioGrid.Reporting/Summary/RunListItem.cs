@@ -39,6 +39,9 @@ public sealed record RunListItem(
     /// <summary>The number of cells with disputed results.</summary>
     public long DisputedCells { get; init; }
 
+    /// <summary>True if the run has completed, but its stored evidence is missing or damaged.</summary>
+    public bool HasLostEvidence { get; init; }
+
     /// <summary>True if the run has results and is small enough for a report.</summary>
     public bool HasReport => Done > 0 && Cells <= RunFolder.MaxCellsInMemory;
 
@@ -51,9 +54,15 @@ public sealed record RunListItem(
             var (manifest, isLocked) = ReadManifestAndLock(path);
             var (state, done) = await GetStateAsync(path, manifest, isLocked, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
+            var hasLostEvidence = StoredDecision.IsLost(path, manifest);
             var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(
-                manifest.IsFinished, manifest.DisputedCells);
+                manifest.IsFinished && !hasLostEvidence, manifest.DisputedCells);
             var verdict = Describe(status, manifest.IsFinished, manifest.DisputedCells);
+            if (hasLostEvidence)
+            {
+                verdict += $"; {VerdictText.LostEvidence}; compute it with: scenariogrid resume {id}";
+            }
+
             if (status is RunStatus.Pass or RunStatus.Conditional or RunStatus.Fail or RunStatus.NoLimits)
             {
                 verdict = AddRecommendation(verdict, path, manifest);
@@ -62,6 +71,7 @@ public sealed record RunListItem(
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
             {
                 Status = status,
+                HasLostEvidence = hasLostEvidence,
                 DisputedCells = manifest.DisputedCells,
                 Tasks = state == "running" ? manifest.Phase ?? "" : "",
                 SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,

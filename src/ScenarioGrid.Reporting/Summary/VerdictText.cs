@@ -19,6 +19,9 @@ public sealed record LimitRow(string Text, string Value, string Interval, Verdic
 /// <summary>Formats a <see cref="RunAssessment"/> as text for reports and the terminal.</summary>
 public static class VerdictText
 {
+    /// <summary>The reason for <see cref="RunStatus.Incomplete"/> if a completed run has no usable evidence.</summary>
+    public const string LostEvidence = "the evidence for the verdict is missing or damaged";
+
     /// <summary>Returns the status as a symbol and a word or two, such as "? Not tested".</summary>
     /// <param name="status">The status.</param>
     /// <param name="judgesProposal">True if it describes a proposal.</param>

@@ -126,14 +126,14 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
         GetOrComputeAsync(run, "report", caller, folder =>
         {
             var writer = ReportFormats.Find("html");
-            var isCompleted = run.Summary.State == "completed";
+            var isCompleted = run.Summary.State == "completed" && !StoredDecision.IsLost(folder);
             if (isCompleted && folder.FindFile(writer.FileName) is { } file)
             {
                 return BoundedFile.ReadToLength(file);
             }
 
             using var page = new MemoryStream();
-            writer.Write(new ReportData(StoredRun.Analyse(folder, withSeries: isCompleted)), page);
+            writer.Write(new ReportData(StoredRun.Analyse(folder)), page);
             return page.ToArray();
         }, cancellationToken);
 

@@ -26,6 +26,9 @@ internal sealed record ComparedRun(
         var result = state.Results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
         var cell = result is null ? null : new ComparedCell(state.Campaign, state.Grid, result);
         var evaluation = result is null ? null : data.FindCell(result.Cell);
-        return new ComparedRun(folder.Id, folder.Campaign, DecisionMemo.Create(data).Title, cell, evaluation);
+        var headline = data.Outcome.HasLostEvidence
+            ? $"Incomplete: {VerdictText.LostEvidence}. Compute it with: scenariogrid resume {folder.Id}"
+            : DecisionMemo.Create(data).Title;
+        return new ComparedRun(folder.Id, folder.Campaign, headline, cell, evaluation);
     }
 }

@@ -46,7 +46,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     /// <summary>The reason why the report is missing, incomplete or unreliable, or an empty string.</summary>
     public string Caveat => run switch
     {
-        { State: "broken" } => run.Verdict,
+        { State: "broken" } or { HasLostEvidence: true } => run.Verdict,
         { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
         { Cells: > RunFolder.MaxCellsInMemory } =>

@@ -143,7 +143,7 @@ public sealed class BacktestCommandTests : IDisposable
 
         var run = json.GetProperty("events")[0].GetProperty("run").GetString()!;
         (await ConsoleRun.RunAsync("verify", run, "--runs", _temp["runs"])).Expect(ExitCode.Ok);
-        (await ConsoleRun.RunAsync("show", run, "--runs", _temp["runs"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("resume", run, "--runs", _temp["runs"])).Expect(ExitCode.Ok);
         var html = await File.ReadAllTextAsync(_temp["chart.html"]);
         Assert.Contains("data-chart=\"backtest\"", html, StringComparison.Ordinal);
     }

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
@@ -72,10 +74,26 @@ internal sealed class FakeCampaignService : ICampaignService
     }
 
     /// <summary>Returns the stored evidence of the campaign with an id.</summary>
-    public Func<string, byte[]> OnGetDecision { get; set; } = _ => [];
+    public Func<FakeCampaign, byte[]> OnGetDecision { get; set; } = GatherEvidence;
 
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
-        Task.FromResult(OnGetDecision(campaign));
+        Task.FromResult(OnGetDecision(Campaigns[campaign]));
+
+    /// <summary>Returns the evidence that a cluster would have for a campaign with one shard.</summary>
+    private static byte[] GatherEvidence(FakeCampaign completed)
+    {
+        var campaign = CampaignLoader.Parse(completed.Submission.Text, BuiltInComponents.Catalog);
+        if (completed.Status.ResultHash is not { } hash
+            || FollowUp.Begin(campaign, completed.Submission.FollowUp) is not { } work)
+        {
+            return [];
+        }
+
+        var newestFirst = completed.Entries(0).SelectMany(entry => PackedResults.Read(entry)).Reverse();
+        newestFirst.DistinctBy(result => result.Cell).ToList().ForEach(work.Add);
+        var evidence = work.GatherEvidence(new LocalCaseRunner(campaign, new()), forReport: true, default);
+        return DecisionFormat.Write(evidence, hash);
+    }
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {

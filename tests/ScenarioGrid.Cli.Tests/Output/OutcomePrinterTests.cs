@@ -76,7 +76,7 @@ public class OutcomePrinterTests(SmallRun run)
     private async Task<RunOutcome> Outcome()
     {
         using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
-        return StoredRun.Analyse(folder, withSeries: false);
+        return StoredRun.Analyse(folder);
     }
 
     private static async Task<string[]> PrintAsync(RunOutcome outcome) => (await ConsoleRun.RunAsync(() =>

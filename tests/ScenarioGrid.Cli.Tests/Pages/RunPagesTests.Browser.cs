@@ -26,6 +26,7 @@ public sealed partial class RunPagesTests
         var page = await _site.OpenAsync("runs/live", width, scheme);
         var firstLoadTime = await page.EvaluateAsync<double>("Date.now()");
         run.Add([.. source.Results.Skip(2)]);
+        File.Copy(Path.Combine(small.Run, "decision.bin"), Path.Combine(run.FullPath, "decision.bin"));
         run.End("completed", 1);
 
         await Expect(page.Locator("main")).ToContainTextAsync("completed");
@@ -51,6 +52,7 @@ public sealed partial class RunPagesTests
         await requested.Task.WaitAsync(TimeSpan.FromMilliseconds(Browser.TimeoutMilliseconds));
 
         run.Add([.. source.Results.Skip(2)]);
+        File.Copy(Path.Combine(small.Run, "decision.bin"), Path.Combine(run.FullPath, "decision.bin"));
         run.End("completed", 1);
 
         await Expect(page.FrameLocator("iframe").Locator("#chart svg")).ToBeVisibleAsync();

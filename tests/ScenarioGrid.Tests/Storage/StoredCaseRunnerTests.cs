@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -35,7 +37,7 @@ public sealed class StoredCaseRunnerTests : IDisposable
         Assert.Equal(["time step", "report"], all.Steps[^2..]);
         Assert.Contains("tactics", all.Steps);
 
-        var outcome = StoredRun.AnalyseCompleted(folder, disputedCells: 0);
+        var outcome = StoredRun.Analyse(folder);
         Assert.NotEmpty(outcome.Series);
         Assert.Same(outcome.Evidence.Reruns!.Series, outcome.Series);
         Assert.Equal(expected, DecisionFormat.Write(outcome.Evidence, ""));
@@ -63,7 +65,8 @@ public sealed class StoredCaseRunnerTests : IDisposable
     public void Only_other_evidence_for_the_same_results_supersedes_a_decision()
     {
         using var folder = Sweep("run");
-        var evidence = StoredDecision.GetOrCompute(folder, folder.ResultHash);
+        Decide(folder, TacticCampaigns.CreateRunner(_campaign));
+        var evidence = StoredDecision.ReadOrPending(folder, folder.ResultHash);
         folder.End("completed", seconds: 0);
         var corrected = evidence with { Reruns = null };
 
@@ -73,8 +76,18 @@ public sealed class StoredCaseRunnerTests : IDisposable
         Assert.False(StoredDecision.IsSupersededBy(folder, []));
     }
 
-    private static byte[] Decide(RunFolder folder, ICaseRunner runner) => DecisionFormat.Write(
-        StoredDecision.GetOrCompute(folder, folder.ResultHash, runner, CancellationToken.None), "");
+    private static byte[] Decide(RunFolder folder, ICaseRunner runner)
+    {
+        DecisionEvidence evidence;
+        using (var cases = new StoredCaseRunner(folder, runner))
+        {
+            var decision = SweepDecision.Create(folder.Campaign, folder.Read());
+            evidence = decision.GatherEvidence(cases, forReport: true, CancellationToken.None);
+        }
+
+        StoredDecision.Save(folder, DecisionFormat.Write(evidence, folder.ResultHash));
+        return DecisionFormat.Write(evidence, "");
+    }
 
     private RunFolder Sweep(string id)
     {

@@ -63,7 +63,7 @@ internal static class ModelCheckCommand
                 CheckOutcome Explore() => Exploration.Run(
                     model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), maxStates,
                     parsed.GetValue(memory) * 1024L * 1024, Show, stop);
-                var outcome = await RunCompletion.RunCancellableAsync(Explore, stop);
+                var outcome = await Cancellable.RunAsync(Explore, stop);
                 terminal.HideProgress();
                 printer.Add(model, outcome, point, clock.Elapsed);
                 if (parsed.GetValue(replay) is { } replayFile

@@ -3,11 +3,11 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Formats;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -114,7 +114,6 @@ internal static class SubmitCommand
             folder.Continue(DateTime.UtcNow);
             var progress = new ClusterProgress(terminal);
             var silos = new SiloCount(link);
-            var run = new RemoteRun(link.Client, folder);
             var preliminary = new PreliminaryPrinter(terminal, folder);
             async Task ShowAsync(CampaignStatus latest)
             {
@@ -126,12 +125,10 @@ internal static class SubmitCommand
                 progress.Show(latest, await silos.GetAsync());
             }
 
-            var status = await run.FollowAsync(RunWriter.Write, ShowAsync, stop);
-            terminal.HideProgress();
-            var exit = await RunCompletion.ShowNewAsync(
-                folder, run.Outcome, Environment.ProcessorCount, output, terminal, stop);
-            RunCompletion.PrintNextSteps(folder, ClusterProgress.Summarise(status), terminal);
-            return exit;
+            var sweep = new FollowedSweep(new RemoteRun(link.Client, folder), ShowAsync);
+            var status = await new RunPipeline(folder, sweep, new TerminalScreen(terminal, output)).RunAsync(stop);
+            RunHints.PrintNextSteps(folder, ClusterProgress.Summarise(sweep.Status), terminal);
+            return ExitCode.FromStatus(status);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

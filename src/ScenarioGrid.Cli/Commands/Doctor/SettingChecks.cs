@@ -24,7 +24,7 @@ internal static class SettingChecks
     /// <summary>The environment variables that the commands and the silo read.</summary>
     public static IReadOnlyList<string> KnownVariables { get; } =
     [
-        RunCompletion.MapVariable,
+        RunPipeline.MapVariable,
         CommonOptions.RunsVariable, ClusterOption.Variable, StoreProgram.Variable, Secrets.TokenVariable,
         Secrets.TokenFileVariable, Secrets.RpcUrlVariable, Secrets.RpcUrlFileVariable,
         .. Setting.All.Select(setting => setting.Environment).Where(HasPrefix),

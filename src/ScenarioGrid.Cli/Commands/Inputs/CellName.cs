@@ -27,7 +27,8 @@ internal static class CellName
         CommonOptions.Require(
             !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
         var state = StoredDecision.GetState(folder);
-        var isRefused = name == Recommended && state.Frontier.Recommendation?.Action == RecommendedAction.None;
+        var isRefused = name == Recommended
+            && (StoredDecision.IsLost(folder) || state.Frontier.Recommendation?.Action == RecommendedAction.None);
         return (isRefused ? null : ComparedCell.FindDefault(state)) ?? throw new CommandException(
             ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
     }

@@ -2,9 +2,9 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -37,6 +37,18 @@ internal sealed class RunInput
 
     /// <summary>Opens a run with another id, using the same options.</summary>
     public async Task<RunFolder> OpenAsync(ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
+    {
+        var folder = await OpenOrFetchAsync(parsed, id, terminal, stop);
+        if (StoredDecision.IsLost(folder))
+        {
+            terminal.WriteMessage(RunHints.DescribeLostEvidence(folder));
+        }
+
+        return folder;
+    }
+
+    private async Task<RunFolder> OpenOrFetchAsync(
+        ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
     {
         var root = parsed.GetValue(Runs)!;
         var catalog = parsed.GetCatalog();
@@ -77,6 +89,8 @@ internal sealed class RunInput
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
     }
+
+    /// <summary>Downloads what the cluster has now, unless another process is writing the run.</summary>
     private static async Task<RunFolder> FetchAsync(
         RemoteCluster cluster, CampaignStatus status, string root, Terminal terminal, CancellationToken stop)
     {
@@ -90,15 +104,30 @@ internal sealed class RunInput
             terminal.WriteMessage($"{status.Campaign}: {status.DescribeTasks()}");
         }
 
-        var folder = await RemoteRun.FetchAsync(cluster, status, root, RunWriter.Write, cells =>
+        var folder = await RemoteRun.OpenAsync(cluster, status.Campaign, root);
+        try
         {
-            if (cells > 0)
+            var remote = new RemoteRun(cluster.Client, folder);
+            if (await remote.IsUpToDateAsync(status) || (!folder.HasLock && RunFolder.IsLocked(folder.FullPath)))
             {
-                var text = FormattableString.Invariant($"fetching {cells} cells ...");
+                return folder;
+            }
+
+            folder.Continue(DateTime.UtcNow);
+            if (status.Done > folder.Count)
+            {
+                var text = FormattableString.Invariant($"fetching {status.Done - folder.Count} cells ...");
                 terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Fetch, text));
             }
-        }, stop);
-        terminal.HideProgress();
-        return folder;
+
+            await new RunPipeline(folder, new FetchedSweep(remote, status), new SilentScreen()).RunAsync(stop);
+            terminal.HideProgress();
+            return folder;
+        }
+        catch
+        {
+            folder.Dispose();
+            throw;
+        }
     }
 }

@@ -80,7 +80,7 @@ internal sealed class BacktestCommand
             "each event determines its own horizon; remove --set scenario.horizon, and shorten the event instead");
         var campaign = Directory.Exists(parsed.GetValue(_input.File)) ? null : await _input.ReadAsync(parsed, stop);
         var problems = new DiagnosticBag();
-        var plan = await RunCompletion.RunCancellableAsync(
+        var plan = await Cancellable.RunAsync(
             () => campaign is null ? Prepare(parsed, problems) : Prepare(parsed, campaign, problems), stop);
         Terminal.WriteWarnings(problems.Warnings);
         if (problems.HasErrors)
@@ -122,7 +122,7 @@ internal sealed class BacktestCommand
             };
             AtomicFile.Write(report, page.Write);
             terminal.WriteMessage($"report: {report}");
-            terminal.WriteMessage($"next: scenariogrid show {summary.Runs.First().Id}");
+            terminal.WriteMessage($"next: scenariogrid resume {summary.Runs.First().Id}");
             return ExitCode.Ok;
         }, stop);
     }

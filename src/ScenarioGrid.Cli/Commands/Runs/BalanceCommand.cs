@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Reporting.Summary;
@@ -50,29 +51,34 @@ internal static class BalanceCommand
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
                     found.Campaign.WithOnlyCells(results.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
-                folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
-                rounds.CopyDecisionTo(folder);
                 folder.Work.PhaseBegan += step => terminal.ShowProgress(ProgressUpdate.ForStep(step));
-                await RunCompletion.DecideAsync(folder, parsed.GetValue(search.Workers), stop);
-                terminal.HideProgress();
-                var reverseStress = await rounds.SearchAsync(
-                    runRound => RobustSearch.TestDecisionAsync(found, StoredDecision.GetState(folder), runRound), stop);
-                RunNotes.Write(folder, reverseStress?.Describe("The recommended settings") ?? []);
-                var outcome = await RunCompletion.WriteAsync(folder, parsed.GetValue(search.Workers), stop);
-                folder.End("completed", clock.Elapsed.TotalSeconds);
-                rounds.MarkSucceeded();
-                var exit = await RunCompletion.ShowNewAsync(
-                    folder, outcome, parsed.GetValue(search.Workers), parsed.GetValue(output)!, terminal, stop);
+                var screen = new TerminalScreen(terminal, parsed.GetValue(output)!);
+                var pipeline = new RunPipeline(folder, new SearchedSweep(folder, rounds, results, clock), screen)
+                {
+                    Workers = parsed.GetValue(search.Workers),
+                    AfterDecision = () => AddReverseStressAsync(folder, rounds, found, terminal, stop),
+                };
+                var status = await pipeline.RunAsync(stop);
                 var work = Terminal.FormatCount(rounds.PathTicks);
                 var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
                 var cells = campaign.Sweep.Cells + campaign.Sweep.ExtraCells.Count;
                 var summary = FormattableString.Invariant(
                     $"{results.Count} of {cells} cells, {work} path-ticks in {duration}");
-                RunCompletion.PrintNextSteps(folder, summary, terminal);
-                return exit;
+                RunHints.PrintNextSteps(folder, summary, terminal);
+                return ExitCode.FromStatus(status);
             }, stop);
         });
         return command;
+    }
+
+    /// <summary>Finds the stresses that break the recommended settings, and stores them for the report.</summary>
+    private static async Task AddReverseStressAsync(
+        RunFolder folder, SearchRounds rounds, RobustSearchResult found, Terminal terminal, CancellationToken stop)
+    {
+        terminal.HideProgress();
+        var reverseStress = await rounds.SearchAsync(
+            runRound => RobustSearch.TestDecisionAsync(found, StoredDecision.GetState(folder), runRound), stop);
+        RunNotes.Write(folder, reverseStress?.Describe("The recommended settings") ?? []);
     }
 
     /// <summary>Runs the search. A cluster also decides among the cells found, before its rounds are audited.</summary>

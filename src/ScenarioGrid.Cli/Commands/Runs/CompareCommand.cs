@@ -101,7 +101,7 @@ internal static class CompareCommand
         }
 
         var notes = runs.OfType<RunFolder>()
-            .Select(run => MorePathsNote.Create(run.Campaign, paths, "the comparison", RunCompletion.GetShortPath(run)))
+            .Select(run => MorePathsNote.Create(run.Campaign, paths, "the comparison", RunHints.GetShortPath(run)))
             .ToList();
         var next = notes[0].Command is null ? "" : " Each command below creates a new run; then compare the new runs.";
         terminal.WriteMessage(notes[0].Text + next);
@@ -135,6 +135,11 @@ internal static class CompareCommand
         {
             var dispute = ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells);
             throw new CommandException(ExitCode.Failed, $"{folder.Id}: {dispute}");
+        }
+
+        if (StoredDecision.IsLost(folder))
+        {
+            throw new CommandException(ExitCode.Failed, $"{folder.Id} cannot be compared until it is complete");
         }
 
         var number = CellName.Find(folder, cell);

@@ -45,7 +45,7 @@ internal static class ExportCommand
             CommonOptions.Require(!parsed.GetValue(isLong) || parsed.GetValue(format) != "parquet",
                 "--long writes csv, json or jsonl");
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
-            var final = await RunCompletion.RunCancellableAsync(() => new FinalResults(folder), stop);
+            var final = await Cancellable.RunAsync(() => new FinalResults(folder), stop);
             var results = WithCancellation(final.Read(), stop);
             var file = parsed.GetValue(to) ?? "-";
             Action<FinalResults, IEnumerable<CellResult>, string, TextWriter> write =

@@ -38,8 +38,8 @@ internal static class ReportCommand
                 $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.MaxCellsInMemory}; ")
                 + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
-            var outcome = await RunCompletion.RunCancellableAsync(
-                () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder, withSeries: true)), stop);
+            var outcome = await Cancellable.RunAsync(
+                () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
             OutputFile.Write(file, stream => writer.Write(new ReportData(outcome), stream));
             ShowCommand.WarnIfUnfinished(folder, terminal);

@@ -24,7 +24,8 @@ internal static class ResumeCommand
             HelpName = "n",
         };
         var command = new Command("resume",
-            "Continue an interrupted run, or add paths to a run.\n\nOnly missing and damaged cells are computed.\n\n"
+            "Continue an interrupted run, or add paths to a run.\n\n"
+            + "Only missing and damaged cells and evidence are computed.\n\n"
             + "Example: scenariogrid resume oracle-window-01 --paths 4096")
         {
             run, paths, runs, workers, output, noColor,

@@ -1,11 +1,10 @@
 using System.CommandLine;
 using System.Diagnostics;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Storage;
 
@@ -69,60 +68,31 @@ internal static class RunCommand
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{resumeNote}"));
         try
         {
-            var outcome = await ComputeAsync(folder, workers, progress.Show, stop, earlier);
-            terminal.HideProgress();
-            var exit = await RunCompletion.ShowNewAsync(folder, outcome, workers, output, terminal, stop);
+            var sweep = new LocalSweep(folder, workers, progress.Show, earlier);
+            var pipeline = new RunPipeline(folder, sweep, new TerminalScreen(terminal, output)) { Workers = workers };
+            var status = await pipeline.RunAsync(stop);
             var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
             var summary = $"{Prose.Count(folder.Count - initialCells, "cell")} in {duration}";
-            RunCompletion.PrintNextSteps(folder, summary, terminal);
-            return exit;
+            RunHints.PrintNextSteps(folder, summary, terminal);
+            return ExitCode.FromStatus(status);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             terminal.WriteMessage(FormattableString.Invariant(
                 $"interrupted with {folder.Count} of {folder.Grid.Count} cells; ")
-                + $"continue with: {RunCompletion.FormatResumeCommand(folder)}");
+                + $"continue with: {RunHints.FormatResumeCommand(folder)}");
             return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             terminal.WriteMessage(
-                $"cannot write: {e.Message}; free some disk space, then: {RunCompletion.FormatResumeCommand(folder)}");
+                $"cannot write: {e.Message}; free some disk space, then: {RunHints.FormatResumeCommand(folder)}");
             return ExitCode.CannotWrite;
         }
         catch (Exception)
         {
             terminal.WriteMessage(
-                $"aborted; the finished cells are saved; continue with: {RunCompletion.FormatResumeCommand(folder)}");
-            throw;
-        }
-    }
-
-    /// <summary>
-    /// Computes the missing cells of a run, writes its report and records in its manifest whether it completed or was
-    /// interrupted.
-    /// </summary>
-    /// <returns>The outcome, or null if the run is too large for a report.</returns>
-    public static async Task<RunOutcome?> ComputeAsync(
-        RunFolder folder, int workers, Action<RunProgress> progress, CancellationToken stop, RunFolder? earlier = null)
-    {
-        var clock = Stopwatch.StartNew();
-        try
-        {
-            folder.Work.Begin(WorkMeter.Sweep);
-            var paths = new PathTable(folder, earlier);
-            ICellSource cells = SingleThreadCellSource.IsSuitable(folder.Campaign, folder.Grid.Count)
-                ? new SingleThreadCellSource(paths, folder.Work)
-                : new EmbeddedCellSource(folder, workers, paths);
-            var plan = new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths);
-            await cells.RunAsync(plan, folder.Results, folder.Add, progress, stop);
-            var outcome = await RunCompletion.WriteAsync(folder, workers, stop);
-            folder.End("completed", clock.Elapsed.TotalSeconds);
-            return outcome;
-        }
-        catch (Exception e) when (e is not (IOException or UnauthorizedAccessException))
-        {
-            folder.End("interrupted", clock.Elapsed.TotalSeconds);
+                $"aborted; the finished cells are saved; continue with: {RunHints.FormatResumeCommand(folder)}");
             throw;
         }
     }

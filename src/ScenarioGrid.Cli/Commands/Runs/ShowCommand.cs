@@ -32,13 +32,12 @@ internal static class ShowCommand
             using var folder = await run.OpenAsync(parsed, terminal, stop);
             if (parsed.GetValue(details) && !folder.IsLarge)
             {
-                var outcome = await RunCompletion.RunCancellableAsync(
-                    () => StoredRun.Analyse(folder, withSeries: false), stop);
-                OutcomePrinter.PrintDetails(outcome, RunCompletion.GetShortPath(folder), terminal);
+                var outcome = await Cancellable.RunAsync(() => StoredRun.Analyse(folder), stop);
+                OutcomePrinter.PrintDetails(outcome, RunHints.GetShortPath(folder), terminal);
             }
             else
             {
-                await RunCompletion.ShowAsync(folder, null, format, terminal, stop);
+                await new TerminalScreen(terminal, format).ShowStoredAsync(folder, stop);
             }
 
             WarnIfUnfinished(folder, terminal);
@@ -75,7 +74,7 @@ internal static class ShowCommand
         }
         else if (folder.Manifest.State != "completed")
         {
-            var command = RunCompletion.FormatResumeCommand(folder);
+            var command = RunHints.FormatResumeCommand(folder);
             terminal.WriteMessage($"{folder.Id} has every cell but no report; write it with: {command}");
         }
     }
@@ -94,7 +93,7 @@ internal static class ShowCommand
             { State: "cancelled" } => $"{id} was cancelled with {count}",
             { Cluster: { } cluster } =>
                 $"{id} is not finished: {count} fetched; fetch more with: scenariogrid show {id} --cluster {cluster}",
-            _ => $"{id} is not finished: {count}; continue with: {RunCompletion.FormatResumeCommand(folder)}",
+            _ => $"{id} is not finished: {count}; continue with: {RunHints.FormatResumeCommand(folder)}",
         };
     }
 }

@@ -72,7 +72,7 @@ public static class TraceCommand
 
             var window = TickRange.Parse(parsed.GetValue(ticks), plan.Campaign.Grid);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
-            var traced = await RunCompletion.RunCancellableAsync(
+            var traced = await Cancellable.RunAsync(
                 () => ChoosePath(plan, number, parsed.GetValue(path)!, ranking), stop);
             Option[] tickOptions = [ticks, instance, state, output];
             if (!tickOptions.Any(o => parsed.GetResult(o) is { Implicit: false }))

@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.LocalMonitors;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Silo.Local;
@@ -73,10 +74,8 @@ internal static class UiCommand
 
     private static async Task ComputeAsync(RunFolder folder, CancellationToken stop)
     {
-        if (await RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop) is { } outcome)
-        {
-            await RunCompletion.AddMapAsync(folder, outcome, Environment.ProcessorCount, Console.Error.WriteLine, stop);
-        }
+        var sweep = new LocalSweep(folder, Environment.ProcessorCount, progress: _ => { });
+        await new RunPipeline(folder, sweep, new SilentScreen { NeedsMap = true }).RunAsync(stop);
     }
 
     private static async Task<int> ServeClusterAsync(Server server, string address, CancellationToken stop)

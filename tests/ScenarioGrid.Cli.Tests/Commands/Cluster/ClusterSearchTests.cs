@@ -48,7 +48,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
             return campaign;
         };
         Front.OnRetry = campaign => Replace(campaign, Compute(campaign.Submission));
-        Front.OnGetDecision = id => GatherEvidence(Front.Campaigns[id]);
     }
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
@@ -257,15 +256,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     {
         var campaign = CampaignLoader.Parse(submission.Text, BuiltInComponents.Catalog);
         return CellRunner.Run(new ScenarioPlan(campaign, submission.BlockPaths));
-    }
-
-    private static byte[] GatherEvidence(FakeCampaign round)
-    {
-        var campaign = CampaignLoader.Parse(round.Submission.Text, BuiltInComponents.Catalog);
-        var work = FollowUp.Begin(campaign, round.Submission.FollowUp)!;
-        PackedResults.Read(round.Entries(0)[^1]).ToList().ForEach(work.Add);
-        var evidence = work.GatherEvidence(new LocalCaseRunner(campaign, new()), forReport: true, default);
-        return DecisionFormat.Write(evidence, round.Status.ResultHash!);
     }
 
     /// <summary>Returns the results of a faulty silo, which reports every estimate as 1.</summary>

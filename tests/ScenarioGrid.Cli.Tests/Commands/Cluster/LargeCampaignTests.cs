@@ -48,6 +48,7 @@ public class LargeCampaignTests
             hash.Add(CreateResult(cell, estimates));
         }
 
+        cluster.Service.OnGetDecision = _ => [];
         cluster.Service.OnSubmit = s =>
         {
             var made = FakeCampaign.Running(s);

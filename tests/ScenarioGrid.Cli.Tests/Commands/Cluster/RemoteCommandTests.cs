@@ -305,6 +305,22 @@ public class RemoteCommandTests(SmallRun run)
         Assert.True(rejections < 0);
     }
 
+    [Fact]
+    public async Task A_fetched_run_without_evidence_is_incomplete_until_it_is_resumed()
+    {
+        using var runs = new TempFolder();
+        await using var cluster = await StartFinishedAsync();
+        cluster.Service.OnGetDecision = _ => [];
+
+        var before = await RunOnAsync(cluster, "show", "small-01", "--runs", runs.Path);
+        (await ConsoleRun.RunAsync("resume", runs["small-01"])).Expect(ExitCode.Ok);
+        var after = await RunOnAsync(cluster, "show", "small-01", "--runs", runs.Path);
+
+        Assert.Contains("Incomplete", before.Out, StringComparison.Ordinal);
+        Assert.Contains("scenariogrid resume", before.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("Incomplete", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+    }
+
     private async Task<FakeCluster> StartFinishedAsync(string id = "small-01")
     {
         var small = await SmallCampaign.ReadAsync(run);

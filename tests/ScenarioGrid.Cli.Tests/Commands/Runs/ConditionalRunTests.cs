@@ -36,6 +36,6 @@ public sealed class ConditionalRunTests : IDisposable
         var chart = await File.ReadAllTextAsync(_folder["local/chart.svg"]);
         Assert.DoesNotContain(">pass<", chart, StringComparison.Ordinal);
         using var stored = await RunFolder.OpenAsync(_folder["remote"], BuiltInComponents.Catalog);
-        Assert.Equivalent(library.Assessment, StoredRun.Analyse(stored, withSeries: false).Assessment, strict: true);
+        Assert.Equivalent(library.Assessment, StoredRun.Analyse(stored).Assessment, strict: true);
     }
 }

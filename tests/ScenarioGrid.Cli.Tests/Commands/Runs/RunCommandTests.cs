@@ -84,7 +84,7 @@ public class RunCommandTests(SmallRun run)
     public async Task A_run_for_a_program_has_no_stress_map_until_a_reader_resumes_it()
     {
         using var folder = new TempFolder();
-        var environment = new Dictionary<string, string> { [RunCompletion.MapVariable] = "1" };
+        var environment = new Dictionary<string, string> { [RunPipeline.MapVariable] = "1" };
         string[] scenario = ["--set", "sweep={}", "--set", "limits=[pool.volume.mean < 1B USD]", "--paths", "16"];
         string[] place = ["--runs", folder.Path];
         Task<string> ReadAsync(string file) => File.ReadAllTextAsync(Path.Combine(folder["mapped"], file));

@@ -66,7 +66,7 @@ public class SearchCommandTests(SmallRun run)
     private static async Task<string> ReadRecommendationAsync(string runs, string id)
     {
         using var folder = await CommonOptions.OpenAsync(runs, id, BuiltInComponents.Catalog);
-        var outcome = StoredRun.Analyse(folder, withSeries: false);
+        var outcome = StoredRun.Analyse(folder);
         var recommended = outcome.Frontier.Recommendation!.Cell;
         return $"{string.Join(' ', recommended.Settings)}: {string.Join(' ', recommended.Objectives)}";
     }

@@ -2,7 +2,7 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Output;
 
-public class RunCompletionTests
+public class CancellableTests
 {
     [Fact]
     public async Task Cancellation_stops_the_wait_for_a_computation_that_ignores_it()
@@ -10,7 +10,7 @@ public class RunCompletionTests
         using var stop = new CancellationTokenSource();
         using var never = new ManualResetEventSlim();
         var started = new TaskCompletionSource();
-        var computing = RunCompletion.RunCancellableAsync(() =>
+        var computing = Cancellable.RunAsync(() =>
         {
             started.SetResult();
             return never.Wait(TimeSpan.FromSeconds(60));
@@ -25,5 +25,5 @@ public class RunCompletionTests
     [Fact]
     public async Task An_exception_of_the_computation_reaches_the_caller() =>
         await Assert.ThrowsAsync<CommandException>(() =>
-        RunCompletion.RunCancellableAsync<int>(() => throw new CommandException(ExitCode.Usage, "no"), default));
+        Cancellable.RunAsync<int>(() => throw new CommandException(ExitCode.Usage, "no"), default));
 }

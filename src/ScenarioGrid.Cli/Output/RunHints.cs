@@ -1,0 +1,40 @@
+using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Output;
+
+/// <summary>The paths and commands with which a user continues after a run.</summary>
+internal static class RunHints
+{
+    /// <summary>Prints the locations of the report and the forum post, or how to export a large run.</summary>
+    public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
+    {
+        terminal.WriteMessage(folder.IsLarge
+            ? $"{message}; folder: {folder.FullPath}"
+            : $"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
+        terminal.WriteMessage(folder.IsLarge
+            ? $"next: {ShellCommand.Format(["export", GetShortPath(folder)])} --out cells.csv"
+            : $"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
+    }
+
+    /// <summary>Returns the command that resumes a run, wherever its folder is and with its plug-ins.</summary>
+    public static string FormatResumeCommand(RunFolder folder)
+    {
+        var plugins = Plugin.FindAll(folder.Campaign.Catalog).SelectMany(p => new[] { "--plugin", p.FullPath });
+        return ShellCommand.Format(["resume", GetShortPath(folder), .. plugins]);
+    }
+
+    /// <summary>Returns the path of a run, relative to the working directory if the run lies within it.</summary>
+    public static string GetShortPath(RunFolder folder)
+    {
+        var relative = Path.GetRelativePath(Environment.CurrentDirectory, folder.FullPath);
+        var isWithin = !relative.StartsWith('.') && Path.GetDirectoryName(relative) is { Length: > 0 };
+        return isWithin ? relative : folder.FullPath;
+    }
+
+    /// <summary>Returns the message for a completed run without usable evidence.</summary>
+    public static string DescribeLostEvidence(RunFolder folder) =>
+        $"{folder.Id} is incomplete: {VerdictText.LostEvidence}; compute it with: {FormatResumeCommand(folder)}";
+}

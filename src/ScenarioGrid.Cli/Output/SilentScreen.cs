@@ -1,0 +1,16 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Output;
+
+/// <summary>The display of a run that is read later, from its folder. It prints only warnings.</summary>
+internal sealed class SilentScreen : IRunScreen
+{
+    public bool NeedsMap { get; init; }
+
+    public Task ShowVerdictAsync(RunFolder run, RunOutcome? outcome, CancellationToken stop) => Task.CompletedTask;
+
+    public Task ShowDetailsAsync(RunFolder run, Task<RunOutcome> mapping) => mapping;
+
+    public void Warn(string message) => Console.Error.WriteLine(message);
+}

@@ -1,0 +1,134 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Sweeps;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli;
+
+/// <summary>The steps of a run, from the sweep to the stress map. Every command that completes a run uses them.
+/// </summary>
+/// <remarks>Each step reuses what the folder already contains, so the same steps resume and repair a run.</remarks>
+/// <param name="run">The run, whose lock this process holds.</param>
+/// <param name="sweep">The source of its results.</param>
+/// <param name="screen">The display of its outcome.</param>
+internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen)
+{
+    /// <summary>The environment variable whose value 0 leaves the stress map out.</summary>
+    public const string MapVariable = "SCENARIOGRID_MAP";
+
+    /// <summary>The number of threads for the simulations that this process runs after the sweep.</summary>
+    public int Workers { get; init; } = Environment.ProcessorCount;
+
+    /// <summary>Further work that needs the decision, and whose results appear in the report.</summary>
+    public Func<Task> AfterDecision { get; init; } = () => Task.CompletedTask;
+
+    /// <summary>Completes the run as far as its sweep allows, and returns its status.</summary>
+    public async Task<RunStatus> RunAsync(CancellationToken stop)
+    {
+        RunOutcome? outcome = null;
+        try
+        {
+            if (await sweep.RunAsync(stop))
+            {
+                // A silo delivers the evidence with the results.
+                var evidence = StoredDecision.Read(run, run.ResultHash) ?? await DecideAsync(stop);
+                await AfterDecision();
+                if (!run.IsLarge)
+                {
+                    outcome = await AssessAsync(evidence, stop);
+                    RunWriter.Write(run, outcome);
+                }
+            }
+
+            sweep.RecordEnd();
+        }
+        catch (Exception e) when (e is not (IOException or UnauthorizedAccessException))
+        {
+            sweep.RecordInterruption();
+            throw;
+        }
+
+        await screen.ShowVerdictAsync(run, outcome, stop);
+        if (outcome is not null && screen.NeedsMap)
+        {
+            await screen.ShowDetailsAsync(run, AddStressMapAsync(outcome, stop));
+        }
+
+        return run.Manifest.Status ?? RunStatus.Incomplete;
+    }
+
+    /// <summary>Gathers the evidence in this process. Returns it as it is stored, so that readers see the same.
+    /// </summary>
+    private async Task<DecisionEvidence> DecideAsync(CancellationToken stop)
+    {
+        DecisionEvidence Gather()
+        {
+            var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop)) { Work = run.Work };
+            using var cases = new StoredCaseRunner(run, runner);
+            return SweepDecision.Create(run.Campaign, run.Read()).GatherEvidence(cases, forReport: true, stop);
+        }
+
+        var evidence = await Cancellable.RunAsync(Gather, stop);
+        var hash = run.ResultHash;
+        StoredDecision.Save(run, DecisionFormat.Write(evidence, hash));
+        return StoredDecision.ReadOrPending(run, hash);
+    }
+
+    private Task<RunOutcome> AssessAsync(DecisionEvidence evidence, CancellationToken stop)
+    {
+        run.Work.Begin(WorkMeter.Report);
+        return Cancellable.RunAsync(() => StoredRun.AnalyseCompleted(run, evidence, sweep.DisputedCells), stop);
+    }
+
+    /// <summary>Computes the stress map, and writes the report and the post again with it.</summary>
+    /// <returns>The outcome with its map. An interruption or a fault only leaves it out, because the verdict stands.
+    /// </returns>
+    private async Task<RunOutcome> AddStressMapAsync(RunOutcome outcome, CancellationToken stop)
+    {
+        try
+        {
+            if (outcome.Map is null && Environment.GetEnvironmentVariable(MapVariable) != "0"
+                && await Task.Run(() => ComputeMapAsync(outcome, stop), stop) is { } map)
+            {
+                var mapped = outcome with { Map = map };
+                RunWriter.WriteForReaders(run, mapped);
+                StoredMap.Save(run, mapped);
+                return mapped;
+            }
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // The report without a map is already written.
+        }
+        catch (Exception e) when (e is not (IOException or UnauthorizedAccessException))
+        {
+            screen.Warn($"the stress map could not be computed, which does not affect the verdict: {e.Message}");
+        }
+
+        return outcome;
+    }
+
+    /// <summary>Computes the map of the reported configuration. Returns null if the run can have none.</summary>
+    private async Task<StressMap?> ComputeMapAsync(RunOutcome outcome, CancellationToken stop)
+    {
+        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed
+            || outcome.Frontier.FindReported(outcome.Campaign.Current) is not { } cell)
+        {
+            return null;
+        }
+
+        var result = outcome.Results.First(other => other.Cell == cell.Index);
+        var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop));
+        return await StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner);
+    }
+
+    private ParallelOptions CreateOptions(CancellationToken stop) =>
+        new() { MaxDegreeOfParallelism = Workers, CancellationToken = stop };
+}

@@ -1,0 +1,36 @@
+using System.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Sweeps;
+
+/// <summary>A sweep in this process: on an embedded silo, or on one thread if it is small.</summary>
+/// <param name="run">The run.</param>
+/// <param name="workers">The number of compute threads.</param>
+/// <param name="progress">Receives the progress a few times per second.</param>
+/// <param name="earlier">A run of the same campaign whose paths are reused, or null.</param>
+internal sealed class LocalSweep(RunFolder run, int workers, Action<RunProgress> progress, RunFolder? earlier = null)
+    : ISweep
+{
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+
+    public long DisputedCells => run.Manifest.DisputedCells;
+
+    public async Task<bool> RunAsync(CancellationToken stop)
+    {
+        run.Work.Begin(WorkMeter.Sweep);
+        var paths = new PathTable(run, earlier);
+        ICellSource cells = SingleThreadCellSource.IsSuitable(run.Campaign, run.Grid.Count)
+            ? new SingleThreadCellSource(paths, run.Work)
+            : new EmbeddedCellSource(run, workers, paths);
+        var plan = new ScenarioPlan(run.Campaign, run.Manifest.BlockPaths);
+        await cells.RunAsync(plan, run.Results, run.Add, progress, stop);
+        return run.Count == run.Grid.Count;
+    }
+
+    public void RecordEnd() =>
+        run.End(run.Count == run.Grid.Count ? "completed" : "interrupted", _clock.Elapsed.TotalSeconds);
+
+    public void RecordInterruption() => run.End("interrupted", _clock.Elapsed.TotalSeconds);
+}
