@@ -53,6 +53,12 @@ public sealed record Campaign
     /// <summary>The facts that the campaign's sources lack. With any of them, it is a draft.</summary>
     public IReadOnlyList<string> MissingInputs { get; init; } = [];
 
+    /// <summary>The changes that fit the campaign to its snapshots.</summary>
+    public IReadOnlyList<Adjustment> Adjustments { get; init; } = [];
+
+    /// <summary>True if an adjustment has made the campaign a draft.</summary>
+    public bool HasMaterialAdjustment => Adjustments.Any(adjustment => adjustment.IsMaterial);
+
     /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
     public IReadOnlyList<Axis> Assumptions { get; init; } = [];
 

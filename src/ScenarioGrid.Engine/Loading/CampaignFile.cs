@@ -24,6 +24,7 @@ public static class CampaignFile
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
         "exhaustive", "draft", "missing", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
+        CampaignAdjustments.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -125,8 +126,9 @@ public static class CampaignFile
             InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
             IsExhaustive = isExhaustive,
-            IsDraft = header.IsDraft || header.MissingInputs.Length > 0,
+            IsDraft = header.IsDraft,
             MissingInputs = header.MissingInputs,
+            Adjustments = header.Adjustments,
             InputLabels = inputLabels,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
@@ -164,7 +166,10 @@ public static class CampaignFile
         var items = keys.OptionalList(map, "missing")?.Items ?? [];
         var missing = items.Select(item => keys.As<SpecScalar>(item, "a missing input", "text")?.Text).OfType<string>();
         var name = ReadName(map, keys, problems);
-        return new(name, keys.OptionalText(map, "description") ?? "", keys.Switch(map, "draft"), [.. missing]);
+        string[] missingInputs = [.. missing];
+        var adjustments = CampaignAdjustments.Read(map, keys);
+        var isDraft = keys.Switch(map, "draft") || missingInputs.Length > 0 || adjustments.Exists(a => a.IsMaterial);
+        return new(name, keys.OptionalText(map, "description") ?? "", isDraft, missingInputs, adjustments);
     }
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
@@ -377,5 +382,6 @@ public static class CampaignFile
     }
 
     /// <summary>The keys that describe a campaign and do not affect its results.</summary>
-    private sealed record Header(string Name, string Description, bool IsDraft, string[] MissingInputs);
+    private sealed record Header(
+        string Name, string Description, bool IsDraft, string[] MissingInputs, List<Adjustment> Adjustments);
 }

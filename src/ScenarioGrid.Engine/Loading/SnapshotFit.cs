@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
@@ -21,7 +22,7 @@ internal sealed class SnapshotFit
     private readonly ScenarioTree _tree;
     private readonly SpotPrices _prices;
     private readonly IReadOnlyList<string> _registered;
-    private readonly List<(string Instance, string Text)> _notes = [];
+    private readonly List<InstanceNote> _notes = [];
 
     /// <param name="tree">The campaign, with its snapshots merged in.</param>
     /// <param name="registered">The names of the instances that come from snapshots.</param>
@@ -73,7 +74,8 @@ internal sealed class SnapshotFit
 
         _notes.ForEach(note => problems.Warn(_tree.Find(note.Instance)!, "FROM", $"{note.Instance}: {note.Text}"));
         var root = IncludedFiles.AppendNotes(_tree.Root, _prices.Notes);
-        return CampaignAdjustments.Record(root, _notes.Select(note => $"in {note.Instance}, {note.Text}"));
+        var adjustments = _notes.ConvertAll(n => new Adjustment($"in {n.Instance}, {n.Text}", n.IsMaterial));
+        return CampaignAdjustments.Record(root, adjustments);
     }
 
     private Table? FindTable(string key) => Tables.Find(table => table.Reference == _tree.GetText(key));
@@ -155,7 +157,7 @@ internal sealed class SnapshotFit
         var unreached = DescribeUnreachedToken(name, book);
         if (unreached is not null)
         {
-            _notes.Add((name, unreached));
+            _notes.Add(new InstanceNote(name, unreached));
         }
 
         Record(name, fit.Notes, absent, isMaterial: fit.IsMaterial || unreached is not null);
@@ -166,12 +168,12 @@ internal sealed class SnapshotFit
     {
         if (isMaterial || absent.IsMaterial)
         {
-            _tree.Set("draft", "true");
-            _notes.Add((name, CampaignAdjustments.MaterialClause));
+            const string Text = "the snapshot differs so much from the campaign that the result is a draft";
+            _notes.Add(new InstanceNote(name, Text, IsMaterial: true));
         }
 
-        _notes.AddRange(changes.Select(note => (name, note)));
-        _notes.AddRange(absent.Removed.Distinct().Select(item => (name, $"{item} applies to nothing and is left out")));
+        var removals = absent.Removed.Distinct().Select(item => $"{item} applies to nothing and is left out");
+        _notes.AddRange(changes.Concat(removals).Select(text => new InstanceNote(name, text)));
     }
 
     /// <summary>Describes a possible claim on a stolen token that the campaign omits, or returns null.</summary>
@@ -266,4 +268,6 @@ internal sealed class SnapshotFit
 
     /// <summary>A decoded table of a snapshot, with a key such as "lending.positions".</summary>
     private sealed record Input<T>(string Instance, string Key, T Data);
+
+    private sealed record InstanceNote(string Instance, string Text, bool IsMaterial = false);
 }

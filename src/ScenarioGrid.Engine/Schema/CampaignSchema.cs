@@ -69,6 +69,7 @@ public sealed partial class CampaignSchema
                 ["items"] = new JsonObject { ["type"] = "string" },
                 ["description"] = "Facts that the sources lack. With any of them, the run is at best conditional.",
             }),
+            (CampaignAdjustments.Key, Adjustments()),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("extraPaths", ExtraPaths()),
@@ -366,6 +367,16 @@ public sealed partial class CampaignSchema
             ["description"] = description.Length > 0 ? description : $"{unit.Name}, such as {unit.Example}",
             ["examples"] = StringArray([unit.Example]),
         };
+    }
+
+    private static JsonObject Adjustments()
+    {
+        var entry = Map(
+            (CampaignAdjustments.TextKey, new JsonObject { ["type"] = "string" }),
+            (CampaignAdjustments.MaterialKey, Switch("The change makes the campaign a draft.")));
+        var list = List(WithRequired(entry, CampaignAdjustments.TextKey));
+        list["description"] = "Changes that fit the campaign to its snapshots. The program writes them.";
+        return list;
     }
 
     private static JsonObject Switch(string description) =>

@@ -4,7 +4,6 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -43,7 +42,7 @@ internal static class RunSummaries
             _ when problems.Length > 0 => problems,
             _ => "the check of the time step or of an attacker's tactics prevents a pass; see the report of the run",
         };
-        summary = string.Join("; ", CampaignAdjustments.List(campaign).Prepend(summary));
+        summary = string.Join("; ", campaign.Adjustments.Select(adjustment => adjustment.Text).Prepend(summary));
         var unnamed = new Provenance("", "", "", "", "");
         var outcome = new RunOutcome(campaign, state.Grid, state.Results, state.Frontier, assessment, unnamed)
         {

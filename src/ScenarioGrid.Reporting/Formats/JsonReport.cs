@@ -59,7 +59,7 @@ internal sealed class JsonReport : ReportFormat
     {
         ["schemaVersion"] = SchemaVersion,
         ["campaign"] = data.Campaign.Name,
-        ["description"] = data.Campaign.Description,
+        ["description"] = data.Description,
         ["seed"] = data.Campaign.Seed,
         ["paths"] = data.Campaign.Paths,
         ["tailSampling"] = JsonSerializer.SerializeToNode(data.Outcome.Evidence.TailSampling, ChartJson.Options),

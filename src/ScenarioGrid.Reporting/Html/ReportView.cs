@@ -32,7 +32,7 @@ public sealed class ReportView : IDocumentView
 
     public string Name => Memo.Memo.IsTitledByChange ? Memo.Memo.Title : _data.Campaign.Name;
 
-    public string Description => _data.Campaign.Description;
+    public string Description => _data.Description;
 
     public string EngineVersion => _data.Outcome.Provenance.Engine;
 

@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -24,7 +23,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     private string Subject => context.Limits.Count == 1 ? "The limit holds" : "The limits hold";
 
-    private bool IsAdjusted => CampaignAdjustments.AreMaterial(context.Campaign);
+    private bool IsAdjusted => context.Campaign.HasMaterialAdjustment;
 
     private IReadOnlyList<string> Missing => context.Campaign.MissingInputs;
 

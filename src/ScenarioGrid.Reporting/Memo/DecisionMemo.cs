@@ -181,7 +181,7 @@ public sealed record DecisionMemo
             Assumptions = TakeCaveats(AssumptionsBlock.Create(context)),
             Method = TakeCaveats(MethodBlock.Create(context)),
             Reproduction = reproduction,
-            Description = context.Campaign.Description.Trim(),
+            Description = context.Data.Description.Trim(),
         };
         memo = post is { FoldsSimulation: true } ? memo : memo with { Losses = new LossesBlock(context).Create() };
 

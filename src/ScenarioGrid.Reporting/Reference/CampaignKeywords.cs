@@ -16,6 +16,8 @@ internal static class CampaignKeywords
         new("draft", "The file still has placeholder values, so the run is at best conditional.", "draft: true"),
         new("missing", "Facts that the sources lack. With any of them, the run is at best conditional.",
             "missing: [the oracle of sUSDe]"),
+        new("adjustments", "Changes that fit the campaign to its snapshots. The program writes them.",
+            "adjustments: [{text: LINK has no oracle, material: true}]"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
         new("include", "YAML files with further instances, parameters, correlations and assumptions, such as the "

@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -58,7 +57,7 @@ internal static class FindingText
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
             FindingCode.Draft when data.Campaign.MissingInputs is [_, ..] missing => DescribeMissing(missing),
-            FindingCode.Draft when CampaignAdjustments.AreMaterial(data.Campaign) =>
+            FindingCode.Draft when data.Campaign.HasMaterialAdjustment =>
                 $"The campaign no longer fits its snapshot. {AdjustmentRemedy}",
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",

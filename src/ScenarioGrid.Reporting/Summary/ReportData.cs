@@ -39,6 +39,10 @@ public sealed class ReportData : ResultLookup
 
     public RunOutcome Outcome { get; }
 
+    /// <summary>The description of the campaign, followed by one sentence for each of its adjustments.</summary>
+    public string Description => Campaign.Adjustments.Aggregate(
+        Campaign.Description, (text, adjustment) => $"{text.Trim()} Adjustment: {adjustment.Text}.".TrimStart());
+
     /// <summary>The plan from which reports read the parameters of a configuration.</summary>
     internal ScenarioPlan Plan => field ??= new ScenarioPlan(Campaign with { RareEvent = null });
 

@@ -56,7 +56,7 @@ public sealed class ExchangeMonitorTests(RegistryFixture fixture)
         var campaign = await BindAsync(Text + LossRate + Proposal, Bitcoin, Meme, new("SOL", factor, value));
 
         AssertSimulates(campaign, isDraft);
-        Assert.Equal(isAdjusted, CampaignAdjustments.List(campaign).Any());
+        Assert.Equal(isAdjusted, campaign.Adjustments.Count > 0);
         Assert.Equal(2, campaign.Limits.Count);
     }
 
@@ -79,7 +79,7 @@ public sealed class ExchangeMonitorTests(RegistryFixture fixture)
     {
         const string Tier = "presets: {proposal: {perps.assets.BTC.tier2.start: 5M USD}}";
 
-        Assert.Empty(CampaignAdjustments.List(await BindAsync(Text + Tier, Bitcoin, Meme)));
+        Assert.Empty((await BindAsync(Text + Tier, Bitcoin, Meme)).Adjustments);
     }
 
     [Fact]
@@ -106,7 +106,8 @@ public sealed class ExchangeMonitorTests(RegistryFixture fixture)
     {
         var current = MonitorCampaigns.RestrictToCurrent(campaign);
         Assert.Null(Assert.Single(CellRunner.Run(new ScenarioPlan(current, current.Paths))).Error);
-        Assert.Equal(isDraft, CampaignAdjustments.AreMaterial(campaign));
+        Assert.Equal(isDraft, campaign.HasMaterialAdjustment);
+        Assert.Equal(campaign.Adjustments, current.Adjustments);
     }
 
     /// <summary>Registers an exchange as <c>instance push</c> does, and returns the campaign of its monitor.</summary>
