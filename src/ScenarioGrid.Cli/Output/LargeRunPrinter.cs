@@ -63,7 +63,7 @@ internal static class LargeRunPrinter
             Terminal.WriteLine($"{note.Text}\n{note.Command}".TrimEnd());
         }
 
-        var warnings = TimeStepText.GetWarnings(campaign, summary.Assessment);
+        var warnings = TimeStepText.GetWarnings(campaign, summary.Assessment).Select(note => note.ToString());
         foreach (var sentence in warnings.Concat(TimeStepText.GetNotes(campaign, summary.Assessment)))
         {
             terminal.WriteParagraph(sentence);

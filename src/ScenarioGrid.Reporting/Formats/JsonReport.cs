@@ -103,7 +103,7 @@ internal sealed class JsonReport : ReportFormat
         ["title"] = memo.JudgesProposal ? $"{memo.Label.Split(' ', 2)[1]}: {memo.Title}" : memo.Title,
         ["scenario"] = memo.Screen.Scenario,
         ["explanation"] = string.Join(' ', memo.Verdict),
-        ["caveats"] = ToArray(memo.Caveats),
+        ["caveats"] = ToArray(memo.Caveats.Select(caveat => caveat.ToString())),
         ["appendix"] = ToArray(memo.Appendix),
     };
 

@@ -15,13 +15,13 @@ internal sealed class MarkdownReport : ReportFormat
     public override void Write(ReportData data, Stream to)
     {
         var memo = DecisionMemo.Create(data);
-        memo = memo.IsPost ? ToolInstructions.MoveToAppendix(memo) : memo;
+        memo = memo.IsPost ? memo.MoveAdviceToAppendix() : memo;
         string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
         var headline = Escape($"{memo.Label}: {memo.Title}");
         List<string> paragraphs =
         [
             memo.IsTitledByChange ? $"## {headline}" : $"## {Escape(data.Campaign.Name)}\n\n**{headline}**",
-            Escape(string.Join(' ', memo.Verdict.Prepend(memo.Screen.Scenario)).Trim()),
+            Escape(string.Join(' ', memo.Verdict.Prepend(new Note(memo.Screen.Scenario))).Trim()),
             .. morePaths,
             .. FormatDescription(memo),
             .. FormatScreen(memo),
@@ -81,7 +81,7 @@ internal sealed class MarkdownReport : ReportFormat
     private static string[] FormatCaveats(DecisionMemo memo, string prefix)
     {
         string[] loss = memo.UncoveredLoss is { } uncovered ? [Format(uncovered)] : [];
-        return [.. memo.Caveats.Select(caveat => prefix + Escape(caveat)), .. loss];
+        return [.. memo.Caveats.Select(caveat => prefix + Escape(caveat.ToString())), .. loss];
     }
 
     private static IEnumerable<string> Format(MemoBlock block)

@@ -43,7 +43,7 @@ internal sealed class CapSweepText(MemoContext context, int axis)
         if (context.Data.Recommendation is not { IsProposal: true, Cell: var proposal })
         {
             var untested = _ladder.Steps.SelectMany(cell => ProposalText.DescribeUntested(context, cell));
-            return breach is null ? untested.FirstOrDefault() : $"When the cap is full, {breach}.";
+            return breach is null ? untested.FirstOrDefault()?.Text : $"When the cap is full, {breach}.";
         }
 
         // Only the proposal is checked under other assumptions and tactics.

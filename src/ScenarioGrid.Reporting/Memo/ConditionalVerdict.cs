@@ -51,14 +51,18 @@ internal sealed class ConditionalVerdict(MemoContext context)
         return $"{subject} {ConditionText.Describe(context.Campaign, cell)}";
     }
 
-    public IReadOnlyList<string> GetSentences() => (_reason.Code, Cell?.Assumptions) switch
+    public IReadOnlyList<Note> GetSentences() => (_reason.Code, Cell?.Assumptions) switch
     {
         (FindingCode.Draft, _) when Missing.Count > 0 => [FindingText.DescribeMissing(Missing)],
-        (FindingCode.Draft, _) when IsAdjusted => ["Large adjustments prevent a pass.", FindingText.AdjustmentRemedy],
+        (FindingCode.Draft, _) when IsAdjusted =>
+            ["Large adjustments prevent a pass.", Note.FromAdvice(FindingText.AdjustmentRemedy)],
         (FindingCode.Draft, _) =>
-            ["A draft cannot pass.", "Replace the placeholders with your values, then delete \"draft: true\"."],
+        [
+            "A draft cannot pass.",
+            Note.FromAdvice("Replace the placeholders with your values, then delete \"draft: true\"."),
+        ],
         (FindingCode.PeakExceedsLimit or FindingCode.RouteNotStaged, _) =>
-            [.. FindingText.GetSentences(context.Data, [_reason])],
+            [.. FindingText.GetNotes(context.Data, [_reason])],
         (_, null) => ["The sweep varies circumstances rather than decisions.", .. DescribeWorstCircumstance()],
         (_, { Error: not null } check) => [DescribeResult(context, check)],
         (_, var check) => [DescribeResult(context, check), DescribeRemedy()],
@@ -107,7 +111,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
         };
     }
 
-    private string DescribeRemedy()
+    private Note DescribeRemedy()
     {
         if (context.Cells.FirstOrDefault(cell => cell.HoldsAcrossRanges) is { } other)
         {
@@ -116,7 +120,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
         var option = context.Data.Recommendation?.Options.FirstOrDefault(o => o.Kind == OptionKind.Unconditional);
         return option is null
-            ? "Measure what is assumed, or choose safer settings."
+            ? Note.FromAdvice("Measure what is assumed, or choose safer settings.")
             : $"{context.DescribeDifferences(option.Cell, context.Data.Recommendation!.Cell)} holds throughout.";
     }
 }

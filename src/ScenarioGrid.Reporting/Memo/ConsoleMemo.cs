@@ -221,7 +221,7 @@ public sealed class ConsoleMemo
         var effects = _layout.LayOutParagraph("", JoinLines(string.Join(' ', _memo.Effects)));
         var loss = _memo.UncoveredLoss is { } uncovered ? LayOut(uncovered, isSummary: false) : [];
         var label = StyledText.Yellow("Caveat: ");
-        var caveats = _memo.Caveats.SelectMany(text => _layout.LayOutParagraph(label, JoinLines(text)));
+        var caveats = _memo.Caveats.SelectMany(note => _layout.LayOutParagraph(label, JoinLines(note.ToString())));
         List<StyledText> lines = [.. effects, .. caveats, .. loss];
         return lines.Count == 0 || _memo.Screen.Breaks.Count > 0 ? lines : lines.Prepend("");
     }

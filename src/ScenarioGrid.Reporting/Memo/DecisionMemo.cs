@@ -41,13 +41,13 @@ public sealed record DecisionMemo
     public required string Scope { get; init; }
 
     /// <summary>The reasons for the title, in a few sentences.</summary>
-    public required IReadOnlyList<string> Verdict { get; init; }
+    public required IReadOnlyList<Note> Verdict { get; init; }
 
     /// <summary>The paths that would settle the status or the recommendation, or null if none are needed.</summary>
     public MemoNote? MorePaths { get; init; }
 
     /// <summary>The caveats with the largest effect on the answer.</summary>
-    public IReadOnlyList<string> Caveats { get; init; } = [];
+    public IReadOnlyList<Note> Caveats { get; init; } = [];
 
     /// <summary>The largest losses that no limit covers, or null if there are none.</summary>
     public MemoNote? UncoveredLoss { get; init; }
@@ -96,7 +96,7 @@ public sealed record DecisionMemo
     public bool IsPost { get; init; }
 
     /// <summary>The effects of a proposal that the verdict does not state.</summary>
-    public IReadOnlyList<string> Effects { get; init; } = [];
+    public IReadOnlyList<Note> Effects { get; init; } = [];
 
     /// <summary>The exact figures, holders and liquidity of the assets that a proposal changes.</summary>
     public IReadOnlyList<MemoBlock> ExactFigures { get; init; } = [];
@@ -188,8 +188,9 @@ public sealed record DecisionMemo
         var caveats = MemoCaveats.Rank(context, notes);
         var lowestRank = change is { ChangesOnlyRates: true } ? CaveatRank.Status : CaveatRank.Scope;
         var shown = Math.Min(MaxCaveats, caveats.Count(caveat => caveat.Rank <= lowestRank));
-        var texts = caveats.ConvertAll(caveat => caveat.Text);
-        memo = (memo with { Caveats = texts[..shown], Appendix = texts[shown..] }).FitHeadline();
+        var ranked = caveats.ConvertAll(caveat => caveat.Note);
+        var others = ranked[shown..].ConvertAll(caveat => caveat.ToString());
+        memo = (memo with { Caveats = ranked[..shown], Appendix = others }).FitHeadline();
         memo = memo.AddExposure(context, isPost: post is not null);
         memo = post?.Arrange(memo) ?? memo;
         return memo with { Screen = FirstScreen.Create(context, memo) };
@@ -202,16 +203,41 @@ public sealed record DecisionMemo
     {
         var title = Prose.Shorten(Title, MaxHeadlineWords * 3 / 5);
         var room = MaxHeadlineWords - Prose.GetWords($"{Label} {title}").Length;
-        List<string> kept = [];
-        foreach (var sentence in Verdict.Where(text => kept.Count == 0 || Prose.GetWords(text).Length <= room))
+        List<Note> kept = [];
+        foreach (var note in Verdict)
         {
-            kept.Add(Prose.Shorten(sentence, room));
-            room -= Prose.GetWords(sentence).Length;
+            var words = Prose.GetWords(note.ToString()).Length;
+            if (words <= room || kept.Count == 0)
+            {
+                kept.Add(words <= room ? note : new Note(Prose.Shorten(note.Text, room)));
+                room -= words;
+            }
         }
 
-        string[] effects = JudgesProposal ? [.. Verdict.Skip(1).Except(kept)] : [];
-        var moved = Verdict.Prepend(Title).Except([title, .. kept, .. effects]);
-        return this with { Title = title, Verdict = kept, Effects = effects, Appendix = [.. moved, .. Appendix] };
+        Note[] effects = JudgesProposal ? [.. Verdict.Skip(1).Except(kept)] : [];
+        var moved = Verdict.Prepend(new Note(Title)).Except([new Note(title), .. kept, .. effects]);
+        string[] appendix = [.. moved.Select(note => note.ToString()), .. Appendix];
+        return this with { Title = title, Verdict = kept, Effects = effects, Appendix = appendix };
+    }
+
+    /// <summary>Returns the memo for the readers of a forum, with all advice on the tool in its appendix.</summary>
+    internal DecisionMemo MoveAdviceToAppendix()
+    {
+        static Note[] RemoveAdvice(IEnumerable<Note> notes) =>
+            [.. notes.Where(note => note.Text.Length > 0).Select(note => new Note(note.Text))];
+
+        var advised = Verdict.Concat(Effects).Concat(Caveats).Where(note => note.Advice.Length > 0);
+        string[] appendix = [.. advised.Select(note => note.ToString()), .. Appendix];
+        MemoNote[] morePaths = MorePaths is null ? [] : [MorePaths];
+        return this with
+        {
+            Verdict = RemoveAdvice(Verdict),
+            Effects = RemoveAdvice(Effects),
+            Caveats = RemoveAdvice(Caveats),
+            MorePaths = null,
+            Reproduction = Reproduction with { Notes = [.. Reproduction.Notes, .. morePaths] },
+            Appendix = appendix,
+        };
     }
 
     /// <summary>Adds the routes and figures. A post has few words, so their details move to its appendix.</summary>

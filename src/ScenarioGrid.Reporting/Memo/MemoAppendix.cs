@@ -22,7 +22,7 @@ public static class MemoAppendix
         .. data.Outcome.Service is { } service ? [ServiceText.Describe(service)] : Array.Empty<string>(),
         .. TimeStepText.DescribeGrid(data.Campaign),
         .. TimeStepText.GetNotes(data.Campaign, data.Assessment)
-            .Except(TimeStepText.GetUnresolved(data.Campaign, data.Assessment)),
+            .Except(TimeStepText.GetUnresolved(data.Campaign, data.Assessment).Select(note => note.ToString())),
         .. ShowsDominatedCell(data) ? [Dominance] : Array.Empty<string>(),
     ];
 

@@ -19,18 +19,18 @@ internal static class MemoCaveats
     /// <summary>Returns all caveats, with the largest effect first.</summary>
     /// <param name="context">The memo's context.</param>
     /// <param name="notes">The notes of the blocks, of which those with a rank are caveats.</param>
-    public static List<(CaveatRank Rank, string Text)> Rank(MemoContext context, IEnumerable<MemoNote> notes)
+    public static List<(CaveatRank Rank, Note Note)> Rank(MemoContext context, IEnumerable<MemoNote> notes)
     {
         var campaign = context.Campaign;
         var assessment = context.Data.Assessment;
         var hasPass = ProposalSummary.AppendToCells(context).Any(cell => cell.Passes);
-        List<(CaveatRank Rank, string Text)> caveats = [];
-        void Add(CaveatRank rank, params IEnumerable<string> texts) => caveats.AddRange(
-            texts.Select(text => (rank == CaveatRank.Unchecked && !hasPass ? CaveatRank.Scope : rank, text)));
+        List<(CaveatRank Rank, Note Note)> caveats = [];
+        void Add(CaveatRank rank, params IEnumerable<Note> added) => caveats.AddRange(
+            added.Select(note => (rank == CaveatRank.Unchecked && !hasPass ? CaveatRank.Scope : rank, note)));
 
         foreach (var findings in assessment.Findings.GroupBy(finding => GetRank(context, finding)))
         {
-            Add(findings.Key, FindingText.GetSentences(context.Data, findings));
+            Add(findings.Key, FindingText.GetNotes(context.Data, findings));
         }
 
         var proposed = context.Proposed is { } other ? context.Name(other) : null;
@@ -42,22 +42,22 @@ internal static class MemoCaveats
             DataNotes.DescribeFixedOracles(campaign, name => (change?.ConcernsOracle(name) ?? true) == areRelevant);
 
         Add(CaveatRank.Contradiction, [.. DescribeWorstCircumstance(context), .. attacks.DescribeBreachAtLoss()]);
-        Add(CaveatRank.Contradiction, DataNotes.GetWarnings(campaign, GroupAxes.UnscaledCode));
+        Add(CaveatRank.Contradiction, [.. DataNotes.GetWarnings(campaign, GroupAxes.UnscaledCode)]);
         Add(timeStepRank, TimeStepText.GetWarnings(campaign, assessment, proposed));
-        Add(CaveatRank.Unchecked, attacks.DescribeMissingSearch());
+        Add(CaveatRank.Unchecked, [.. attacks.DescribeMissingSearch()]);
         Add(CaveatRank.Unchecked, TimeStepText.GetUnresolved(campaign, assessment));
         Add(CaveatRank.Input, [.. DescribeOracles(areRelevant: true), .. pegs[true].Take(1)]);
         Add(CaveatRank.Input, [.. DataNotes.DescribeStatedDepth(campaign), .. DataNotes.GetWarnings(campaign)]);
         Add(CaveatRank.Choice, [.. DescribeAddedDowntime(context), .. DescribeUndecidedOption(context)]);
         Add(CaveatRank.Choice, [.. DescribeSkippedOptions(context), .. DescribeRangeEnds(context)]);
-        Add(CaveatRank.Scope, pegs[true].Skip(1));
+        Add(CaveatRank.Scope, [.. pegs[true].Skip(1)]);
         Add(CaveatRank.Background, [.. DescribeOracles(areRelevant: false), .. pegs[false]]);
         foreach (var note in notes.Where(note => note.Rank is not null))
         {
-            Add(note.Rank!.Value, $"{note.Label}: {note.Text}");
+            Add(note.Rank!.Value, new Note($"{note.Label}: {note.Text}"));
         }
 
-        return [.. caveats.OrderBy(caveat => caveat.Rank).DistinctBy(caveat => caveat.Text)];
+        return [.. caveats.OrderBy(caveat => caveat.Rank).DistinctBy(caveat => caveat.Note)];
     }
 
     private static CaveatRank GetRank(MemoContext context, Finding finding) => finding switch
@@ -118,13 +118,15 @@ internal static class MemoCaveats
         }
     }
 
-    private static IEnumerable<string> DescribeSkippedOptions(MemoContext context)
+    private static IEnumerable<Note> DescribeSkippedOptions(MemoContext context)
     {
         if (context.RecommendsChange && context.Data.Frontier.FindSkippedImprovements() is [_, ..] skipped)
         {
             var safest = context.DescribeDifferences(skipped.MaxBy(cell => cell.Margin)!, context.Data.Reported!);
-            yield return "An option with a better objective was not fully checked: "
-                + $"{MemoContext.Shorten(safest, maxWords: 14)}. Narrow the sweep to check it.";
+            var settings = MemoContext.Shorten(safest, maxWords: 14);
+            yield return new Note(
+                $"An option with a better objective was not fully checked: {settings}.",
+                "Narrow the sweep to check it.");
         }
     }
 

@@ -62,7 +62,7 @@ internal sealed class MemoVerdict(MemoContext context)
     };
 
     /// <summary>Returns sentences on the status, the figure that decides it, and the consequence.</summary>
-    public IReadOnlyList<string> GetSentences()
+    public IReadOnlyList<Note> GetSentences()
     {
         if (context.IsUnreliable || context.Cells.Count == 0)
         {
@@ -92,14 +92,14 @@ internal sealed class MemoVerdict(MemoContext context)
             return [.. new[] { failure, Describe(proposed), DescribeDecisiveFigure(first) }.OfType<string>()];
         }
 
-        string?[] sentences = context.Limits.Count == 0
+        Note?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
             : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
         var stated = first.Passes ? new StatedFigures(context, first).DescribePass() : [];
-        return [.. sentences.OfType<string>(), .. stated];
+        return [.. sentences.OfType<Note>(), .. stated];
     }
 
-    private List<string> DescribeProposal(ProposalText proposal)
+    private List<Note> DescribeProposal(ProposalText proposal)
     {
         var cell = proposal.Cell;
         var figures = new StatedFigures(context, cell);
@@ -115,19 +115,19 @@ internal sealed class MemoVerdict(MemoContext context)
 
         if (context.Status == RunStatus.Fail && figures.DescribeBreach() is { } breach)
         {
-            reasons = [breach, .. reasons.Where(reason => reason != breach)];
+            reasons = [breach, .. reasons.Where(reason => reason?.Text != breach)];
         }
 
         // The main effect of a passing proposal must fit into the headline, because no limit may cover it.
         var meetsAll = context.Status == RunStatus.Pass && cell is { IsRiskReduction: false, WithoutInherited: null };
         var leading = meetsAll ? 1 : 2;
         string[] stated = context.Status is RunStatus.Pass or RunStatus.Conditional ? [.. figures.DescribePass()] : [];
-        string?[] all = [.. reasons.Take(leading), .. stated, proposal.MainEffect, .. reasons.Skip(leading), caps];
-        return [.. all.OfType<string>()];
+        Note?[] all = [.. reasons.Take(leading), .. stated, proposal.MainEffect, .. reasons.Skip(leading), caps];
+        return [.. all.OfType<Note>()];
     }
 
     /// <summary>States the breach that a proposal inherits, and then its result for the other limits.</summary>
-    private string?[] JudgeByOtherLimits(EvaluatedCell proposal, EvaluatedCell rest)
+    private Note?[] JudgeByOtherLimits(EvaluatedCell proposal, EvaluatedCell rest)
     {
         var cases = proposal.StressCases.Select(result => result.Limits).Prepend(proposal.Limits);
         var breaches = cases.SelectMany(_ => proposal.InheritedLimits, (limits, i) => (Verdict: limits[i], i));
@@ -164,19 +164,19 @@ internal sealed class MemoVerdict(MemoContext context)
     }
 
     /// <summary>Returns the reasons for the status of a proposal, with the most important first.</summary>
-    private string?[] Judge(EvaluatedCell proposal)
+    private Note?[] Judge(EvaluatedCell proposal)
     {
         var figure = DescribeDecisiveFigure(proposal);
-        string?[] untested = [.. ProposalText.DescribeUntested(context, proposal)];
+        Note?[] untested = [.. ProposalText.DescribeUntested(context, proposal)];
         var remedy = proposal.HiddenLoss is { } hidden
-            ? $"{Prose.Capitalise(HiddenLossText.DescribeRemedy(hidden))}."
+            ? Note.FromAdvice($"{Prose.Capitalise(HiddenLossText.DescribeRemedy(hidden))}.")
             : null;
         var also = proposal.Verdict == Verdict.Fail ? "also " : "";
         var filled = context.Data.Axes.Any(context.Campaign.IsFilledCap) ? " when its caps are full" : "";
         var baseline = context.Current?.Verdict == Verdict.Fail
             ? $"The current configuration {also}breaches a limit{filled}."
             : null;
-        string?[] reasons = proposal.IsRiskReduction && !proposal.HoldsAcrossRanges
+        Note?[] reasons = proposal.IsRiskReduction && !proposal.HoldsAcrossRanges
             ? [Proposal!.DescribeReduction(), figure]
             : [DescribeStatus(proposal), figure, remedy, baseline, .. untested.Take(1)];
         switch (context.Status)
@@ -187,7 +187,7 @@ internal sealed class MemoVerdict(MemoContext context)
             case RunStatus.Undecided:
                 return [.. reasons, FindObstacle(proposal)];
             case RunStatus.Conditional when ConditionalVerdict.FindReason(context)!.Code == FindingCode.Draft:
-                return [.. reasons.Take(2), string.Join(' ', new ConditionalVerdict(context).GetSentences())];
+                return [.. reasons.Take(2), Note.Join(new ConditionalVerdict(context).GetSentences())];
             case RunStatus.Conditional:
                 var conditional = new ConditionalVerdict(context);
                 return [$"{conditional.GetTitle()}.", .. conditional.GetSentences(), baseline];
@@ -289,7 +289,7 @@ internal sealed class MemoVerdict(MemoContext context)
                 $"{subject} meets {AllLimits} {Tested}{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { HiddenLoss: { } hidden } => $"{subject} meets {AllLimits}, but {HiddenLossText.DescribeProblem(hidden)}.",
-            { Change.Untested.Count: > 0 } => ProposalText.DescribeUntested(context, cell).First(),
+            { Change.Untested.Count: > 0 } => ProposalText.DescribeUntested(context, cell).First().Text,
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 =>
                 $"{subject} meets {AllLimits} {Tested}, but fails {failures}.",
@@ -335,7 +335,7 @@ internal sealed class MemoVerdict(MemoContext context)
         return breachesOnlyFigures ? new StatedFigures(context, cell).DescribeBreach() : null;
     }
 
-    private string? DescribeConsequence()
+    private Note? DescribeConsequence()
     {
         if (context.Cells is [_, var proposed])
         {
@@ -364,13 +364,13 @@ internal sealed class MemoVerdict(MemoContext context)
     }
 
     /// <summary>Returns the reason why more paths cannot decide a configuration, or null if they can.</summary>
-    private string? FindObstacle(EvaluatedCell cell) => cell switch
+    private Note? FindObstacle(EvaluatedCell cell) => cell switch
     {
         _ when cell.Limits.Any(limit => !limit.HasData) => "The measured event did not occur on any path.",
         { LacksConfirmation: true } => "One of many alternatives can pass by chance.",
         _ when cell.Limits.Zip(context.Campaign.Limits).Any(
             limit => limit.First.Verdict == Verdict.Undecided && limit.Second.CoversEveryPath()) =>
-            "No number of paths can confirm a maximum or a minimum. Limit a percentile instead.",
+            new Note("No number of paths can confirm a maximum or a minimum.", "Limit a percentile instead."),
         { LacksTacticSearch: true } => "The search of attackers' tactics reached its limit of rounds.",
         _ when cell.AttackCases.Any(attack => attack.Error is not null) => "An attack could not be simulated.",
         _ => null,

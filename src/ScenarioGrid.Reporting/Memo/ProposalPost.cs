@@ -59,7 +59,7 @@ internal sealed class ProposalPost
             IsPost = true,
             FoldsSimulation = FoldsSimulation,
             Description = isLong ? "" : memo.Description,
-            Effects = [.. memo.Effects.Union(effects)],
+            Effects = [.. memo.Effects.Union(effects.Select(text => new Note(text)))],
             ExactFigures = [.. CreateOverview(), .. _summaries.Take(1).SelectMany(GetBlocks)],
             OtherLenders = [.. _summaries.Select(GetBlocks).Skip(1).SelectMany(blocks => blocks)],
             UncoveredLoss = _change.ChangesOnlyRates ? null : memo.UncoveredLoss,
@@ -80,7 +80,7 @@ internal sealed class ProposalPost
 
         while (CountWords(memo) > DecisionMemo.MaxPostWords && memo.Caveats is [_, .., var least])
         {
-            memo = memo with { Caveats = [.. memo.Caveats.SkipLast(1)], Appendix = [least, .. memo.Appendix] };
+            memo = memo with { Caveats = [.. memo.Caveats.SkipLast(1)], Appendix = [least.ToString(), .. memo.Appendix] };
         }
 
         return memo;
@@ -90,8 +90,8 @@ internal sealed class ProposalPost
     {
         var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).ToList();
         var notes = blocks.SelectMany(block => block.Notes).Append(memo.MorePaths).Append(memo.UncoveredLoss);
-        List<string> texts = [memo.Title, memo.Description, .. memo.Verdict];
-        texts.AddRange([.. memo.Effects, .. memo.Caveats, .. blocks.Select(block => block.Title)]);
+        List<string> texts = [memo.Title, memo.Description, .. blocks.Select(block => block.Title)];
+        texts.AddRange(memo.Verdict.Concat(memo.Effects).Concat(memo.Caveats).Select(note => note.ToString()));
         texts.AddRange(notes.Select(note => $"{note?.Label} {note?.Text} {note?.Command}"));
         return LayoutWords + texts.Sum(text => Prose.GetWords(text).Length);
     }

@@ -80,7 +80,7 @@ internal sealed class ProposalText
             : null;
 
     /// <summary>Returns two sentences for each reason why changes are not tested: the reason and the remedy.</summary>
-    public static IEnumerable<string> DescribeUntested(MemoContext context, EvaluatedCell cell) =>
+    public static IEnumerable<Note> DescribeUntested(MemoContext context, EvaluatedCell cell) =>
         (cell.Change?.Untested ?? []).GroupBy(change => change.Reason)
         .SelectMany(same => DescribeUntested(context, same.Key, [.. same.Where(change => change.Axis is not null)]));
 
@@ -115,7 +115,7 @@ internal sealed class ProposalText
             : null;
     }
 
-    private static string[] DescribeUntested(MemoContext context, UntestedReason reason, UntestedChange[] changes)
+    private static Note[] DescribeUntested(MemoContext context, UntestedReason reason, UntestedChange[] changes)
     {
         if (changes.Length == 0)
         {
@@ -148,7 +148,10 @@ internal sealed class ProposalText
                 ("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps"),
             _ => ("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out"),
         };
-        return [$"{subject} {problem}.", $"{remedy}."];
+
+        // Smaller steps change the proposal, and so concern its readers too.
+        var remedyNote = reason == UntestedReason.Interest ? new Note($"{remedy}.") : Note.FromAdvice($"{remedy}.");
+        return [$"{subject} {problem}.", remedyNote];
     }
 
     private static bool AreAlike((LimitVerdict Current, LimitVerdict Proposed) limit)

@@ -12,7 +12,7 @@ public static class RunWarnings
     {
         var caveats = MemoCaveats.Rank(new MemoContext(new ReportData(outcome), runFolder: null), []);
         IEnumerable<string> Select(params CaveatRank[] ranks) =>
-            caveats.Where(caveat => ranks.Contains(caveat.Rank)).Select(caveat => caveat.Text);
+            caveats.Where(caveat => ranks.Contains(caveat.Rank)).Select(caveat => caveat.Note.ToString());
         return Select(CaveatRank.Status, CaveatRank.Contradiction, CaveatRank.Unchecked)
             .Except(DataNotes.GetWarnings(outcome.Campaign, GroupAxes.UnscaledCode))
             .Concat(outcome.Campaign.Warnings.Select(warning => warning.Message))

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reporting.Memo;
 internal static class UnboundedFigures
 {
     /// <summary>Returns the sentences of a verdict, with any advice in second place so that it is shown.</summary>
-    public static IReadOnlyList<string> AddRemedy(MemoContext context, IReadOnlyList<string> sentences)
+    public static IReadOnlyList<Note> AddRemedy(MemoContext context, IReadOnlyList<Note> sentences)
     {
         if (context.IsUnreliable || context.Data.Reported is not { } cell)
         {
@@ -24,7 +24,7 @@ internal static class UnboundedFigures
             return sentences;
         }
 
-        var remedy = $"Nothing bounds the {figure.Label}: {figure.UnboundedRemedy}.";
+        var remedy = new Note($"Nothing bounds the {figure.Label}.", $"{Prose.Capitalise(figure.UnboundedRemedy!)}.");
         return [.. sentences.Take(1), remedy, .. sentences.Skip(1)];
     }
 }

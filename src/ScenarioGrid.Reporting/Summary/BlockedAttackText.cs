@@ -12,8 +12,8 @@ internal static class BlockedAttackText
     /// <summary>The cost in USD from which an attack reports that no money buys what it needs.</summary>
     private const double UnaffordableCost = 1e14;
 
-    /// <summary>Returns the sentence for a finding, or null if the finding is not about a blocked attack.</summary>
-    public static string? GetSentence(ReportData data, Finding finding)
+    /// <summary>Returns the note for a finding, or null if the finding is not about a blocked attack.</summary>
+    public static Note? GetNote(ReportData data, Finding finding)
     {
         var attack = data.Campaign.Instances.FirstOrDefault(instance => instance.Name == finding.Subject);
         if (attack is null || GetReason(data, attack, finding) is not { } reason)
@@ -25,15 +25,16 @@ internal static class BlockedAttackText
         var subject = GetRole(data, finding) is { } role
             ? $"In the {role} configuration, {name}"
             : $"Attack {name}";
+        var advice = GetAdvice(data.Campaign, attack, finding);
         if (finding.Figures["attemptRate"] > 0)
         {
-            return $"{subject} could not succeed: {reason}.";
+            return new Note($"{subject} could not succeed: {reason}.", advice);
         }
 
         var currentNote = finding.GetFigure("currentSuccessRate") is > 0 and var share
             ? $" In the current configuration it succeeds on {Figures.Format(share, Fraction.Info)} of paths."
             : "";
-        return $"{subject} never started as scripted: {reason}.{currentNote}";
+        return new Note($"{subject} never started as scripted: {reason}.{currentNote}", advice);
     }
 
     /// <summary>Returns the role of a finding's configuration, or null if the memo shows only one.</summary>
@@ -54,27 +55,34 @@ internal static class BlockedAttackText
             $"the settings of {FollowSlots(data.Campaign, attack, WellKnownNames.Slots.Target)} "
             + "put its goal out of reach",
         FindingCode.AttackHiddenByArbitrage =>
-            "arbitrage restores the price within the tick, so no block records the manipulated price. Set "
-            + FollowSlots(data.Campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)
-            + ".arbitrageTiming: next-tick to test it",
-        FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
+            "arbitrage restores the price within the tick, so no block records the manipulated price",
+        FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does",
         FindingCode.AttackWithoutOpportunity => "it had no opportunity in the tested scenario",
         _ => null,
     };
 
+    private static string GetAdvice(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
+    {
+        FindingCode.AttackOverBudget when attack.HasDefaultBudget =>
+            $"Set {attack.Name}.budget to the capital that you assume an attacker has.",
+        FindingCode.AttackOverBudget => $"Raise {attack.Name}.budget to test it.",
+        FindingCode.AttackHiddenByArbitrage =>
+            $"Set {FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)}"
+            + ".arbitrageTiming: next-tick to test it.",
+        FindingCode.AttackExceedsHorizon => "Set a longer horizon to test it.",
+        _ => "",
+    };
+
     private static string DescribeOverBudget(ReportData data, InstanceSpec attack, Finding finding)
     {
-        var remedy = attack.HasDefaultBudget
-            ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
-            : $"Raise {attack.Name}.budget to test it";
         var route = DescribeCheapestRoute(data, attack, finding);
         return HasCostAndGain(finding)
             ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}. It needs more capital than "
-                + $"its budget.{route} {remedy}"
-            : $"it needs more capital than its budget.{route} {remedy}";
+                + $"its budget{route}"
+            : $"it needs more capital than its budget{route}";
     }
 
-    /// <summary>Names the route against the attack's target that needs the least money, after a space.</summary>
+    /// <summary>Names the route against the attack's target that needs the least money, after a full stop.</summary>
     private static string DescribeCheapestRoute(ReportData data, InstanceSpec attack, Finding finding)
     {
         if (finding.Cell is not { } index || data.FindCell(index) is not { } cell
@@ -87,7 +95,7 @@ internal static class BlockedAttackText
         var routes = data.GetExposure(cell).Routes.Where(item => item.Instance == target).Select(item => item.Route);
         var priced = routes.Where(route => route.Takes != 0 && GetFunds(route) is > 0 and < double.PositiveInfinity);
         return priced.MinBy(GetFunds) is { } cheapest
-            ? $" The cheapest priced route, {cheapest.Name}, needs {Figures.FormatDollars(GetFunds(cheapest))}."
+            ? $". The cheapest priced route, {cheapest.Name}, needs {Figures.FormatDollars(GetFunds(cheapest))}"
             : "";
     }
 

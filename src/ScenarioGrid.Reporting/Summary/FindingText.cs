@@ -14,13 +14,13 @@ internal static class FindingText
 
     private const int MaxTermsNamed = 4;
 
-    /// <summary>Returns the sentences for some findings of a run. Related findings share a sentence.</summary>
-    public static IEnumerable<string> GetSentences(ReportData data, IEnumerable<Finding> findings) => findings
-        .GroupBy(GetSentenceKey)
-        .Select(group => GetSentence(data, [.. group]))
-        .OfType<string>();
+    /// <summary>Returns the notes for some findings of a run. Related findings share a note.</summary>
+    public static IEnumerable<Note> GetNotes(ReportData data, IEnumerable<Finding> findings) => findings
+        .GroupBy(GetNoteKey)
+        .Select(group => GetNote(data, [.. group]))
+        .OfType<Note>();
 
-    private static object GetSentenceKey(Finding finding) => finding.Code switch
+    private static object GetNoteKey(Finding finding) => finding.Code switch
     {
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.RouteNotRated => (finding.Code, finding.Parent),
@@ -29,46 +29,52 @@ internal static class FindingText
         _ => finding,
     };
 
-    private static string? GetSentence(ReportData data, IReadOnlyList<Finding> findings)
+    private static Note? GetNote(ReportData data, IReadOnlyList<Finding> findings)
     {
         var finding = findings[0];
         return finding.Code switch
         {
-            FindingCode.ExtraPathsInsufficient => FormattableString.Invariant(
-                $"The budget of {finding.Figures["budget"]:N0} extra paths cannot decide every result. ")
-                + "A larger extraPaths helps, unless an estimate lies almost on its limit.",
-            FindingCode.ObjectiveNotSupported => $"The choice does not rest on the {finding.Subject}, because too few "
-                + "paths determine it. Raise paths to compare the passing configurations by it.",
+            FindingCode.ExtraPathsInsufficient => new Note(
+                FormattableString.Invariant(
+                    $"The budget of {finding.Figures["budget"]:N0} extra paths cannot decide every result."),
+                "A larger extraPaths helps, unless an estimate lies almost on its limit."),
+            FindingCode.ObjectiveNotSupported => new Note(
+                $"The choice does not rest on the {finding.Subject}, because too few paths determine it.",
+                "Raise paths to compare the passing configurations by it."),
             FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "
                 + $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}.",
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.TacticError =>
                 $"Some tactics of {finding.Subject} could not be simulated, so its result is undecided.",
-            FindingCode.TacticRoundsExhausted => "Attackers broke one choice after another until the search reached "
-                + "its limit. Configurations without a search are undecided. Narrow the sweep.",
-            FindingCode.TacticSearchReduced =>
-                $"Only {Prose.Count((int)finding.Figures["tactics"], "tactic")} of {finding.Subject} were tried. "
-                + "Use at least 64 paths for a full search.",
+            FindingCode.TacticRoundsExhausted => new Note(
+                "Attackers broke one choice after another until the search reached its limit. "
+                + "Configurations without a search are undecided.",
+                "Narrow the sweep."),
+            FindingCode.TacticSearchReduced => new Note(
+                $"Only {Prose.Count((int)finding.Figures["tactics"], "tactic")} of {finding.Subject} were tried.",
+                "Use at least 64 paths for a full search."),
             FindingCode.LosingTacticExcluded => DescribeExclusion(findings),
-            FindingCode.TimeStepChangesTactic => $"The best tactic of {finding.Subject} meets the limits only at this "
-                + "tick. Run the campaign again with a tick of "
-                + $"{Prose.Duration(finding.Figures["fineTick"])}.",
-            FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
-                + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
+            FindingCode.TimeStepChangesTactic => new Note(
+                $"The best tactic of {finding.Subject} meets the limits only at this tick.",
+                $"Run the campaign again with a tick of {Prose.Duration(finding.Figures["fineTick"])}."),
+            FindingCode.OnlySuccessLimited => new Note(
+                $"The success of {finding.Subject} measures the attacker's profit, not the victims' loss.",
+                $"Add a limit on {finding.Subject}.victimLoss."),
             FindingCode.Draft when data.Campaign.MissingInputs is [_, ..] missing => DescribeMissing(missing),
             FindingCode.Draft when data.Campaign.HasMaterialAdjustment =>
-                $"The campaign no longer fits its snapshot. {AdjustmentRemedy}",
-            FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
+                new Note("The campaign no longer fits its snapshot.", AdjustmentRemedy),
+            FindingCode.Draft =>
+                new Note("This is a draft with placeholder values.", "Replace them, then delete \"draft: true\"."),
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
             FindingCode.RouteNotStaged => DescribeUnstagedRoute(data, finding),
             FindingCode.RouteNotRated => DescribeUnratedRoutes(findings),
-            _ => BlockedAttackText.GetSentence(data, finding),
+            _ => BlockedAttackText.GetNote(data, finding),
         };
     }
 
-    private static string DescribeUnstagedRoute(ReportData data, Finding finding)
+    private static Note DescribeUnstagedRoute(ReportData data, Finding finding)
     {
         var names = finding.Subject!.Split('.', 2);
         var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
@@ -77,13 +83,14 @@ internal static class FindingText
         var remedy = finding.Figures.ContainsKey("rate")
             ? $"Stage it too, or limit {names[0]}.annualLoss."
             : $"Its rate is unknown, so complete the description of {names[0]}.";
-        return $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} takes {amount} "
-            + $"instead of {staged}{place}. {remedy}";
+        var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} takes {amount} "
+            + $"instead of {staged}{place}.";
+        return new Note(text, remedy);
     }
 
-    /// <summary>Returns the sentences on the inputs that a campaign lists as missing.</summary>
-    internal static string DescribeMissing(IEnumerable<string> inputs) =>
-        $"The campaign cannot pass without {Prose.List(inputs)}. Supply what is listed under \"missing\".";
+    /// <summary>Returns the note on the inputs that a campaign lists as missing.</summary>
+    internal static Note DescribeMissing(IEnumerable<string> inputs) =>
+        new($"The campaign cannot pass without {Prose.List(inputs)}.", "Supply what is listed under \"missing\".");
 
     private static string DescribeUnratedRoutes(IReadOnlyList<Finding> findings)
     {

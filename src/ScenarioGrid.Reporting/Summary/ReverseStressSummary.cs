@@ -70,7 +70,7 @@ public static class ReverseStressSummary
 
         foreach (var warning in TimeStepText.GetWarnings(result.Campaign, assessment))
         {
-            yield return warning;
+            yield return warning.ToString();
         }
     }
 }

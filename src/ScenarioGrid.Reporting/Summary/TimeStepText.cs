@@ -19,7 +19,7 @@ public static class TimeStepText
     /// <param name="campaign">The campaign.</param>
     /// <param name="assessment">The assessment of its run.</param>
     /// <param name="other">The name of a checked configuration that is not the current one, or null.</param>
-    public static IEnumerable<string> GetWarnings(Campaign campaign, RunAssessment assessment, string? other = null)
+    public static IEnumerable<Note> GetWarnings(Campaign campaign, RunAssessment assessment, string? other = null)
     {
         if (assessment.TimeStep is not { } check)
         {
@@ -37,8 +37,9 @@ public static class TimeStepText
         if (verdicts.Concat(means).ToList() is [var first, .. var others])
         {
             var subject = others.Count == 0 ? "One result changes" : $"{others.Count + 1} results change";
-            yield return $"{subject} at {DescribeStep(campaign, check)}. {first} "
-                + $"Run the campaign again with {GetAdvice(campaign, check)}.";
+            yield return new Note(
+                $"{subject} at {DescribeStep(campaign, check)}. {first}",
+                $"Run the campaign again with {GetAdvice(campaign, check)}.");
         }
     }
 
@@ -62,17 +63,18 @@ public static class TimeStepText
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
             + $"{DescribeStep(campaign, check)}.{result}"
             + (campaign.RareEvent is null ? "" : " The rare event is not checked: these paths are too few.");
-        foreach (var sentence in GetUnresolved(campaign, assessment))
+        foreach (var note in GetUnresolved(campaign, assessment))
         {
-            yield return sentence;
+            yield return note.ToString();
         }
     }
 
     /// <summary>Returns a warning if a shorter tick may change a verdict, although the check cannot show it.</summary>
-    internal static IEnumerable<string> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
+    internal static IEnumerable<Note> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
         assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepUnresolved).Take(1).Select(finding =>
-            $"At a shorter tick, the paths move towards violating {finding.Subject}, but within sampling error. "
-            + $"To confirm the verdict, run the campaign with {GetAdvice(campaign, assessment.TimeStep!)}.");
+            new Note(
+                $"At a shorter tick, the paths move towards violating {finding.Subject}, but within sampling error.",
+                $"To confirm the verdict, run the campaign with {GetAdvice(campaign, assessment.TimeStep!)}."));
 
     /// <summary>Returns the sentences that describe a campaign's own grid and the warnings about it.</summary>
     internal static IEnumerable<string> DescribeGrid(Campaign campaign) => campaign.Warnings

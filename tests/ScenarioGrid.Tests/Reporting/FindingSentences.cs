@@ -8,5 +8,8 @@ namespace ScenarioGrid.Tests.Reporting;
 internal static class FindingSentences
 {
     public static List<string> GetSentences(this ReportData data, params FindingCode[] codes) =>
-        [.. FindingText.GetSentences(data, data.Assessment.Findings.Where(finding => codes.Contains(finding.Code)))];
+    [
+        .. FindingText.GetNotes(data, data.Assessment.Findings.Where(finding => codes.Contains(finding.Code)))
+            .Select(note => note.ToString()),
+    ];
 }

@@ -111,7 +111,7 @@ internal sealed record MarketTerms
             yield return Create("openInterest", "open interest", Usd.Info, Interest, GetInterest);
             yield return Create("maxLeverage", "highest leverage", Number.Info, Leverage, GetLeverage);
             var openRisk = Create("openRisk", "open risk", Usd.Info, OpenRisk, GetOpenRisk);
-            yield return openRisk with { UnboundedRemedy = "Give the market an openInterestCap." };
+            yield return openRisk with { UnboundedRemedy = "give the market an openInterestCap" };
         }
     }
 

@@ -93,7 +93,7 @@ public class UncoveredLossTests
     {
         var memo = DecisionMemo.Create(new ReportData(Create("both.p50 < 1B USD")));
 
-        Assert.Contains("the feed ignores", memo.Caveats[0], StringComparison.Ordinal);
+        Assert.Contains("the feed ignores", memo.Caveats[0].Text, StringComparison.Ordinal);
     }
 
     [Fact]

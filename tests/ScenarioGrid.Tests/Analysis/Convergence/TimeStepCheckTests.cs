@@ -69,7 +69,7 @@ public class TimeStepCheckTests
 
         var assessment = (await CampaignRunner.RunAsync(campaign)).Assessment;
 
-        var warning = Assert.Single(TimeStepText.GetWarnings(campaign, assessment));
+        var warning = Assert.Single(TimeStepText.GetWarnings(campaign, assessment)).ToString();
         Assert.Equal(isNamed, warning.Contains("scenario.stressTick: 12s", StringComparison.Ordinal));
     }
 

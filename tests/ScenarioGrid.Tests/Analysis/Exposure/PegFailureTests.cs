@@ -86,11 +86,12 @@ public sealed class PegFailureTests : IDisposable
 
         var memo = DecisionMemo.Create(new ReportData(outcome));
 
-        var pegs = memo.Caveats.Concat(memo.Appendix).Where(text => text.StartsWith("Peg", StringComparison.Ordinal));
+        var pegs = memo.Caveats.Select(note => note.Text).Concat(memo.Appendix)
+            .Where(text => text.StartsWith("Peg", StringComparison.Ordinal));
         Assert.Equal(count, pegs.Count());
         Assert.All(pegs, text => Assert.Matches(figures, text));
         Assert.Contains(MemoLimits.GetSummary(memo), line => line.Contains("of USD0.", StringComparison.Ordinal));
-        Assert.Contains(memo.Caveats, text => text.Contains("not fitted to quotes", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, note => note.Text.Contains("not fitted to quotes", StringComparison.Ordinal));
         MemoLimits.AssertMet(outcome);
     }
 

@@ -64,7 +64,7 @@ public class DecisionMemoTests
             GetRow(memo.Impact));
         Assert.Contains("at least 14M USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Contains("30M USD (25 %)", memo.Parameters.Notes[0].Text, StringComparison.Ordinal);
-        Assert.Contains(memo.Caveats, warning => warning.StartsWith("Provisional", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, note => note.Text.StartsWith("Provisional", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -149,12 +149,12 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
 
         Assert.Equal(RunStatus.Fail, memo.Status);
-        Assert.DoesNotContain(memo.Caveats, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
+        Assert.DoesNotContain(memo.Caveats, note => note.Text.Contains("Another tactic", StringComparison.Ordinal));
         Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
         Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
         var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
         Assert.Matches("no profitable tactic.*70 trials in the tested scenario", notes["Attack"].Text);
-        Assert.Contains(memo.Caveats, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, note => note.Text.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
         Assert.EndsWith("|open (holds so far)", GetRow(memo.Options), StringComparison.Ordinal);
@@ -180,7 +180,7 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], stressFactor: 2));
 
         Assert.Equal("Vaults debt 200M USD|100M USD|Bad debt, mean|6M USD, pass|< 8M USD", GetRow(memo.Failures));
-        Assert.Contains(memo.Caveats, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, note => note.Text.Contains("Another tactic", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -190,7 +190,7 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 7.99e6], stressFactor: 3, uncertainties: Optional));
 
         Assert.Equal(RunStatus.Undecided, memo.Status);
-        Assert.Contains("and fails", memo.Verdict[0], StringComparison.Ordinal);
+        Assert.Contains("and fails", memo.Verdict[0].Text, StringComparison.Ordinal);
         Assert.Contains("|open (fails stress)", GetRow(memo.Impact), StringComparison.Ordinal);
     }
 
@@ -211,7 +211,7 @@ public class DecisionMemoTests
         Assert.Contains(
             "An option with a gain of +6.99M USD is undecided, and would be recommended if it passed. "
             + "More paths may decide it.",
-            CreateMemo(outcome).Caveats);
+            CreateMemo(outcome).Caveats.Select(note => note.Text));
     }
 
     [Theory]
@@ -221,7 +221,7 @@ public class DecisionMemoTests
     {
         var outcome = Create([1e6, 9e6, 10e6], firstCellDowntime: seconds);
 
-        var warnings = CreateMemo(outcome).Caveats;
+        var warnings = CreateMemo(outcome).Caveats.Select(note => note.Text).ToList();
 
         const string Expected = "The change raises the mean of chain.downtime from 0 s to 1 h in the tested scenario.";
         Assert.Equal(isWarning, warnings.Any(warning => warning.Contains("downtime", StringComparison.Ordinal)));
@@ -276,7 +276,7 @@ public class DecisionMemoTests
     {
         static string Repeat(string word, int count) => string.Join('\n', Enumerable.Repeat(word, count));
         string[] verdict = [Repeat("b", sentence), Repeat("c", sentence), Repeat("d", sentence)];
-        var whole = CreateMemo(Create([1e6, 2e6, 3e6])) with { Title = Repeat("a", title), Verdict = verdict };
+        var whole = CreateMemo(Create([1e6, 2e6, 3e6])) with { Title = Repeat("a", title), Verdict = [.. verdict] };
 
         foreach (var status in Enum.GetValues<RunStatus>())
         {
@@ -284,7 +284,8 @@ public class DecisionMemoTests
 
             Assert.InRange(MemoLimits.CountHeadlineWords(memo), 1, 50);
             Assert.Equal(kept, memo.Verdict.Count);
-            Assert.Empty(verdict.Append(whole.Title).Except([memo.Title, .. memo.Verdict, .. memo.Appendix]));
+            var headline = memo.Verdict.Select(note => note.Text);
+            Assert.Empty(verdict.Append(whole.Title).Except([memo.Title, .. headline, .. memo.Appendix]));
         }
     }
 

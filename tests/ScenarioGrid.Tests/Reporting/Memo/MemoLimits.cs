@@ -23,7 +23,8 @@ internal static partial class MemoLimits
         var notes = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).SelectMany(block => block.Notes)
             .Append(memo.UncoveredLoss).OfType<MemoNote>().ToList();
         Assert.All(notes, note => Assert.Null(note.Rank));
-        string[] texts = [memo.Title, .. memo.Verdict, .. memo.Caveats, .. notes.Select(note => note.Text)];
+        var statements = memo.Verdict.Concat(memo.Caveats).Select(note => note.ToString());
+        string[] texts = [memo.Title, .. statements, .. notes.Select(note => note.Text)];
         Assert.All(texts.Concat(lines), text => Assert.DoesNotMatch(@"(?<!-)[Cc]ell \d|NaN|Infinity", text));
         var sentences = texts.Concat(MemoAppendix.GetSentences(data, memo)).SelectMany(text => text.Split(". "));
         Assert.All(sentences, sentence => Assert.True(Word().Count(sentence) <= 25, sentence));

@@ -63,7 +63,24 @@ public class ProposalPostTests
 
         Assert.Contains("no cap to fill", memo.Impact.Notes[0].Text, StringComparison.Ordinal);
         Assert.Contains(memo.Appendix, text => text.StartsWith("Peg failure", StringComparison.Ordinal));
-        Assert.DoesNotContain(memo.Caveats, text => text.Contains("oracle price", StringComparison.Ordinal));
+        Assert.DoesNotContain(memo.Caveats, note => note.Text.Contains("oracle price", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_post_keeps_every_statement_and_has_advice_only_in_its_appendix()
+    {
+        const string Statement = "Supply of WETH is unchanged.";
+        var memo = DecisionMemo.Create(Run("WETH.ltv", "80.5 %", "0 %", "draft=true"));
+        var draft = Assert.Single(memo.Verdict.Concat(memo.Effects).Concat(memo.Caveats),
+            note => note.Advice.Contains("draft: true", StringComparison.Ordinal));
+
+        var post = (memo with { Effects = [.. memo.Effects, Statement] }).MoveAdviceToAppendix();
+
+        Note[] body = [.. post.Verdict, .. post.Effects, .. post.Caveats];
+        Assert.All(body, note => Assert.Empty(note.Advice));
+        Assert.Contains(new Note(Statement), body);
+        Assert.Contains(new Note(draft.Text), body);
+        Assert.Contains(draft.ToString(), post.Appendix);
     }
 
     [Fact]

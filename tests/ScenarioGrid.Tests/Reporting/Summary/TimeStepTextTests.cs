@@ -23,7 +23,7 @@ public class TimeStepTextTests
     {
         var data = new ReportData(CoarseRun.Value);
 
-        var warning = Assert.Single(TimeStepText.GetWarnings(data.Campaign, data.Assessment));
+        var warning = Assert.Single(TimeStepText.GetWarnings(data.Campaign, data.Assessment)).ToString();
 
         Assert.EndsWith("with scenario.tick: 1m and scenario.stressTick: 1m.", warning, StringComparison.Ordinal);
         Assert.Equal(60, Read("1m").Grid.LongestTick);
