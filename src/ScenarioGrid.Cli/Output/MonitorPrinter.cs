@@ -41,8 +41,7 @@ internal static class MonitorPrinter
     /// <summary>Prints the state, the latest results and the history of a monitor.</summary>
     public static void Print(MonitorStatus status, MonitorEntry[] history, Terminal terminal)
     {
-        // The evaluation lists the warnings.
-        PrintStatus(status with { Reason = status.Reason.Split(MonitorEntry.WarningsSeparator)[0] }, terminal);
+        PrintStatus(status, terminal);
         if (status.LastEvaluation is { } evaluation)
         {
             var isCurrent = status.State is not (MonitorState.Stale or MonitorState.Error or MonitorState.Paused
@@ -74,7 +73,7 @@ internal static class MonitorPrinter
         if (!isCurrent)
         {
             // The status no longer shows the evaluation's reason, which a user must see before confirming its data.
-            terminal.WriteItem("Reason:   ", evaluation.Reason.Split(MonitorEntry.WarningsSeparator)[0]);
+            terminal.WriteItem("Reason:   ", evaluation.Reason);
         }
 
         foreach (var input in evaluation.Inputs)

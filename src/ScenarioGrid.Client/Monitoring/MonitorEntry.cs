@@ -22,9 +22,6 @@ public sealed record MonitorEntry(
     [property: Id(4)] MonitorState PreviousState,
     [property: Id(5)] string Reason)
 {
-    /// <summary>The text before the first warnings at the end of a reason.</summary>
-    public const string WarningsSeparator = ". Warnings: ";
-
     /// <summary>The id of the campaign that was run, or null. The run may have been removed since.</summary>
     [Id(6)]
     public string? Run { get; init; }

@@ -74,9 +74,8 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
     {
         List<string> lines = [.. entry.NewWarnings.Select(warning => $"New warning: {warning}")];
         lines.AddRange(entry.KnownWarnings.Select(warning => $"Warning: {warning}"));
-        var reason = lines.Count > 0 ? entry.Reason.Split(MonitorEntry.WarningsSeparator)[0] : entry.Reason;
-        reason = entry.Headlines.Aggregate(
-            reason, (text, headline) => text.Replace($"{headline}; ", "", StringComparison.Ordinal));
+        var reason = entry.Headlines.Aggregate(
+            entry.Reason, (text, headline) => text.Replace($"{headline}; ", "", StringComparison.Ordinal));
         var isReasonFirst = entry is { Headlines.Length: > 0 }
             or { State: MonitorState.Fail, PreviousState: not MonitorState.Fail };
         lines.Insert(isReasonFirst ? 0 : entry.NewWarnings.Length, $"Reason: {reason}");

@@ -130,7 +130,7 @@ internal static class MonitorRules
         string[] worsening = isNewVerdict ? [] : [.. monitor.DescribeWorsening(outcome.Limits)];
         var events = NewsRules.Abridge([.. outcome.Headlines, .. worsening]);
         string[] headlines = [.. events, .. monitor.Interventions];
-        var explanation = Shorten(NewsRules.Explain(outcome, headlines));
+        var explanation = Shorten(string.Join("; ", headlines.Append(outcome.Summary)));
         var next = monitor with
         {
             Result = new MonitorResult(run.Id, outcome.Status, explanation, run.Inputs),
@@ -377,8 +377,18 @@ internal static class MonitorRules
     }
 
     private static MonitorEntry CreateEntry(
-        this MonitorRecord monitor, MonitorEntryKind kind, MonitorState state, string reason, DateTimeOffset now) =>
-        new(monitor.Entries + 1, now, kind, state, monitor.State, reason) { Inputs = monitor.Observed.Inputs };
+        this MonitorRecord monitor, MonitorEntryKind kind, MonitorState state, string reason, DateTimeOffset now)
+    {
+        // An entry that repeats an earlier verdict must repeat its warnings too.
+        var repeatsVerdict = kind == MonitorEntryKind.StateChange && monitor.Result is { } result
+            && (state == MonitorState.Stale || state == ToState(result.Status));
+        var repeated = repeatsVerdict ? monitor.LastEvaluation : null;
+        return new MonitorEntry(monitor.Entries + 1, now, kind, state, monitor.State, reason)
+        {
+            Inputs = monitor.Observed.Inputs,
+            KnownWarnings = repeated is null ? [] : [.. repeated.NewWarnings, .. repeated.KnownWarnings],
+        };
+    }
 
     /// <summary>Adds an entry to the history, and to the outbox if its state is news to the receivers.</summary>
     private static MonitorRecord Append(this MonitorRecord monitor, MonitorEntry entry, bool alwaysAlerts = false)

@@ -49,15 +49,6 @@ internal static class NewsRules
         }
     }
 
-    /// <summary>Returns the headlines, the summary of an outcome, and its most important warnings.</summary>
-    public static string Explain(RunProgress.Completed outcome, string[] headlines)
-    {
-        var summary = string.Join("; ", headlines.Append(outcome.Summary));
-        return outcome.Warnings.Length == 0
-            ? summary
-            : summary + MonitorEntry.WarningsSeparator + string.Join("; ", Abridge(outcome.Warnings));
-    }
-
     /// <summary>Returns as many texts as fit into a reason, and the number of the others.</summary>
     public static string[] Abridge(IEnumerable<string> texts) =>
         List([.. texts.Select(text => text.TrimEnd('.'))], MaxWarningsInReason);

@@ -80,7 +80,8 @@ internal sealed class ProposalPost
 
         while (CountWords(memo) > DecisionMemo.MaxPostWords && memo.Caveats is [_, .., var least])
         {
-            memo = memo with { Caveats = [.. memo.Caveats.SkipLast(1)], Appendix = [least.ToString(), .. memo.Appendix] };
+            string[] withCaveat = [least.ToString(), .. memo.Appendix];
+            memo = memo with { Caveats = [.. memo.Caveats.SkipLast(1)], Appendix = withCaveat };
         }
 
         return memo;

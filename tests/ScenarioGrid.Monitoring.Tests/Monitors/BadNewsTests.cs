@@ -50,7 +50,18 @@ public class BadNewsTests
         await PushLossAsync(0);
         await PushLossAsync(0, "the error is 12.5 %");
         Assert.Contains("7 %", Assert.Single(_monitor.Alerts).Text.Split('\n')[1]);
-        Assert.Contains("12.5 %", _monitor.Stored.Value!.Assess(_monitor.Now).Reason);
+        Assert.Contains("12.5 %", Assert.Single(_monitor.Stored.Value!.LastEvaluation!.KnownWarnings));
+    }
+
+    [Fact]
+    public async Task An_alert_that_repeats_a_verdict_repeats_its_warnings()
+    {
+        await PushLossAsync(0, "the error is 7 %");
+
+        var stale = _monitor.Stored.Value!.RecordState(_monitor.Now.AddYears(1));
+
+        Assert.Equal(MonitorState.Stale, stale.Outbox[^1].State);
+        Assert.Equal(["the error is 7 %"], stale.Outbox[^1].KnownWarnings);
     }
 
     [Fact]

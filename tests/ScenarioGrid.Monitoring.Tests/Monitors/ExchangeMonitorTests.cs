@@ -1,7 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Monitoring.Monitors;

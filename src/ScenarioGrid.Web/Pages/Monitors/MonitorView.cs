@@ -21,8 +21,7 @@ public sealed class MonitorView(
 
     public BadgeView State => MonitorText.CreateBadge(status.State);
 
-    /// <summary>The reason without its warnings, which the page lists separately.</summary>
-    public string Reason => status.Reason.Split(MonitorEntry.WarningsSeparator)[0];
+    public string Reason => status.Reason;
 
     /// <summary>The new warnings that precede the reason, because nothing else explains a withheld pass.</summary>
     public IEnumerable<string> LeadingWarnings =>

@@ -1,12 +1,10 @@
 using System.Text.Json;
-using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
