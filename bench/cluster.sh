@@ -3,11 +3,10 @@
 # usage: bench/cluster.sh scaling     compares one silo with two, in alternating runs (set ROUNDS, CAMPAIGN)
 #        bench/cluster.sh million     measures speed and memory on a million tiny cells (set CELLS), then cancels a run
 #        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
-#        bench/cluster.sh pages       measures the CPU cost of 100 open pages during a campaign (needs node)
 # Set TOOL to the folder of a ScenarioGrid.Server.dll to measure another build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mode=${1:?scaling, million, flood or pages}
+mode=${1:?scaling, million or flood}
 work=$(mktemp -d)
 pids=()
 end() {
@@ -120,14 +119,8 @@ flood)
     "slowest refusal $(grep '^429' "$work/answers" | sort -k2 -g | tail -n 1 | cut -d' ' -f2) s," \
     "accepted work goes on: $(api "campaigns/$id" | field state), $(api cluster | grep -o 'cell [0-9]*' | wc -l) workers busy"
   ;;
-pages)
-  up 1
-  sed "s/^paths:.*/paths: 4096/" tests/faults/reference.yaml >"$work/work.yaml"
-  api "campaigns?id=seen" --data-binary "@$work/work.yaml" >/dev/null
-  node bench/pages.mjs "http://127.0.0.1:$((redis_port + 10000))" "${silos[0]}" seen
-  ;;
 *)
-  echo "Unknown mode '$mode'. Use scaling, million, flood or pages." >&2
+  echo "Unknown mode '$mode'. Use scaling, million or flood." >&2
   exit 2
   ;;
 esac

@@ -1,4 +1,4 @@
-# One configuration with many paths, to measure how well a single cell uses several workers (bench/split.sh).
+# One configuration with many paths, to measure how well a single cell uses several workers.
 version: 1
 campaign: one-cell
 seed: 20200312

@@ -17,7 +17,6 @@ return args switch
     ["search", var folder] => SearchCheck.Run(folder),
     ["book", .. var rest] => BookImport.Run(
         ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
-    ["what-if", var file] => await WhatIfCosts.RunAsync(file),
     ["options"] => OptionRun.Run(),
     ["kernels", .. var rest] => KernelBenchmarks.Run(rest),
     _ => Usage(),
@@ -37,7 +36,6 @@ static int Usage()
                bench critical-path FILE...                                                bound the speed-up
                bench search RUN_FOLDER                                                    compare search with full run
                bench book [--accounts N] [--rows N]                                       load and reduce a book
-               bench what-if FILE                                                         time what-ifs and a map
                bench options                                                              time option pricing
                bench kernels [BenchmarkDotNet options]                                    time the numerical kernels
         """);

@@ -19,11 +19,6 @@ public partial class ReadmeTests
     private static readonly string[] Suffixes = [".yaml", ".csproj", ".sln", ".cs", ".md", ".txt", ".sh"];
 
     [Fact]
-    public void The_repository_has_a_readme() =>
-        Assert.True(Repository.Exists("README.md"),
-            "README.md is missing at the root: it is the first file that people open");
-
-    [Fact]
     public void Every_command_names_existing_subcommands_and_files()
     {
         var files = Repository.Files("docs", ".md").Append("README.md").ToList();

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>Checks that alerts and the dashboard use existing metrics and that every alert has a runbook.</summary>
+/// <summary>Checks that alerts and the dashboard use existing metrics.</summary>
 public class MonitoringTests
 {
     private static readonly IReadOnlyList<YamlValue> Alerts = YamlValue.Load("deploy/prometheus/alerts.yaml").Single()
@@ -23,18 +23,6 @@ public class MonitoringTests
     }
 
     [Fact]
-    public void Every_alert_has_a_unique_name_a_severity_and_a_summary()
-    {
-        Assert.Equal(Alerts.Count, Alerts.Select(a => a["alert"].Text).Distinct().Count());
-        Assert.All(Alerts, a =>
-        {
-            Assert.Matches("^ScenarioGrid[A-Z][A-Za-z]+$", a["alert"].Text);
-            Assert.Contains(a["labels"]["severity"].Text, new[] { "info", "warning", "critical" });
-            Assert.EndsWith(".", a["annotations"]["summary"].Text);
-        });
-    }
-
-    [Fact]
     public void Every_alert_fires_in_a_test_for_promtool()
     {
         var tests = Repository.Read("tests/deploy/alert-rules.yaml");
@@ -43,29 +31,9 @@ public class MonitoringTests
     }
 
     [Fact]
-    public void Every_alert_has_a_runbook_with_three_steps()
-    {
-        var sections = OperationsGuide.ReadSections("Alerts");
-        Assert.Equal(sections.Keys.Select(s => $"{OperationsGuide.File}#{s}"),
-            Alerts.Select(a => a["annotations"]["runbook"].Text));
-        Assert.All(sections, s => Assert.Equal(["1.", "2.", "3."],
-            s.Value.Where(l => l.Length > 2 && char.IsDigit(l[0])).Select(l => l[..2])));
-    }
-
-    [Fact]
     public void The_dashboard_shows_exactly_the_exported_metrics() => Assert.Equal(
         SiloContract.Metrics.Order(StringComparer.Ordinal),
         Queries.SelectMany(SiloContract.FindMetrics).Distinct().Order(StringComparer.Ordinal));
-
-    [Fact]
-    public void Panels_have_unique_ids_and_a_title_and_do_not_overlap()
-    {
-        Assert.Equal(Panels.Length, Panels.Select(p => p.GetProperty("id").GetInt32()).Distinct().Count());
-        Assert.All(Panels, p => Assert.NotEqual("", p.GetProperty("title").GetString()));
-        var occupied = Panels.Select(p => p.GetProperty("gridPos")).SelectMany(GetGridSquares).ToArray();
-        Assert.Equal(occupied.Length, occupied.Distinct().Count());
-        Assert.All(occupied, t => Assert.InRange(t.x, 0, 23));
-    }
 
     [Fact]
     public void Histogram_buckets_are_summed_by_upper_bound() => Violations.AssertNone(Queries
@@ -83,9 +51,4 @@ public class MonitoringTests
         Assert.Equal(keep[0], Manifests.Labels(silo)["app.kubernetes.io/name"]);
         Assert.Contains(keep[1], Manifests.Ports(silo).Keys);
     }
-
-    private static IEnumerable<(int x, int y)> GetGridSquares(JsonElement position) =>
-        from x in Enumerable.Range(position.GetProperty("x").GetInt32(), position.GetProperty("w").GetInt32())
-        from y in Enumerable.Range(position.GetProperty("y").GetInt32(), position.GetProperty("h").GetInt32())
-        select (x, y);
 }

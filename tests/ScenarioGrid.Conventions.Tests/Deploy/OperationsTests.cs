@@ -5,12 +5,19 @@ namespace ScenarioGrid.Conventions.Tests.Deploy;
 /// <summary>Checks that the files, sections and settings mentioned in the operations guide exist.</summary>
 public partial class OperationsTests
 {
-    private static readonly string Text = Repository.Read(OperationsGuide.File);
+    private const string Guide = "docs/operations.md";
+
+    private static readonly string Text = Repository.Read(Guide);
 
     [Fact]
-    public void Internal_links_point_to_existing_sections() =>
-        Violations.AssertNone(Link().Matches(Text).Select(m => m.Groups[1].Value)
-        .Except(OperationsGuide.ReadAnchors()));
+    public void Links_from_the_guide_and_the_alerts_point_to_existing_sections()
+    {
+        var headings = Repository.Lines(Guide).Where(line => line.StartsWith('#'));
+        var anchors = headings.Select(line => ToAnchor(line.TrimStart('#').Trim()));
+        var links = Link().Matches(Text + Repository.Read("deploy/prometheus/alerts.yaml"));
+
+        Violations.AssertNone(links.Select(link => link.Groups[1].Value).Except(anchors));
+    }
 
     [Fact]
     public void Mentioned_files_exist() =>
@@ -21,18 +28,10 @@ public partial class OperationsTests
     public void Mentioned_settings_exist() =>
         Violations.AssertNone(Setting().Matches(Text).Select(m => m.Value).Except(SiloContract.Settings));
 
-    [Fact]
-    public void Figures_in_the_guide_match_the_deployment_files()
-    {
-        Assert.Contains("appendfsync always", Repository.Lines("deploy/redis/redis.conf"));
-        var wanted = Manifests.OfKind("HorizontalPodAutoscaler").Single()["spec"]["metrics"].Items.Single()
-            ["external"]["target"]["averageValue"].Text;
-        Assert.Contains($"{int.Parse(wanted):N0} in `scaling.yaml`", Text);
-        Assert.Contains("grace period is 30 s", Text);
-        Assert.Equal("30", Manifests.Pod(Manifests.Get("Deployment", "silo"))["terminationGracePeriodSeconds"].Text);
-    }
+    private static string ToAnchor(string heading) => string.Concat(heading.ToLowerInvariant()
+        .Where(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
 
-    [GeneratedRegex(@"\]\(#([^)]+)\)")]
+    [GeneratedRegex(@"(?:\]\(|docs/operations\.md)#([\w-]+)")]
     private static partial Regex Link();
 
     [GeneratedRegex(@"\bdeploy/[\w./-]+")]

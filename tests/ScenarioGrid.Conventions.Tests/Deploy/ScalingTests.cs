@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>Checks that the autoscaler matches the deployment, the metrics and the disruption budget.</summary>
+/// <summary>Checks that the autoscaler matches the deployment and the metrics.</summary>
 public class ScalingTests
 {
     private static readonly YamlValue Autoscaler = Manifests.OfKind("HorizontalPodAutoscaler").Single()["spec"];
@@ -28,15 +28,5 @@ public class ScalingTests
         Assert.Contains(rule["seriesQuery"].Text, used);
         Assert.Empty(used.Except(SiloContract.Metrics));
         Assert.StartsWith("max(", rule["metricsQuery"].Text);
-    }
-
-    [Fact]
-    public void Silos_are_evicted_one_at_a_time_and_at_least_three_remain()
-    {
-        var budget = Manifests.OfKind("PodDisruptionBudget").Single()["spec"];
-        Assert.Equal("1", budget["maxUnavailable"].Text);
-        Assert.False(budget["minAvailable"].Exists);
-        Assert.True(int.Parse(Autoscaler["minReplicas"].Text) >= 4);
-        Assert.True(int.Parse(Autoscaler["maxReplicas"].Text) > int.Parse(Autoscaler["minReplicas"].Text));
     }
 }

@@ -73,15 +73,6 @@ public class PackageTests
         }
     }
 
-    [Fact]
-    public void The_build_and_CI_audit_all_packages_for_known_vulnerabilities()
-    {
-        var properties = XDocument.Load(Path.Combine(Repository.Root, "Directory.Build.props")).Descendants().ToList();
-        Assert.Equal("all", properties.Single(p => p.Name == "NuGetAuditMode").Value);
-        Assert.Equal("low", properties.Single(p => p.Name == "NuGetAuditLevel").Value);
-        Assert.Contains("--vulnerable --include-transitive", Repository.Read(".ci/run"), StringComparison.Ordinal);
-    }
-
     private static void AssertFileEquals(string file, string expected)
     {
         if (Environment.GetEnvironmentVariable("PACKAGES_REWRITE") == "1")

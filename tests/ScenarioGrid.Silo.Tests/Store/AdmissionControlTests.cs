@@ -36,12 +36,17 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
     public async Task The_list_contains_the_newest_1000_campaigns_that_the_caller_may_see()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:many:");
-        await Task.WhenAll(Enumerable.Range(0, 1200).Select(n =>
+        var records = Enumerable.Range(0, 1200)
+            .Select(n => new CampaignRecord($"c{n}", n % 10 == 0 ? "bob" : "ann", "1", 1, Priority.Normal, "", n));
+
+        // A write's timeout includes its wait for earlier writes, so only a few are under way at once.
+        foreach (var batch in records.Chunk(10))
         {
-            var record = new CampaignRecord($"c{n}", n % 10 == 0 ? "bob" : "ann", "1", 1, Priority.Normal, "", n);
-            return store.ApplyAsync(new(StoreKeys.Campaign(record.Id), 0, record.ToBytes(),
-                new StoreEffect.Include(StoreKeys.Campaigns, record.Id)));
-        }));
+            await Task.WhenAll(batch.Select(record => store.ApplyAsync(new(
+                StoreKeys.Campaign(record.Id), 0, record.ToBytes(),
+                new StoreEffect.Include(StoreKeys.Campaigns, record.Id)))));
+        }
+
         var (service, _) = await MinimalSilo.StartAsync(store, "silo");
         var all = await service.ListAsync(new Caller("eve", Role.Operator));
         Assert.Equal((1000, "c1199", "c200"), (all.Length, all[0].Campaign, all[^1].Campaign));

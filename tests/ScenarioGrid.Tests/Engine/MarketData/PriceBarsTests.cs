@@ -8,6 +8,14 @@ public class PriceBarsTests
     /// <summary>Closes whose returns are ln 2, ln 1/2, ln 2 and ln 4, or 1, -1, 1 and 2 in units of ln 2.</summary>
     private static readonly double[] Closes = [100, 200, 100, 200, 800];
 
+    /// <summary>The closes are from Gemini on 12 and 13 March 2020. The returns are in reference case E20.</summary>
+    [Theory]
+    [InlineData(168.04, 132.07, -0.240869961246)]
+    [InlineData(114.97, 135.47, 0.164078988827)]
+    public void The_worst_and_the_best_hour_of_ether_have_the_published_returns(
+        double before, double after, double expected) =>
+        Assert.Equal(expected, Assert.Single(Bars("eth.csv", 3600, [before, after]).Returns()), 1e-9);
+
     [Fact]
     public void Returns_have_the_population_moments_computed_by_hand()
     {
