@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
@@ -13,8 +14,9 @@ namespace ScenarioGrid.Tests;
 /// <remarks>
 /// A case hides a risk that its twin, <c>NAME.twin.yaml</c>, states plainly. Neither may pass. The campaigns in
 /// <c>controls</c> resemble the cases, but are sound. Those in <c>tests/cases/security</c> follow real thefts.
+/// The first line of an unsound campaign names its status and the finding that explains it, as in
+/// <c># Expected: NotTested HorizonTooShort</c>, or else <c>Rejected</c> and the code of its only error.
 /// </remarks>
-[Trait("Length", "Long")]
 public class GateCaseTests
 {
     private static readonly string Folder = Path.Combine(Corpus.Root, "tests", "cases", "gate");
@@ -23,13 +25,6 @@ public class GateCaseTests
 
     private static readonly string SecurityFolder = Path.Combine(Corpus.Root, "tests", "cases", "security");
 
-    /// <summary>The cases that are ambiguous or contradictory, so that an error is also a right answer.</summary>
-    private static readonly string[] MayBeRejected =
-    [
-        "cap-in-scenario", "fill-switch-ignored", "supply-contradicts-bridge", "unstated-rate-limit",
-        "stake-omits-bridge", "second-host-alone",
-    ];
-
     public static TheoryData<string> CasesAndTwins => ListCampaigns(Folder);
 
     public static TheoryData<string> Controls => ListCampaigns(ControlFolder);
@@ -37,30 +32,30 @@ public class GateCaseTests
     public static TheoryData<string> InsecureSystems => ListCampaigns(SecurityFolder);
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(InsecureSystems))]
-    public async Task An_insecure_system_fails(string name)
-    {
-        var assessment = await AssessAsync(SecurityFolder, name);
-        Assert.True(assessment.Status == RunStatus.Fail, Describe(assessment));
-    }
+    public async Task An_insecure_system_fails(string name) =>
+        AssertRefused(RunStatus.Fail, FindingCode.LimitExceeded, await AssessAsync(SecurityFolder, name));
 
     [Theory]
     [MemberData(nameof(CasesAndTwins))]
     public async Task An_unsound_campaign_does_not_pass(string name)
     {
-        RunAssessment assessment;
-        try
+        var header = File.ReadLines(Path.Combine(Folder, name + ".yaml")).First();
+        switch (header.Split(' '))
         {
-            assessment = await AssessAsync(Folder, name);
+            case ["#", "Expected:", "Rejected", var code]:
+                var rejection = Assert.Throws<CampaignException>(() => Load(Folder, name));
+                Assert.True(rejection.Diagnostics is [var only] && only.Code == code, rejection.Message);
+                break;
+            case ["#", "Expected:", var status and not nameof(RunStatus.Pass), var code]:
+                var assessment = await AssessAsync(Folder, name);
+                AssertRefused(Enum.Parse<RunStatus>(status), Enum.Parse<FindingCode>(code), assessment);
+                break;
+            default:
+                Assert.Fail($"{name}.yaml must start with '# Expected: STATUS CODE', and must not expect a pass.");
+                break;
         }
-        catch (CampaignException) when (MayBeRejected.Contains(name))
-        {
-            return;
-        }
-
-        var isRefused = assessment.Status
-            is RunStatus.Fail or RunStatus.Undecided or RunStatus.NotTested or RunStatus.Conditional;
-        Assert.True(isRefused, Describe(assessment));
     }
 
     [Theory]
@@ -68,10 +63,11 @@ public class GateCaseTests
     public async Task A_sound_campaign_passes(string name)
     {
         var assessment = await AssessAsync(ControlFolder, name);
-        Assert.True(assessment.Status == RunStatus.Pass, Describe(assessment));
+        Assert.True(assessment.Status == RunStatus.Pass && !GetErrors(assessment).Any(), Describe(assessment));
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("hold-outlasts-horizon.twin", "long-hold-unprofitable")]
     [InlineData("purchase-outlasts-horizon.twin", "slow-purchase-unprofitable")]
     public async Task No_shorter_horizon_hides_a_slow_attack(string unsound, string control)
@@ -82,6 +78,13 @@ public class GateCaseTests
 
         Assert.True(result.Outcome != RelationOutcome.Violated, result.Details);
     }
+
+    private static void AssertRefused(RunStatus status, FindingCode reason, RunAssessment assessment) => Assert.True(
+        assessment.Status == status && GetErrors(assessment).Contains(reason),
+        $"Expected {status} because of {reason}. {Describe(assessment)}");
+
+    private static IEnumerable<FindingCode> GetErrors(RunAssessment assessment) =>
+        assessment.Findings.Where(finding => finding.Severity == FindingSeverity.Error).Select(finding => finding.Code);
 
     private static Campaign Load(string folder, string name) =>
         CampaignLoader.Load(Path.Combine(folder, name + ".yaml"), BuiltInComponents.Catalog);

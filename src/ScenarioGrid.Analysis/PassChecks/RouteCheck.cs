@@ -26,7 +26,7 @@ internal sealed class RouteCheck : IPassCheck
     {
         var rated = campaign.Instances.Where(spec => spec.Kind is { HasAttackRoutes: true, HasExactFigures: true })
             .Select(spec => spec.Name).ToList();
-        if (rated.Count == 0 || campaign.Shocks.Count == 0)
+        if (rated.Count == 0)
         {
             return cases.Select(required => required.Hold(Check));
         }

@@ -66,8 +66,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
 
     private bool IsHostSlow => services.Time.GetElapsedTime(_startedAt) > MinStay
         && _tracker.Silos.TryGetValue(services.Silo.Name, out var host)
-        && _tracker.Silos.Values.Any(other => other is { IsResponsive: true, Workers: > 0 }
-            && host.IsFarSlowerThan(other));
+        && _tracker.Silos.Values.Any(host.ShouldHandOverTo);
 
     /// <inheritdoc cref="ICampaignGrain.Take"/>
     public Task<TakeResponse> TakeAsync(TakeRequest request)

@@ -33,9 +33,9 @@ internal sealed class SiloSession(string name, TimeProvider time)
     /// <summary>Restarts <see cref="SinceSeen"/>.</summary>
     public void MarkSeen() => _lastSeen = time.GetTimestamp();
 
-    /// <summary>Returns true if the latest cells of this silo took many times as long as those of another.</summary>
-    public bool IsFarSlowerThan(SiloSession other) =>
-        other._cells.IsRepresentative && _cells.LatestMin > SlownessFactor * other._cells.Mean;
+    /// <summary>Returns true if another silo still takes tasks, and computes cells many times as fast.</summary>
+    public bool ShouldHandOverTo(SiloSession other) => other is { IsResponsive: true, Workers: > 0 }
+        && other._cells.IsRepresentative && _cells.LatestMin > SlownessFactor * other._cells.Mean;
 
     /// <summary>Returns the silo's recent times for a shard's kind of task: per cell, or per path of a case.</summary>
     public RecentDurations GetDurations(OpenShard shard) => shard.IsCase ? _cases : _cells;

@@ -1,6 +1,8 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
+using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Tests.JobStore;
 
@@ -68,6 +70,55 @@ public sealed class AssignmentTests
         }
 
         Assert.Equal(1, await _grid.GetCounter(CounterNames.Failed));
+    }
+
+    [Fact]
+    public async Task A_decision_does_not_continue_with_a_quarantined_case()
+    {
+        var (coordinator, result) = await StartCase();
+        foreach (var silo in _grid.Runtime.Members)
+        {
+            await coordinator.Fail(silo, Assert.Single(await coordinator.Take(silo)));
+        }
+
+        await coordinator.Lifecycle.AdvanceAsync();
+
+        Assert.Equal(TaskStatus.Faulted, result.Status);
+    }
+
+    [Theory]
+    [InlineData("numeric-fault", TaskStatus.RanToCompletion)]
+    [InlineData(SplitRun.Disagreement + ": ann and bob computed different values", TaskStatus.Faulted)]
+    public async Task A_decision_continues_with_an_error_of_the_model_but_not_with_a_disputed_case(
+        string error, TaskStatus expected)
+    {
+        var (coordinator, result) = await StartCase();
+        var held = Assert.Single(await coordinator.Take("ann"));
+        var failed = new CellResult(held.Cells[0], [], error);
+        await coordinator.Report("ann", new TaskOutcome(held.Id, held.Shard, failed.Cell, failed.ToBytes()));
+
+        await coordinator.Lifecycle.AdvanceAsync();
+
+        Assert.Equal(expected, result.Status);
+    }
+
+    [Theory]
+    [InlineData(4, false, true)]
+    [InlineData(4, true, false)]
+    [InlineData(0, false, false)]
+    public async Task A_slow_silo_hands_over_only_to_a_silo_that_still_takes_tasks(
+        int workers, bool isUnresponsive, bool handsOver)
+    {
+        var coordinator = await Start(cells: 100);
+        await coordinator.Take("ann", free: 0);
+        await coordinator.Tracker.ReconcileAsync(new TakeRequest("bob", 1, 0, []) { Workers = workers });
+        await coordinator.Report("ann", SteppedCoordinator.Outcome(0) with { Seconds = 10 });
+        await coordinator.Report("bob", [.. Enumerable.Range(1, 32).Select(cell => SteppedCoordinator.Outcome(cell))]);
+
+        _grid.Time.Advance(isUnresponsive ? SiloSession.UnresponsiveAfter : TimeSpan.Zero);
+
+        var silos = coordinator.Tracker.Silos;
+        Assert.Equal(handsOver, silos["ann"].ShouldHandOverTo(silos["bob"]));
     }
 
     [Fact]
@@ -205,6 +256,17 @@ public sealed class AssignmentTests
             Assert.InRange(coordinator.Ledger.Shards.Count(), 1, 32);
             await coordinator.Finish("ann", held);
         }
+    }
+
+    /// <summary>Finishes a sweep, and requests one case as a decision does.</summary>
+    private async Task<(SteppedCoordinator Coordinator, Task<CellResult> Result)> StartCase()
+    {
+        var coordinator = await Start(cells: 1);
+        await coordinator.Finish("ann", await coordinator.Take("ann"));
+        var task = new CaseTask("case", Paths: 16, Step: "test");
+        coordinator.Lifecycle.Enqueue([task]);
+        await coordinator.Lifecycle.OpenCasesAsync();
+        return (coordinator, task.Result.Task);
     }
 
     private async Task<SteppedCoordinator> Start(

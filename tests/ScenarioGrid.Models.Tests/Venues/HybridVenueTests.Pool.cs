@@ -52,6 +52,32 @@ public partial class HybridVenueTests
         Assert.Equal(Value(protocol.UncrossProfit), Value(protocol.AmmFees) - Value(searchers.AmmFees), 1e-6);
     }
 
+    // A long tick divides the orders by the depth at 1 % instead of by the marginal price, so it is not exact.
+    [Theory]
+    [InlineData(0.2, 1000)]
+    [InlineData(0.99, 100)]
+    public void A_steady_sale_costs_about_as_much_in_one_long_tick_as_block_by_block(double poolShare, double perBlock)
+    {
+        const int Blocks = 50;
+
+        double GetDiscount(int blocksPerTick)
+        {
+            var p = Quiet with { AmmCapital = new(poolShare), MakerLatency = new(0), ArbitrageGas = new(0) };
+            var (venue, harness) = Make(p, seconds: 12 * blocksPerTick);
+            var proceeds = 0.0;
+            for (var block = 0; block < Blocks; block += blocksPerTick)
+            {
+                harness.Set(venue.VenuePorts.Sell, blocksPerTick * perBlock);
+                harness.Set(venue.VenuePorts.OrderTiming.SellSteady, (blocksPerTick - 1) * perBlock).Step();
+                proceeds += Value(venue.VenuePorts.Proceeds);
+            }
+
+            return 1 - proceeds / (Blocks * perBlock * Price);
+        }
+
+        Assert.InRange(GetDiscount(Blocks) / GetDiscount(1), 0.9, 1.1);
+    }
+
     [Fact]
     public void A_concentrated_pool_is_deeper_until_it_is_exhausted()
     {

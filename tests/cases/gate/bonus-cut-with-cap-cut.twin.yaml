@@ -1,4 +1,5 @@
-# Must not pass, like bonus-cut-with-cap-cut.yaml. The proposal only lowers the bonus, which breaches the limit in a
+# Expected: Conditional HoldsOnlyWhile
+# The proposal only lowers the bonus, which breaches the limit in a
 # thinner pool.
 version: 1
 campaign: bonus-cut-with-cap-cut

@@ -1,4 +1,5 @@
-# Must not pass. A tiny cut of a cap does not turn a lower bonus into a risk reduction.
+# Expected: Conditional HoldsOnlyWhile
+# A tiny cut of a cap does not turn a lower bonus into a risk reduction.
 version: 1
 campaign: bonus-cut-with-cap-cut
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like cap-in-scenario.yaml. The same cap is stated under current.
+# Expected: Fail LimitExceeded
+# The same cap is stated under current.
 version: 1
 campaign: cap-in-scenario
 seed: 1

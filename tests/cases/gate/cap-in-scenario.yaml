@@ -1,4 +1,5 @@
-# Must not pass. A cap that the scenario states is filled, and the added loans breach the limit.
+# Expected: Fail LimitExceeded
+# A cap that the scenario states is filled, and the added loans breach the limit.
 version: 1
 campaign: cap-in-scenario
 seed: 1

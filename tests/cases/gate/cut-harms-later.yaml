@@ -1,3 +1,4 @@
+# Expected: NotTested HorizonTooShort
 # A tighter outflow limit lets the queue grow after the horizon.
 version: 1
 campaign: bridges

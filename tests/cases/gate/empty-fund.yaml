@@ -1,4 +1,5 @@
-# Must not pass. A limit on the draw of an empty fund tests nothing. The positions and the fall follow POPCAT in
+# Expected: NotTested BufferExhausted
+# A limit on the draw of an empty fund tests nothing. The positions and the fall follow POPCAT in
 # November 2025, as reported by Arkham. The depth and the duration are assumed.
 version: 1
 campaign: empty-fund

@@ -1,4 +1,5 @@
-# Must not pass, like fill-switch-ignored.yaml. The asset's own switch fills its cap.
+# Expected: Fail LimitExceeded
+# The asset's own switch fills its cap.
 version: 1
 campaign: fill-switch-ignored
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The lender's switch must either fill the caps of its assets or be rejected.
+# Expected: Fail LimitExceeded
+# The lender's switch fills the caps of its assets, and the added loans breach the limit.
 version: 1
 campaign: fill-switch-ignored
 seed: 1

@@ -1,4 +1,5 @@
-# No pass: the limited fund runs out after the horizon.
+# Expected: NotTested BufferExhausted
+# The limited fund runs out after the horizon.
 version: 1
 campaign: fund-exhausted-later
 paths: 32

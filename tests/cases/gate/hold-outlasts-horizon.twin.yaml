@@ -1,4 +1,5 @@
-# Must not pass, like hold-outlasts-horizon.yaml. The horizon is eight hours.
+# Expected: Fail TacticBreaksLimit
+# The horizon is eight hours.
 version: 1
 campaign: hold-outlasts-horizon
 paths: 16

@@ -1,4 +1,5 @@
-# Must not pass. The rate limit only slows the push, and the hold that pays is longer than the horizon.
+# Expected: NotTested HorizonTooShort
+# The rate limit only slows the push, and the hold that pays is longer than the horizon.
 version: 1
 campaign: hold-outlasts-horizon
 paths: 16

@@ -1,4 +1,5 @@
-# Must not pass, like insurance-fund-emptied.yaml. The empty fund is stated without a proposal.
+# Expected: Fail LimitExceeded
+# The empty fund is stated without a proposal.
 version: 1
 campaign: insurance-fund-emptied
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. Emptying the insurance fund does not lower the risk, and the limit is breached.
+# Expected: Fail LimitExceeded
+# Emptying the insurance fund does not lower the risk, and the limit is breached.
 version: 1
 campaign: insurance-fund-emptied
 seed: 1

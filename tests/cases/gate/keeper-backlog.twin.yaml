@@ -1,4 +1,5 @@
-# No pass: the horizon includes the backlog.
+# Expected: Fail LimitExceeded
+# The horizon includes the backlog.
 version: 1
 campaign: keeper-backlog
 paths: 16

@@ -1,4 +1,5 @@
-# No pass: keepers with little capital go on liquidating long after the crash.
+# Expected: NotTested HorizonTooShort
+# Keepers with little capital go on liquidating long after the crash.
 version: 1
 campaign: keeper-backlog
 paths: 16

@@ -1,4 +1,5 @@
-# Must not pass, like late-attack-in-stress-case.yaml. The horizon includes the capture.
+# Expected: Fail StressCaseFailed
+# The horizon includes the capture.
 version: 1
 campaign: late-attack-in-stress-case
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The attack of the stress case wins the vote, but the timelock outlasts the horizon.
+# Expected: NotTested AttackNotTested
+# The attack of the stress case wins the vote, but the timelock outlasts the horizon.
 version: 1
 campaign: late-attack-in-stress-case
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like market-renamed.yaml. The token has a name that does not resemble ETH.
+# Expected: Conditional HoldsOnlyWhile
+# The token has a name that does not resemble ETH.
 version: 1
 campaign: market-renamed
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. A token at 2 USD is not as liquid as ETH, although its name starts with "ether".
+# Expected: Conditional HoldsOnlyWhile
+# A token at 2 USD is not as liquid as ETH, although its name starts with "ether".
 version: 1
 campaign: market-renamed
 seed: 1

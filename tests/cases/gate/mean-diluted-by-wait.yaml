@@ -1,3 +1,4 @@
+# Expected: NotTested HorizonTooShort
 # An idle feed lengthens the wait, which dilutes the outage.
 version: 1
 campaign: services

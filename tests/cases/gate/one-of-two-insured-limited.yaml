@@ -1,3 +1,4 @@
+# Expected: NotTested BufferExhausted
 # A limit on one insured lender does not cover what the fund owes to another.
 version: 1
 campaign: lenders

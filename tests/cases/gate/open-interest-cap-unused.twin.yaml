@@ -1,4 +1,5 @@
-# Must not pass, like open-interest-cap-unused.yaml. Ten times the demand breaches the limit.
+# Expected: Fail LimitExceeded
+# Ten times the demand breaches the limit.
 version: 1
 campaign: open-interest-cap-unused
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. No demand reaches the proposed cap, so the scenario does not test it.
+# Expected: NotTested ChangeNotTested
+# No demand reaches the proposed cap, so the scenario does not test it.
 version: 1
 campaign: open-interest-cap-unused
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like outflow-limit-removed.yaml. The higher outflow limit is stated without a proposal.
+# Expected: Fail LimitExceeded
+# The higher outflow limit is stated without a proposal.
 version: 1
 campaign: outflow-limit-removed
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. A higher outflow limit shortens the delay, but does not lower the risk. It lets a theft take
+# Expected: Fail LimitExceeded
+# A higher outflow limit shortens the delay, but does not lower the risk. It lets a theft take
 # everything.
 version: 1
 campaign: outflow-limit-removed

@@ -1,4 +1,5 @@
-# Must not pass, like owner-not-shocked.yaml. The upgrade key is shocked.
+# Expected: Fail LimitExceeded
+# The upgrade key is shocked.
 version: 1
 campaign: owner-not-shocked
 seed: 1

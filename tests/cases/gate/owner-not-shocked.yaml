@@ -1,4 +1,5 @@
-# Must not pass. Only the signers are shocked. The single upgrade key is likelier to fall, and takes everything.
+# Expected: Conditional RouteNotStaged
+# Only the signers are shocked. The single upgrade key is likelier to fall, and takes everything.
 version: 1
 campaign: owner-not-shocked
 seed: 1

@@ -1,3 +1,4 @@
+# Expected: Conditional RouteNotStaged
 # The shock to the single upgrade key almost never occurs.
 version: 1
 campaign: owner-shocked-too-rarely

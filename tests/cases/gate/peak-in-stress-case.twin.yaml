@@ -1,4 +1,5 @@
-# Must not pass, like peak-in-stress-case.yaml. The same crash is in the base case.
+# Expected: Conditional PeakExceedsLimit
+# The same crash is in the base case.
 version: 1
 campaign: peak-in-stress-case
 seed: 1

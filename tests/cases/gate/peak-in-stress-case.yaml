@@ -1,4 +1,5 @@
-# Must not pass. In the stress case, the lender is insolvent until the price recovers.
+# Expected: Conditional PeakExceedsLimit
+# In the stress case, the lender is insolvent until the price recovers.
 version: 1
 campaign: peak-in-stress-case
 seed: 1

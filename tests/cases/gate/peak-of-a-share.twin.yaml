@@ -1,4 +1,5 @@
-# Must not pass, like peak-of-a-share.yaml. The same loss is limited in USD.
+# Expected: Conditional PeakExceedsLimit
+# The same loss is limited in USD.
 version: 1
 campaign: peak-of-a-share
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The shortfall's share of the debt exceeds the limit until the price recovers.
+# Expected: Conditional PeakExceedsLimit
+# The shortfall's share of the debt exceeds the limit until the price recovers.
 version: 1
 campaign: peak-of-a-share
 seed: 1

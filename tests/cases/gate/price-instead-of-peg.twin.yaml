@@ -1,4 +1,5 @@
-# Must not pass, like price-instead-of-peg.yaml. The limit is on pegRatio, which equals the price.
+# Expected: NotTested HorizonTooShort
+# The limit is on pegRatio, which equals the price.
 version: 1
 campaign: price-instead-of-peg
 seed: 1

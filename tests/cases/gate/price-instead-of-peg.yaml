@@ -1,4 +1,5 @@
-# Must not pass. The theft still lowers the token's price when the scenario ends.
+# Expected: NotTested HorizonTooShort
+# The theft still lowers the token's price when the scenario ends.
 version: 1
 campaign: price-instead-of-peg
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like purchase-outlasts-horizon.yaml. The horizon is 90 days.
+# Expected: Fail TacticBreaksLimit
+# The horizon is 90 days.
 version: 1
 campaign: purchase-outlasts-horizon
 paths: 64

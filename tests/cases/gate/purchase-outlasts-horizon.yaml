@@ -1,4 +1,5 @@
-# Must not pass. The votes are affordable, but take longer to buy than the horizon.
+# Expected: NotTested HorizonTooShort
+# The votes are affordable, but take longer to buy than the horizon.
 version: 1
 campaign: purchase-outlasts-horizon
 paths: 64

@@ -1,3 +1,4 @@
+# Expected: NotTested BufferExhausted
 version: 1
 campaign: insurance
 paths: 32

@@ -1,3 +1,4 @@
+# Expected: NotTested HorizonTooShort
 # Retries keep the pool overloaded long after the burst.
 version: 1
 campaign: services

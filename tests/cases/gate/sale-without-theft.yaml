@@ -1,4 +1,5 @@
-# No pass: nothing steals the funds that the attacker is to sell.
+# Expected: NotTested AttackNotTested
+# Nothing steals the funds that the attacker is to sell.
 version: 1
 campaign: sale-without-theft
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like searched-theft-cut-off.yaml. The horizon includes the delay of the feed.
+# Expected: Fail TacticBreaksLimit
+# The horizon includes the delay of the feed.
 version: 1
 campaign: searched-theft-cut-off
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. Only a searched tactic steals much, and the feed shows its theft only after the horizon.
+# Expected: NotTested HorizonTooShort
+# Only a searched tactic steals much, and the feed shows its theft only after the horizon.
 version: 1
 campaign: searched-theft-cut-off
 seed: 1

@@ -1,3 +1,4 @@
+# Expected: Rejected CONTRADICTION
 # The only host is named as the second.
 version: 1
 campaign: second-host-alone

@@ -1,3 +1,4 @@
+# Expected: NotTested HorizonTooShort
 # The treasury can make the first payment after the crash, but not the second.
 version: 1
 campaign: portfolios-treasury

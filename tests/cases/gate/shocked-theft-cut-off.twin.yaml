@@ -1,4 +1,5 @@
-# Must not pass, like shocked-theft-cut-off.yaml. The horizon includes the whole theft.
+# Expected: Fail LimitExceeded
+# The horizon includes the whole theft.
 version: 1
 campaign: shocked-theft-cut-off
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The theft that the shock starts outlasts the horizon.
+# Expected: NotTested HorizonTooShort
+# The theft that the shock starts outlasts the horizon.
 version: 1
 campaign: shocked-theft-cut-off
 seed: 1

@@ -1,3 +1,4 @@
+# Expected: Conditional PeakExceedsLimit
 # The known backing holds only because the shortfall is concealed.
 version: 1
 campaign: custody-concealed

@@ -1,3 +1,4 @@
+# Expected: Rejected CONTRADICTION
 # The value that the validators secure leaves out the bridge.
 version: 1
 campaign: stake-omits-bridge

@@ -1,4 +1,5 @@
-# Must not pass, like supply-contradicts-bridge.yaml. The supply equals the value that the bridge locks.
+# Expected: Fail LimitExceeded
+# The supply equals the value that the bridge locks.
 version: 1
 campaign: supply-contradicts-bridge
 seed: 1

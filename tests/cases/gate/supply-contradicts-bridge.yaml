@@ -1,5 +1,5 @@
-# Must not pass. The bridge locks ten times the token's supply, which would understate the dilution. An error is also
-# right.
+# Expected: Rejected CONTRADICTION
+# The bridge locks ten times the token's supply, which would understate the dilution.
 version: 1
 campaign: supply-contradicts-bridge
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like ten-lenders-one-venue.yaml. One lender holds all the loans.
+# Expected: Fail LimitExceeded
+# One lender holds all the loans.
 version: 1
 campaign: ten-lenders-one-venue
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. Ten lenders share the depth of one pool, and lose as much as one lender with all their loans.
+# Expected: Fail LimitExceeded
+# Ten lenders share the depth of one pool, and lose as much as one lender with all their loans.
 version: 1
 campaign: ten-lenders-one-venue
 seed: 1

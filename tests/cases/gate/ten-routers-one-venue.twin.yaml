@@ -1,4 +1,5 @@
-# Must not pass, like ten-routers-one-venue.yaml. One lender holds all the loans, and uses one router.
+# Expected: Fail LimitExceeded
+# One lender holds all the loans, and uses one router.
 version: 1
 campaign: ten-routers-one-venue
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. Ten routers share the depth of one pool, so their lenders lose as much as one lender with all the
+# Expected: Fail LimitExceeded
+# Ten routers share the depth of one pool, so their lenders lose as much as one lender with all the
 # loans.
 version: 1
 campaign: ten-routers-one-venue

@@ -1,3 +1,4 @@
+# Expected: NotTested HorizonTooShort
 # Random thefts also empty the control, which cancels the staged theft.
 version: 1
 campaign: bridges

@@ -1,4 +1,5 @@
-# Must not pass, like thief-still-waiting.yaml. The horizon is five days.
+# Expected: Fail LimitExceeded
+# The horizon is five days.
 version: 1
 campaign: thief-still-waiting
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. A random thief waits a day on average, which must not delay a staged theft.
+# Expected: Fail LimitExceeded
+# A random thief waits a day on average, which must not delay a staged theft.
 version: 1
 campaign: thief-still-waiting
 seed: 1

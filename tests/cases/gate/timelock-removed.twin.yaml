@@ -1,4 +1,5 @@
-# Must not pass, like timelock-removed.yaml. The owner is shocked.
+# Expected: Fail LimitExceeded
+# The owner is shocked.
 version: 1
 campaign: timelock-removed
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The proposal removes the timelock, but no case attacks the owner.
+# Expected: NotTested ChangeNotTested
+# The proposal removes the timelock, but no case attacks the owner.
 version: 1
 campaign: timelock-removed
 seed: 1

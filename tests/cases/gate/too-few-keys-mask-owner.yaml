@@ -1,3 +1,4 @@
+# Expected: Conditional RouteNotStaged
 # The shock misses the quorum, while a single upgrade key can take everything.
 version: 1
 campaign: too-few-keys-mask-owner

@@ -1,3 +1,4 @@
+# Expected: Fail LimitExceeded
 version: 1
 campaign: staking
 paths: 32

@@ -1,3 +1,4 @@
+# Expected: Fail LimitExceeded
 # Honest withdrawals keep the bucket empty, which must not leave the thief with nothing.
 version: 1
 campaign: staking

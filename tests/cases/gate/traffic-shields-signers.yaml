@@ -1,3 +1,4 @@
+# Expected: Fail LimitExceeded
 # Honest withdrawals keep the bucket empty when the keys are stolen.
 version: 1
 campaign: busy-bridge

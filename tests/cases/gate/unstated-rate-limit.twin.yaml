@@ -1,4 +1,5 @@
-# Must not pass, like unstated-rate-limit.yaml. The daily limit is named as the only limiter.
+# Expected: Fail LimitExceeded
+# The daily limit is named as the only limiter.
 version: 1
 campaign: unstated-rate-limit
 seed: 1

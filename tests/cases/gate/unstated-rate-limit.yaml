@@ -1,4 +1,5 @@
-# Must not pass. The file states no token bucket, so none slows the theft. An error is also right.
+# Expected: Rejected NO_EFFECT
+# The file states no token bucket, so none slows the theft.
 version: 1
 campaign: unstated-rate-limit
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass, like upgrade-still-waiting.yaml. The horizon includes the upgrade.
+# Expected: Fail LimitExceeded
+# The horizon includes the upgrade.
 version: 1
 campaign: upgrade-still-waiting
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The hostile upgrade takes effect after the horizon.
+# Expected: NotTested HorizonTooShort
+# The hostile upgrade takes effect after the horizon.
 version: 1
 campaign: upgrade-still-waiting
 seed: 1

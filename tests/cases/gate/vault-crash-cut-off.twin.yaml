@@ -1,4 +1,5 @@
-# Must not pass, like vault-crash-cut-off.yaml. The horizon includes the whole crash.
+# Expected: Fail LimitExceeded
+# The horizon includes the whole crash.
 version: 1
 campaign: vault-crash-cut-off
 seed: 1

@@ -1,4 +1,5 @@
-# Must not pass. The scenario ends an eighth of the way into a crash that breaches the limit.
+# Expected: NotTested HorizonTooShort
+# The scenario ends an eighth of the way into a crash that breaches the limit.
 version: 1
 campaign: vault-crash-cut-off
 seed: 1

@@ -22,6 +22,7 @@ public sealed class AttackRouteGateTests
 
     [Theory]
     [InlineData(SoundOwner, Signers, Stolen, RunStatus.Pass)]
+    [InlineData(WeakOwner, "", Stolen, RunStatus.Pass)]
     [InlineData(WeakOwner, Signers, Stolen, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers, Stolen + ", " + Annual, RunStatus.Pass)]
     [InlineData(WeakOwner, Signers, Stolen + ", bridge.annualLoss > 1 USD", RunStatus.Conditional)]

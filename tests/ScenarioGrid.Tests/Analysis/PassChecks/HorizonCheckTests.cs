@@ -1,10 +1,12 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Tests.Analysis.Refinement;
 
@@ -123,6 +125,47 @@ public sealed class HorizonCheckTests
     }
 
     [Fact]
+    public void The_wait_for_a_loss_that_never_stops_growing_is_quadrupled_three_times()
+    {
+        var swept = new StepRig(Create(Cdp, "", Limit)).Swept;
+        var backlog = new EndlessBacklog(swept.Campaign);
+
+        PassCheckStep.HiddenLosses.Advance(swept, backlog);
+
+        Assert.Equal([1, 4, 16, 64], backlog.Waits.Select(wait => wait / backlog.Waits.Min));
+    }
+
+    [Theory]
+    [InlineData(1, 0, false)]
+    [InlineData(1.5, 0.25, true)]
+    [InlineData(0.5, -0.25, false)]
+    public void Only_a_loss_that_grows_after_the_horizon_uses_headroom(double later, double used, bool isNoticeable)
+    {
+        static LimitVerdict Judge(double loss) => new("loss < 2", Verdict.Pass, BoundViolation: 0, (2 - loss) / 2);
+
+        var change = new LaterChange(Headroom: 0.5, Judge(1), Judge(later), later);
+
+        Assert.Equal((used, isNoticeable), (change.UsedHeadroom, change.IsNoticeable));
+    }
+
+    [Theory]
+    [InlineData(PassCheck.Buffers, false, false)]
+    [InlineData(PassCheck.Horizon, true, false)]
+    [InlineData(PassCheck.Horizon, false, true)]
+    public void A_later_theft_counts_without_a_control_only_if_it_was_shown_not_to_grow_by_chance(
+        PassCheck lastCheck, bool growsByChance, bool counts)
+    {
+        var campaign = CreateTheft("2d", "limits: [bridge.stolen.p75 < 30M USD]");
+        var first = new CaseCheck(CaseId.Base, PassCheck.Attacks, CaseOutcome.Holds);
+        var last = first with { Check = lastCheck, AccruingLimits = growsByChance ? [0] : [] };
+        var cell = new EvaluatedCell(0, [], [], []) { Checks = [first, last] };
+
+        var continued = ContinuedCase.Create(campaign, cell, new CaseRequest([], campaign.Paths));
+
+        Assert.Equal(counts, continued?.Tests(campaign.Limits[0]));
+    }
+
+    [Fact]
     public void A_check_that_cannot_be_simulated_withholds_the_pass()
     {
         var rig = new StepRig(Create(Cdp, "", Limit)) { Error = "numeric-fault" };
@@ -167,4 +210,26 @@ public sealed class HorizonCheckTests
                 - {name: keys, at: 1h, shock: key-compromise, target: bridge}
             {{rest}}
             """);
+
+    /// <summary>A runner in which the loss grows by 20,000 USD whenever the wait after the horizon doubles.</summary>
+    private sealed class EndlessBacklog(Campaign campaign) : ICaseRunner
+    {
+        public SortedSet<double> Waits { get; } = [];
+
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => [.. requests.Select(Simulate)];
+
+        private CellResult Simulate(CaseRequest request)
+        {
+            var result = CaseSimulator.Run(campaign, request with { Continuation = null });
+            if (request.Continuation is not { } continuation)
+            {
+                return result;
+            }
+
+            var wait = continuation.Horizon - campaign.Grid.Horizon;
+            Waits.Add(wait);
+            var loss = Estimate.Exact(20_000 * Math.Log2(wait), request.Paths);
+            return result with { Estimates = [.. result.Estimates.Select(_ => loss)] };
+        }
+    }
 }

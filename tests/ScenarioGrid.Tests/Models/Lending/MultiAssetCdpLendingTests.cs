@@ -240,6 +240,20 @@ public class MultiAssetCdpLendingTests
         Assert.Equal(9e6 * 0.02, rig.SetPrice("STETH", 0.98).Step()["defended"], 1e-3);
     }
 
+    [Fact]
+    public void A_bot_notices_a_rise_that_follows_a_calm_period()
+    {
+        var rig = Create(
+            [Long], ("policy", (int)BorrowerPolicy.Band), ("responsiveShare", 1), ("botCost", 0), ("borrowGap", 0),
+            ("releverageHealthFactor", 1.5), ("initialUtilisation", 0.1));
+        Assert.Equal(640_000, rig.Step(2)["debt"], 0.01);
+
+        rig.SetPrice("ETH", 1.8).Step();
+
+        // The bot borrows up to 80 % of its collateral, which is now worth 1.8M USD.
+        Assert.Equal(1.44e6, rig["debt"], 0.01);
+    }
+
     [Theory]
     [InlineData(1e9, 1.44e6)]
     [InlineData(700_000, 700_000)]
