@@ -6,6 +6,7 @@ using ScenarioGrid.Analyzers;
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>Each readability rule reports the code that it should, and accepts its exceptions.</summary>
+[Trait("Length", "Long")]
 public class AnalyzerTests
 {
     public static TheoryData<string, string> OversizedMembers { get; } = new()

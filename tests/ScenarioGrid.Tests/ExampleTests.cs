@@ -69,6 +69,7 @@ public class ExampleTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Higher_gas_prices_delay_liquidations_in_the_same_configuration()
     {
         var campaign = Read("coupled-crisis") with { Paths = Paths, StressCases = StressCaseSet.None };

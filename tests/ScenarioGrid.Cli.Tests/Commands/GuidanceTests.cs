@@ -95,6 +95,7 @@ public sealed class GuidanceTests : IDisposable
         Assert.DoesNotContain("SECRET", (await ValidateAsync(text)).Error, StringComparison.Ordinal);
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("eth.drawdown.p99 < 50 %", ExitCode.Ok)]
     [InlineData("eth.price.mean > 1995 USD", ExitCode.Ok)]
     [InlineData("eth.price.mean > 2005 USD", ExitCode.LimitViolated)]

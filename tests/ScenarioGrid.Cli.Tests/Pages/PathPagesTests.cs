@@ -23,6 +23,7 @@ public sealed partial class PathPagesTests : IAsyncLifetime
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_pages_of_a_run_can_be_requested_in_any_order()
     {
         foreach (var page in new[] { "replay", "report", "replay" })
@@ -45,6 +46,7 @@ public sealed partial class PathPagesTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_stress_case_has_the_losses_of_a_scenario_with_its_values()
     {
         async Task<string> GetLossesAsync(string id, string setting, string query)

@@ -27,6 +27,7 @@ public sealed class WarmUpTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_warm_up_ends_after_5_seconds_on_a_slow_silo()
     {
         var time = new ManualTime();

@@ -25,6 +25,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Every_cell_of_several_shards_is_returned_once_and_matches_the_audited_hash()
     {
         var (status, results) = await Run("all", Text);

@@ -132,6 +132,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_fixed_limit_on_ranges_wastes_few_requests_and_the_estimate_is_printed()
     {
         _aave.Node.LatestBlock = 2_000_149;
@@ -178,6 +179,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("Block range limit exceeded. Upgrade to an archive plan", HttpStatusCode.OK)]
     [InlineData("query returned more than 10000 results", HttpStatusCode.OK)]
     [InlineData("limit exceeded", HttpStatusCode.OK)]
@@ -248,6 +250,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("eth_getBlockByNumber", """{"result": null}""")]
     [InlineData("eth_getCode", """{"error": {"code": -32000, "message": "header not found"}}""")]
     [InlineData("eth_getCode", """{"result": "0x"}""")]
@@ -275,6 +278,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1, true, 0, 998)]
     [InlineData(1, true, 999, 999)]
     [InlineData(1, false, 0, 1000)]

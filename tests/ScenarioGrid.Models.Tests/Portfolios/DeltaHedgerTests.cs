@@ -127,6 +127,7 @@ public class DeltaHedgerTests
     /// hedges). An independent simulation gives 0.42739 and 0.21843.
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(21, 0.44316761914758, 0.42739)]
     [InlineData(84, 0.22158380957379, 0.21843)]
     public void Vega_predicts_the_error_of_interval_hedging(int hedges, double byVega, double simulated)

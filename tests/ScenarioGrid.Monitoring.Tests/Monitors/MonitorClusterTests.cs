@@ -18,6 +18,7 @@ using ScenarioGrid.Monitoring.Tests.Registry;
 namespace ScenarioGrid.Monitoring.Tests.Monitors;
 
 /// <summary>Tests monitors with their grains, the registry and real runs.</summary>
+[Trait("Length", "Long")]
 public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 {
     private const string Scenario = """
@@ -65,7 +66,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     private IMonitorService Monitors => _cluster.Services.GetRequiredService<IMonitorService>();
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_worse_snapshot_causes_an_alert_with_the_change_and_then_a_recommendation()
     {
         await StartAsync();
@@ -107,7 +107,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_theft_that_breaks_a_limit_fails_the_monitor()
     {
         await StartAsync();
@@ -123,7 +122,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_monitor_keeps_its_own_tables_until_it_is_removed()
     {
         await StartAsync();
@@ -152,7 +150,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_setting_that_a_later_snapshot_supplies_gives_way_to_it()
     {
         await StartAsync();
@@ -167,7 +164,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_sweep_that_no_longer_fits_does_not_prevent_a_verdict()
     {
         await StartAsync();
@@ -178,7 +174,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task An_updated_monitor_keeps_its_history_and_follows_its_new_instance()
     {
         await StartAsync();
@@ -200,7 +195,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_deficit_fails_the_monitor_and_a_truncated_book_is_no_recovery_until_it_is_confirmed()
     {
         Task PushLenderAsync(int debtMillions, string deficit)
@@ -234,7 +228,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_monitor_whose_runs_fill_the_table_quota_removes_the_old_ones_and_keeps_its_history()
     {
         const int Snapshots = 5;
@@ -282,7 +275,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task Another_campaign_with_the_id_of_the_next_run_is_not_adopted()
     {
         await StartAsync();
@@ -329,7 +321,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task Writes_that_fail_or_lose_their_response_neither_lose_nor_repeat_an_entry()
     {
         await StartAsync();
@@ -343,7 +334,6 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData(1)]
     [InlineData(2)]
     public async Task A_monitor_continues_on_another_silo_if_its_silo_is_killed_after_a_write(int write)

@@ -15,6 +15,7 @@ public class PeerCaseTests
     private static readonly string Folder = Path.Combine(Corpus.Root, "tests", "cases", "peers");
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("attackers-exit")]
     [InlineData("exit-queue")]
     [InlineData("last-bill")]

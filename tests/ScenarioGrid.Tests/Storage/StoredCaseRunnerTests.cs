@@ -62,6 +62,7 @@ public sealed class StoredCaseRunnerTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Only_other_evidence_for_the_same_results_supersedes_a_decision()
     {
         using var folder = Sweep("run");

@@ -77,6 +77,7 @@ public sealed class ChangeOptionTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("rsETH.supplyCap=2000", "rseth-venue: .* 300000 USD", "name: rseth-depeg", "1100, 2000, 4000, 8000")]
     [InlineData("NEW.supplyCap=1M", "name: new-crash.* -50 %", "- lending.failureLoss.NEW")]
     [InlineData("IDLE.ltv=50% IDLE.threshold=60%", "name: idle-crash", "IDLE: .fillSupplyCap: true")]

@@ -149,6 +149,7 @@ public sealed class LendingRuleTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("aave-v3", "badDebt.p95 failureLoss.CRV")]
     [InlineData("aave-v3 --accept WETH=5M", "badDebt.p95 failureLoss.WETH failureLoss.CRV")]
     [InlineData(HarmlessCap, "badDebt.p95 lossRate.WETH.p95")]

@@ -81,6 +81,7 @@ public sealed class MarketCalibrationCommandTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(ExitCode.Usage, "auto")]
     [InlineData(ExitCode.Ok, "end")]
     [InlineData(ExitCode.Ok, "start")]

@@ -55,6 +55,7 @@ public sealed class StarterCampaignTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_book_with_long_and_short_accounts_is_tested_in_both_directions()
     {
         await File.WriteAllTextAsync(_folder["p.csv"], """

@@ -103,6 +103,7 @@ public class RunCommandTests(SmallRun run)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Plan_warns_about_too_few_paths()
     {
         var ended = (await ConsoleRun.RunAsync("plan", SmallRun.File, "--paths", "64",

@@ -77,6 +77,7 @@ public class AssumptionStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Listed_values_that_hold_alone_are_combined()
     {
         const string Listed = "assumptions: {pool.liquidity: [70M USD, 1B USD], flight.fraction: [5 %, 40 %]}";
@@ -104,6 +105,7 @@ public class AssumptionStepTests
         Check(CreateCampaign(DepthAbove(limit), paths: 384)).Evidence.AssumptionChecks[0].Draws, 32, 64);
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(50, RunStatus.Fail, 400e6)]
     [InlineData(100, RunStatus.Conditional, 100e6)]
     public void A_passing_configuration_is_preferred_but_never_forces_a_change(
@@ -124,6 +126,7 @@ public class AssumptionStepTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(8, 20, false)]
     [InlineData(14, 40, false)]
     [InlineData(60, 10, true)]

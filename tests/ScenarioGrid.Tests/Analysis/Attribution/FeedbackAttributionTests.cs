@@ -21,6 +21,7 @@ public class FeedbackAttributionTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void In_a_thin_market_most_liquidations_are_caused_by_earlier_ones()
     {
         var loop = Attribute("loop-thin");

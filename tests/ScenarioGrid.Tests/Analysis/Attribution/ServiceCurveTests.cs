@@ -30,6 +30,7 @@ public class ServiceCurveTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_report_charts_the_service_level_of_the_whole_system()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));

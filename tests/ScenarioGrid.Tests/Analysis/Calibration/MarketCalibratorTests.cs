@@ -24,6 +24,7 @@ public class MarketCalibratorTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Fitted_markets_reproduce_the_correlation_of_the_data_with_another_seed()
     {
         const int Bars = 10_000;
@@ -102,6 +103,7 @@ public class MarketCalibratorTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_model_gives_finite_values_for_a_short_history_with_a_gap_and_an_extreme_move()
     {
         double[] returns = [.. Normal[..50], double.NaN, .. Normal[50..70], -8, .. Normal[70..120]];

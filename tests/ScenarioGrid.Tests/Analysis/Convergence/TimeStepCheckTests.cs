@@ -83,6 +83,7 @@ public class TimeStepCheckTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("horizon: 1h, tick: 10m", 64, 12)]
     [InlineData("horizon: 2d, tick: 10m", 64, 150)]
     [InlineData("horizon: 20d, tick: 10m", 16, 150)]

@@ -83,6 +83,7 @@ public class UncertainDominanceTests
         Assert.Throws<ArgumentException>(() => UncertainDominance.FindNonDominated([[0]], [[-1]], [Minimise]));
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_hundred_thousand_noisy_cells_are_filtered()
     {
         // The cells lie on concentric arcs. Part of the outermost arc forms the frontier, and the inner arcs are

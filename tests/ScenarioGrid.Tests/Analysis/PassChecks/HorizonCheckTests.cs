@@ -107,6 +107,7 @@ public sealed class HorizonCheckTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("89d", RunStatus.NotTested)]
     [InlineData("91d", RunStatus.Pass)]
     public void A_wait_of_any_length_is_simulated_to_its_end(string limit, RunStatus expected)

@@ -50,6 +50,7 @@ public sealed class TailEstimateStepTests
 
     /// <summary>The second seed understates the tail, so every revision gives the lead to another cell.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void A_lead_that_changes_with_every_revision_takes_few_batches()
     {
         var campaign = Create("sweep: {feed.deviation: {from: 1 %, to: 5 %, steps: 60}}\n" + Shortfall);

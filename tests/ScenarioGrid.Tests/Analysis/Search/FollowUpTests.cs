@@ -16,6 +16,7 @@ public sealed class FollowUpTests
         "objectives={cost: minimise pool.depth.mean}", "pump.fixed=[at, holdTime, maxWait, repeat, bundled]");
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Successive_challenges_have_the_same_evidence_when_they_are_submitted()
     {
         var results = CellRunner.Run(new ScenarioPlan(_campaign));

@@ -48,6 +48,7 @@ public class SobolIndicesTests
 
     /// <summary>Coverage is close to 95 % with random points and higher with Sobol points.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void The_intervals_have_their_nominal_coverage()
     {
         double Covered(Func<int, double[]> values) => Enumerable.Range(1, 300).SelectMany(seed =>

@@ -193,6 +193,7 @@ public sealed class StressMapTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("5m", true)]
     [InlineData("12h", false)]
     [InlineData("5m, scale: 10", false)]

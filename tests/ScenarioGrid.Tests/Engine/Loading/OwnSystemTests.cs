@@ -101,6 +101,7 @@ public class OwnSystemTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(NoLimit)]
     [InlineData(Lenders)]
     [InlineData(LaunchRate)]

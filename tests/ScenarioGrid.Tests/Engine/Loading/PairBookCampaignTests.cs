@@ -93,6 +93,7 @@ public sealed class PairBookCampaignTests : IDisposable
 
     /// <summary>A ratio of 200 % puts part of the book at risk at once, and 30 % of the owners do not act.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Merged_rows_keep_the_mean_and_variance_of_independent_borrowers()
     {
         var random = new Random(3);

@@ -30,6 +30,7 @@ public class BookTableTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(0x01)]
     [InlineData(0x40)]
     [InlineData(0x80)]

@@ -105,6 +105,7 @@ public sealed class SharingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Two_threads_can_use_one_store()
     {
         var store = CreateStore();

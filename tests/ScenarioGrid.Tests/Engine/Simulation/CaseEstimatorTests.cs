@@ -16,6 +16,7 @@ public sealed class CaseEstimatorTests
     private static readonly string[] Measures = ["a.stolen", "b.stolen", "a.locked"];
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1, 0.3, 384)]
     [InlineData(1, 2, 384)]
     [InlineData(0.1, 2, 384)]

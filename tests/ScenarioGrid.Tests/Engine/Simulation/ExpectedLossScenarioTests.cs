@@ -76,6 +76,7 @@ public class ExpectedLossScenarioTests
     /// count them twice.
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("multisig-bridge, chain: chain, commonCause: 100 /yr, launchRate: 100000 /yr, pauseTime: 0s, "
         + "limit: none", "")]
     [InlineData("multisig-bridge, chain: chain, host: host, limit: none",

@@ -34,6 +34,7 @@ public class ExpectedShortfallTests
         });
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("es95", 0.05, 2000)]
     [InlineData("es99", 0.01, 8000)]
     public void The_interval_covers_the_true_value_for_an_exponential_distribution(

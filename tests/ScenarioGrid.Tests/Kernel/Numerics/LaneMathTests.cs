@@ -28,12 +28,13 @@ public class LaneMathTests
         ];
         Vectors.Sample(x =>
         {
+            var inputs = x.ToString();
             foreach (var (name, vector, scalar) in functions)
             {
                 var y = vector(x);
                 for (var path = 0; path < Vec.Width; path++)
                 {
-                    AssertSameBits(scalar(x[path]), y[path], $"{name}({x[path]:R}) in the vector {x}");
+                    AssertSameBits(scalar(x[path]), y[path], $"{name} on path {path} of {inputs}");
                 }
             }
         }, iter: Iterations);
@@ -124,7 +125,10 @@ public class LaneMathTests
     {
         var same = BitConverter.DoubleToInt64Bits(expected) == BitConverter.DoubleToInt64Bits(actual)
             || (double.IsNaN(expected) && double.IsNaN(actual));
-        Assert.True(same, $"{description}: scalar {expected:R}, vector {actual:R}");
+        if (!same)
+        {
+            Assert.Fail($"{description}: scalar {expected:R}, vector {actual:R}");
+        }
     }
 
     private static void AssertClose(double expected, double actual, double relative) =>

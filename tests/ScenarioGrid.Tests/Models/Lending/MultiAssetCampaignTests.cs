@@ -310,6 +310,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData]
     [InlineData("lending.depositRunSpeed=100k /yr", "lending.lockInUtilisation=20 %", "lending.depositTurnover=2 /yr")]
     public void The_example_gives_the_same_bits_at_any_block_size(params string[] settings)

@@ -29,6 +29,7 @@ public class GovernanceTemplateTests
     public void The_template_asks_for_the_own_token() => Assert.Matches("treasury:.* with .*own token", Template);
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("retainedShare: 100 %")]
     [InlineData("retainedShare: 10 %")]
     public void BonkDAO_fails_even_if_its_token_sells_badly(string share)
