@@ -31,12 +31,12 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
 
     /// <summary>
     /// Returns the values of each measure on every path of a cell's base case. Returns null if the run did not store
-    /// them or used importance splitting.
+    /// them.
     /// </summary>
     public static double[][]? ReadBaseCase(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        if (folder.IsInMemory || folder.Campaign.RareEvent is not null)
+        if (folder.IsInMemory)
         {
             return null;
         }

@@ -34,8 +34,7 @@ public class ExampleTests
     public Task An_example_reproduces_its_snapshot_and_has_a_short_memo(string example)
     {
         var read = Read(example);
-        var paths = read.RareEvent is null ? Paths : RareEventSpec.GroupSize * RareEventSpec.MinGroups;
-        var campaign = read with { Paths = paths, StressCases = StressCaseSet.None };
+        var campaign = read with { Paths = Paths, StressCases = StressCaseSet.None };
         var last = new ScenarioPlan(campaign).Cells.Count - 1;
         var results = Run(campaign, [0, last / 2, last]);
         Assert.All(results, r => Assert.Null(r.Error));

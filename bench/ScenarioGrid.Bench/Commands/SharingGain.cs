@@ -30,8 +30,8 @@ public static class SharingGain
         foreach (var file in args.TakeWhile(arg => !arg.StartsWith('-')))
         {
             var read = CampaignLoader.Load(file, BuiltInComponents.Catalog);
-            var campaign = read with { Paths = CaseSimulator.RoundPaths(read, Math.Min(paths, read.Paths)) };
-            var oneBlock = read with { Paths = CaseSimulator.RoundPaths(read, ScenarioPlan.DefaultBlockPaths) };
+            var campaign = read with { Paths = Math.Min(paths, read.Paths) };
+            var oneBlock = read with { Paths = ScenarioPlan.DefaultBlockPaths };
             Time(oneBlock, WarmUpCells, decides: false, new RecordingStore(RecordingStore.DefaultCapacity));
 
             var store = new RecordingStore((long)megabytes << 20);

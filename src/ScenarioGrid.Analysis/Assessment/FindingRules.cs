@@ -18,7 +18,6 @@ internal static class FindingRules
         new StressCaseRule(),
         new TacticRule(),
         new RefinementRule(),
-        new RareEventRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
         new UnratedRouteRule(),

@@ -97,7 +97,7 @@ public static class PathForecast
             var isBreach = verdict.Margin < 0;
 
             // The square root law does not apply below the fewest paths that can pass, or before an event has occurred.
-            var shortfall = isBreach || campaign.RareEvent is not null ? 0 : GetFewestPaths(limit) / estimate.Paths;
+            var shortfall = isBreach ? 0 : GetFewestPaths(limit) / estimate.Paths;
             var linear = isBreach ? 0 : limit.GetGrowthForAllowance(estimate, estimate.Value);
             var growth = shortfall > 1 || estimate.Value == 0 || double.IsInfinity(linear)
                 ? 2 * Math.Max(shortfall, linear)

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using Correlation = MathNet.Numerics.Statistics.Correlation;
@@ -28,15 +27,11 @@ internal sealed class JointDraws(VariedCase varied)
     /// <summary>The reason why the draws cannot be judged, or null.</summary>
     public string? Error { get; private set; }
 
-    private bool UsesSplitting => varied.Campaign.RareEvent is not null && !varied.Stated.SkipsSplitting;
-
-    private int FullDraws =>
-        Math.Clamp(varied.Stated.Paths / (UsesSplitting ? RareEventSpec.GroupSize : 1), MinDraws, MaxDraws);
+    private int FullDraws => Math.Clamp(varied.Stated.Paths, MinDraws, MaxDraws);
 
     /// <summary>The paths of a draw. Together, the draws have at least twice the stated paths.</summary>
-    private int PathsPerDraw => UsesSplitting
-        ? RareEventSpec.GroupSize
-        : MinPathsPerDraw * (int)Math.Ceiling(2.0 * varied.Stated.Paths / (FullDraws * MinPathsPerDraw));
+    private int PathsPerDraw =>
+        MinPathsPerDraw * (int)Math.Ceiling(2.0 * varied.Stated.Paths / (FullDraws * MinPathsPerDraw));
 
     /// <summary>Returns the expected paths for one case that holds, given its paths at the stated values.</summary>
     public static int EstimatePaths(int paths) =>
@@ -60,7 +55,7 @@ internal sealed class JointDraws(VariedCase varied)
     public bool IsDecided(int limit)
     {
         // Only the intervals of percentiles and probabilities allow for a loss that no draw has shown.
-        var isBounded = varied.Campaign.Limits[limit].Statistic[0] == 'p' && !UsesSplitting;
+        var isBounded = varied.Campaign.Limits[limit].Statistic[0] == 'p';
         var fewestToHold = isBounded ? 2 * MinDraws : FullDraws / 2;
         var sample = GetSample(limit);
         return _results.Count >= FullDraws

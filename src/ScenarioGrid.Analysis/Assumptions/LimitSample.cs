@@ -18,10 +18,7 @@ internal sealed class LimitSample
         _limit = campaign.Limits[limit];
         _statistic = StatisticCatalog.Find(_limit.Statistic)!;
         var values = results.SelectMany(result => result.PathValues[limit]).ToArray();
-        var weighted = results[0].PathValues.Count > campaign.Limits.Count
-            ? new WeightedSample(values, results.SelectMany(r => r.PathValues[^1]).ToArray(), RareEventSpec.GroupSize)
-            : null;
-        _sample = new Sample(values) { Weighted = weighted };
+        _sample = new Sample(values);
         Value = _statistic.Evaluate(_sample).Value;
     }
 
@@ -30,8 +27,8 @@ internal sealed class LimitSample
 
     public bool Holds => Meets(Value);
 
-    /// <summary>True if independent, unweighted paths breach the limit at 95 % confidence.</summary>
-    public bool IsClearBreach => !Holds && _sample.Weighted is null && IsClear(designEffect: 1);
+    /// <summary>True if independent paths breach the limit at 95 % confidence.</summary>
+    public bool IsClearBreach => !Holds && IsClear(designEffect: 1);
 
     /// <summary>The mean of the measure, with the sign that makes higher values worse.</summary>
     public double MeanHarm => _sample.Paths == 0 ? 0 : Sign * new Mean().Evaluate(_sample).Value;
@@ -41,7 +38,7 @@ internal sealed class LimitSample
 
     /// <summary>The share of paths beyond a limit on a percentile, or null for any other limit.</summary>
     public double? BreachShare =>
-        _limit.Statistic is ['p', >= '0' and <= '9', ..] && _sample is { Weighted: null, Paths: > 0 }
+        _limit.Statistic is ['p', >= '0' and <= '9', ..] && _sample.Paths > 0
             ? _sample.Sorted.ToArray().Count(value => !Meets(value)) / (double)_sample.Paths
             : null;
 
@@ -51,9 +48,8 @@ internal sealed class LimitSample
     /// <param name="designEffect">The number of correlated paths that count as one independent path.</param>
     public bool IsClear(int designEffect)
     {
-        // Averaging neighbours in the sorted sample keeps its distribution and reduces its size. The interval of
-        // importance splitting already counts groups rather than paths.
-        var independent = _sample is { Weighted: null, Paths: > 0 }
+        // Averaging neighbours in the sorted sample keeps its distribution and reduces its size.
+        var independent = _sample.Paths > 0
             ? new Sample([.. _sample.Sorted.ToArray().Chunk(designEffect).Select(Average)])
             : _sample;
         return Judge(_statistic.Evaluate(independent)).Verdict == (Holds ? Verdict.Pass : Verdict.Fail);

@@ -144,12 +144,11 @@ public sealed class EventReplay
             ("presets", campaign.Sweep.Presets.Count > 0, "--set 'presets={}'"),
             ("current", campaign.Current is not null, "--set current="),
             ("uncertainties", HasEntries("uncertainties"), "--set 'uncertainties={}'"),
-            ("rareEvent", campaign.RareEvent is not null, "an editor"),
         ];
         foreach (var variant in variants.Where(variant => variant.IsUsed))
         {
-            problems.Add(file, 1, 1, "BACKTEST_SWEEP", "a backtest scores one configuration with unweighted paths; "
-                + $"remove '{variant.Key}' with {variant.Fix}");
+            problems.Add(file, 1, 1, "BACKTEST_SWEEP",
+                $"a backtest scores one configuration; remove '{variant.Key}' with {variant.Fix}");
         }
 
         if (CriterionKeys.Where(HasEntries).ToList() is [_, ..] unused)

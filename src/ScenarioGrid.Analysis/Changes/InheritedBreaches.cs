@@ -85,7 +85,7 @@ internal static class InheritedBreaches
         {
             var continued = cases.Continue(required.Request, current.Settings, proposal.Settings);
             var paths = Math.Min(ScreeningPaths, continued.Paths);
-            return Holds(continued with { Paths = paths, SkipsSplitting = true }) || Holds(continued);
+            return Holds(continued with { Paths = paths }) || Holds(continued);
         }
 
         var today = RequiredCase.FindAll(campaign, current, state.GetResult(current.Index));

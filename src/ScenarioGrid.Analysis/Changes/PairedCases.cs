@@ -31,7 +31,7 @@ internal sealed class PairedCases
         var byIsStated = cases.ToLookup(required => required.Tactic is null, required => required.Request);
         Stated = [.. byIsStated[true]];
         Tactics = [.. byIsStated[false]];
-        Pilot = Stated[0] with { Paths = Math.Min(PilotPaths, Stated[0].Paths), SkipsSplitting = true };
+        Pilot = Stated[0] with { Paths = Math.Min(PilotPaths, Stated[0].Paths) };
     }
 
     /// <summary>The first paths of the base case.</summary>

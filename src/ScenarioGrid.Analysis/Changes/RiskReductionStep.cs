@@ -108,7 +108,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         bool IsNoWorseLater(CaseRequest request)
         {
             var continued = cases.Continue(request, baseline, proposal.Settings);
-            var firstPaths = continued with { Paths = Math.Min(ScreeningPaths, request.Paths), SkipsSplitting = true };
+            var firstPaths = continued with { Paths = Math.Min(ScreeningPaths, request.Paths) };
             return IsNoWorse(firstPaths) || IsNoWorse(continued);
         }
 

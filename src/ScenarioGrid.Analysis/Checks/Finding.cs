@@ -41,7 +41,6 @@ public enum FindingCode
     ExtraPathsInsufficient,
     ConfigurationNotEvaluated,
     HoldsOnlyWhile,
-    RareEventBlindSpot,
     LossContribution,
     AttackHiddenByArbitrage,
     AttackExceedsHorizon,

@@ -30,10 +30,9 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
     /// <summary>True if the means differ by more than the tolerance.</summary>
     public bool IsMaterial => Math.Abs(Fine - Coarse) > Tolerance;
 
-    /// <summary>Returns the measures of the objectives and limits, and the score of importance splitting.</summary>
+    /// <summary>Returns the measures of the objectives and limits.</summary>
     public static IEnumerable<int> GetJudgedMeasures(Campaign campaign) => campaign.CriterionStatistics()
         .Select(criterion => criterion.Measure)
-        .Concat(campaign.RareEvent is { } rareEvent ? [rareEvent.Measure] : [])
         .Distinct();
 
     /// <summary>Compares the means of one measure.</summary>

@@ -137,7 +137,7 @@ internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResul
     {
         var coupled = trial.Coupled;
         var paths = (long)RefinementFactor * Estimate.CountPaths(trial.Case.Criteria);
-        if (trial.Campaign.RareEvent is not null || paths * coupled.FineGrid.Count > MaxBudget)
+        if (paths * coupled.FineGrid.Count > MaxBudget)
         {
             return null;
         }

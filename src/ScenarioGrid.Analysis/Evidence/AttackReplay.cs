@@ -25,7 +25,7 @@ public static class AttackReplay
             .Where(e => e.Cell == attack.Cell && e.StressCase == attack.StressCase && e.Attack != attack.Attack)
             .Select(entry => $"{campaign.Instances.First(spec => spec.Name == entry.Attack).OverrideName}.severity=0");
         var overrides = SelectCell(campaign, attack.Cell).Concat(GetOverrides(campaign, attack)).Concat(absent);
-        var paths = CaseSimulator.RoundPaths(campaign, Math.Max(1, attack.Profit.Paths));
+        var paths = Math.Max(1, attack.Profit.Paths);
         return
         [
             .. overrides.SelectMany(text => (string[])["--set", text]),

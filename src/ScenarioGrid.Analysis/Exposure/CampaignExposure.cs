@@ -10,7 +10,7 @@ public sealed class CampaignExposure
     public CampaignExposure(Campaign campaign)
     {
         Campaign = campaign;
-        var plan = new ScenarioPlan(campaign with { RareEvent = null });
+        var plan = new ScenarioPlan(campaign);
         var current = campaign.Current is { } cell ? plan.Cells.Settings(cell) : [];
         Current = ConfigurationExposure.Compute(new ExactAnalysis(plan, current));
         if (campaign.Proposal is { } proposal)

@@ -42,7 +42,6 @@ internal sealed class PilotRun
         {
             Paths = paths,
             InitialPaths = paths,
-            RareEvent = null,
             Current = null,
         });
         _instances = ScenarioFactory.CreateInstances(_plan);

@@ -159,9 +159,8 @@ public sealed class RunForecast
         return (Scale(predicted.Average(cell => cell.Swept)), Scale(predicted.Average(cell => cell.Exhaustive)));
     }
 
-    private static int GetBlockPaths(Campaign campaign) => campaign.RareEvent is null
-        ? Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.InitialPaths)
-        : RareEventSpec.GroupSize;
+    private static int GetBlockPaths(Campaign campaign) =>
+        Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.InitialPaths);
 
     /// <summary>Returns the paths of a cell that run in sequence: one block for each test of each case.</summary>
     private static double CountSerialPaths(Campaign campaign)

@@ -37,7 +37,6 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
     public CaseRequest CreateRequest(RequiredCase required, int paths) => required.Request with
     {
         Paths = Math.Min(paths, required.Request.Paths),
-        SkipsSplitting = paths < required.Request.Paths,
         MeasuresOnlyCriteria = !Campaign.Instances.Any(instance => instance.Kind.IsAttack),
         MeasuresPeaks = true,
         KeepsPathValues = true,

@@ -108,13 +108,6 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
             return double.IsFinite(growth) && (IsSum(limit) || spec.AdverseSign * growth > 0) ? growth : 0;
         }
 
-        // Importance splitting replaces paths, so that they cannot be paired.
-        if (Campaign.RareEvent is not null && !Stated.SkipsSplitting)
-        {
-            var accrual = GetAccrual(GetEstimate(limit, control.Before).Value, GetEstimate(limit, control.After).Value);
-            return Estimate.Exact(GetEstimate(limit, after).Value - accrual, after.Paths);
-        }
-
         var accruals = control.Before.PathValues[limit].Zip(control.After.PathValues[limit], GetAccrual);
         double[] values = [.. after.PathValues[limit].Zip(accruals, (value, accrual) => value - accrual)];
         return StatisticCatalog.Find(spec.Statistic)!.Evaluate(new Sample(values));

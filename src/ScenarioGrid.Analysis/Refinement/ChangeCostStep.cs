@@ -51,7 +51,7 @@ internal sealed class ChangeCostStep : IDecisionStep
             return [];
         }
 
-        var plan = new ScenarioPlan(campaign.WithoutFilledCaps() with { RareEvent = null }, Vec.MaxWidth);
+        var plan = new ScenarioPlan(campaign.WithoutFilledCaps(), Vec.MaxWidth);
         var present = Start(plan, current);
         var hasHolders = present.Any(instance => instance.Component is IPositionHolder);
         var costs = new List<ChangeCost>();

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// <param name="ToleratedShare">The share of the paths that may breach it, above 0 and below 1.</param>
 internal sealed record CountedLimit(LimitSpec Limit, double ToleratedShare)
 {
-    /// <summary>Returns null for any other limit, and for weighted paths, whose count is not binomial.</summary>
+    /// <summary>Returns null for any other limit.</summary>
     public static CountedLimit? From(Campaign campaign, int index, bool usesMedians)
     {
         var limit = campaign.Limits[index];
@@ -19,7 +19,7 @@ internal sealed record CountedLimit(LimitSpec Limit, double ToleratedShare)
             { Statistic: "prob" } => 1 - limit.Limit,
             _ => limit.GetToleratedShare(),
         };
-        return share is > 0 and < 1 && campaign.RareEvent is null ? new CountedLimit(limit, share) : null;
+        return share is > 0 and < 1 ? new CountedLimit(limit, share) : null;
     }
 
     /// <summary>Returns the number of paths that count against the limit.</summary>

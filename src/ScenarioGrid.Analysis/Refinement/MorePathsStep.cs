@@ -92,7 +92,7 @@ internal sealed class MorePathsStep : IDecisionStep
 
         // A conditional measure can have fewer values than there are paths.
         var paths = Math.Max(address.CountPaths(campaign, result), earlier?.Paths ?? 0);
-        var stages = earlier?.Test.Stages ?? _budget!.CreateStages(campaign, paths);
+        var stages = earlier?.Test.Stages ?? _budget!.CreateStages(paths);
         var limits = FindUndecided(EvaluateLimits(campaign, address, result)).Union(earlier?.Test.Limits ?? []);
         return new Retest(address, paths, new SequentialTest(stages, [.. limits]));
     }
@@ -116,7 +116,7 @@ internal sealed class MorePathsStep : IDecisionStep
         return present with
         {
             Paths = paths,
-            Cost = paths == Hopeless || campaign.RareEvent is not null ? paths : paths - present.Paths,
+            Cost = paths == Hopeless ? paths : paths - present.Paths,
             CanFail = canFail,
             IsRequired = campaign.StressCases.MaxFailures == 0,
         };
@@ -143,11 +143,6 @@ internal sealed class MorePathsStep : IDecisionStep
             var definedShare = (double)estimate.Paths / present.Paths;
             return present.Test.FindPassingStage(counted.ToleratedShare, present.Paths, breaches, definedShare)
                 ?? Hopeless;
-        }
-
-        if (campaign.RareEvent is not null)
-        {
-            return present.DoubledPaths;
         }
 
         // Further paths can move the estimate as far as its favourable bound.
@@ -212,7 +207,7 @@ internal sealed class MorePathsStep : IDecisionStep
         {
             Retest = test.Test,
             ContinuedCell = test.Address.Cell,
-            KeepsPathValues = state.Campaign.RareEvent is null,
+            KeepsPathValues = true,
         };
 
     private static BreachCount?[] CountBreaches(Campaign campaign, CaseRequest request, CellResult outcome)
@@ -252,7 +247,7 @@ internal sealed class MorePathsStep : IDecisionStep
     /// <param name="Test">The stages of the case and the limits that are tested repeatedly.</param>
     private sealed record Retest(CaseAddress Address, int Paths, SequentialTest Test)
     {
-        /// <summary>The paths that the test adds. Importance splitting simulates all of them again.</summary>
+        /// <summary>The paths that the test adds.</summary>
         public int Cost { get; init; }
 
         /// <summary>True if an estimate breaches its limit.</summary>

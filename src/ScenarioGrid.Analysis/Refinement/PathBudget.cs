@@ -38,10 +38,6 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
     }
 
     /// <summary>Returns the numbers of paths at which a case may be tested, from those of its first test.</summary>
-    public int[] CreateStages(Campaign campaign, int firstPaths)
-    {
-        var block = campaign.RareEvent is null ? SequentialTest.BlockPaths : RareEventSpec.GroupSize;
-        var last = (int)Math.Min(firstPaths + Total, MaxPathsPerCase);
-        return SequentialTest.CreateStages(firstPaths, campaign.RareEvent is null ? last : last / block * block, block);
-    }
+    public int[] CreateStages(int firstPaths) =>
+        SequentialTest.CreateStages(firstPaths, (int)Math.Min(firstPaths + Total, MaxPathsPerCase));
 }

@@ -84,8 +84,7 @@ internal sealed class TailEstimateStep : IDecisionStep
     private static int[] FindObjectives(DecisionState state)
     {
         var campaign = state.Campaign;
-        if (campaign.RareEvent is not null || campaign.InitialPaths < SequentialTest.BlockPaths
-            || !MarketScreening.AppliesTo(campaign))
+        if (campaign.InitialPaths < SequentialTest.BlockPaths || !MarketScreening.AppliesTo(campaign))
         {
             return [];
         }

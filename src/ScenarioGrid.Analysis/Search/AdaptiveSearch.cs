@@ -85,9 +85,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     public static int GetScreeningPaths(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return campaign.RareEvent is not null
-            ? campaign.InitialPaths
-            : Math.Min(campaign.InitialPaths, Math.Max(MinScreeningPaths, campaign.InitialPaths / ScreeningDivisor));
+        return Math.Min(campaign.InitialPaths, Math.Max(MinScreeningPaths, campaign.InitialPaths / ScreeningDivisor));
     }
 
     /// <summary>Runs the search.</summary>

@@ -10,8 +10,7 @@ using ScenarioGrid.Engine.WhatIfs;
 namespace ScenarioGrid.Analysis.StressMaps;
 
 /// <summary>The computation of a <see cref="StressMap"/>, for a finished run or for a what-if.</summary>
-/// <remarks>A campaign has no map if all its limits are exact, if it estimates a rare event, or if its horizon cuts
-/// off a shock.</remarks>
+/// <remarks>A campaign has no map if all its limits are exact, or if its horizon cuts off a shock.</remarks>
 public static class StressMapper
 {
     /// <summary>Maps a configuration of a finished run, with the random numbers of its sweep.</summary>
@@ -111,12 +110,11 @@ public static class StressMapper
     {
         bool IsCondition(ShockSchedule.Entry shock) => campaign.Instances.Any(instance =>
             instance.Name == shock.Target && instance.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true });
-        var shocks = new ScenarioPlan(campaign with { RareEvent = null }).GetShocks(settings);
+        var shocks = new ScenarioPlan(campaign).GetShocks(settings);
         return shocks.Any(shock => !IsCondition(shock) && ShockReach.IsCutOff(shock, horizon));
     }
 
-    private static bool CanMap(Campaign campaign) =>
-        campaign.RareEvent is null && campaign.Limits.Any(limit => !limit.IsExact);
+    private static bool CanMap(Campaign campaign) => campaign.Limits.Any(limit => !limit.IsExact);
 
     /// <summary>Returns the base case with the most harmful tactic known, and with its stresses run to their end.
     /// </summary>

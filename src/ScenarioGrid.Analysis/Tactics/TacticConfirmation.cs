@@ -12,7 +12,7 @@ internal sealed class TacticConfirmation(TrialRunner runner)
     public List<TacticTrial> Screen(IEnumerable<(AttackTarget Target, Tactic Tactic)> tactics)
     {
         var requests = tactics.Select(entry => new TrialRequest(
-            entry.Target, entry.Tactic, Math.Min(entry.Target.Paths, ScreeningPaths), TrialStage.Screening));
+            entry.Target, entry.Tactic, Math.Min(entry.Target.Paths, ScreeningPaths), TrialStage.Confirmation));
         return [.. runner.Run(requests).OfType<TacticTrial>().Distinct()];
     }
 
@@ -44,7 +44,6 @@ internal sealed class TacticConfirmation(TrialRunner runner)
     private static bool IsFinal(TacticTrial trial) => trial switch
     {
         { HasError: true } => true,
-        { LacksSplitting: true } => false,
         { ClearlyBreaks: true } => true,
         _ => trial.Paths >= (trial.Verdict == Verdict.Undecided ? trial.Target.MaxPaths : trial.Target.Paths),
     };

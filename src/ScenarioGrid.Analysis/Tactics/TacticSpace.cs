@@ -32,7 +32,7 @@ internal sealed class TacticSpace
     /// <param name="attack">The index of the attack among the instances.</param>
     public TacticSpace(Campaign campaign, double[] settings, int attack)
     {
-        _campaign = campaign with { RareEvent = null, Measures = [] };
+        _campaign = campaign with { Measures = [] };
         _settings = settings;
         _attack = attack;
         var plan = new ScenarioPlan(_campaign, Vec.MaxWidth);

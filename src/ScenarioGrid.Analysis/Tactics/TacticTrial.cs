@@ -39,9 +39,6 @@ internal sealed class TacticTrial
 
     public int Paths => _request.Paths;
 
-    /// <summary>True if importance splitting was skipped although the campaign uses it.</summary>
-    public bool LacksSplitting => _request.SkipsSplitting && Target.Campaign.RareEvent is not null;
-
     public bool HasError => _result.Error is not null;
 
     /// <summary>The verdict of each limit of the campaign, or empty after an error.</summary>
@@ -117,7 +114,7 @@ internal sealed class TacticTrial
     /// <remarks>Without it, each further trial would be another chance of a false pass.</remarks>
     public SequentialTest? ContinueTest()
     {
-        if (LacksSplitting || Paths < Target.Paths)
+        if (Paths < Target.Paths)
         {
             return null;
         }

@@ -17,16 +17,13 @@ internal sealed record TrialRequest(AttackTarget Target, Tactic Tactic, int Path
 /// <summary>The purpose of a trial.</summary>
 internal enum TrialStage
 {
-    /// <summary>The comparison of tactics on a few common paths, without importance splitting.</summary>
+    /// <summary>The comparison of tactics on a few common paths.</summary>
     Search,
 
     /// <summary>The comparison of stress cases on the same few paths. They need a common time grid.</summary>
     CaseComparison,
 
-    /// <summary>A first estimate on fresh paths, without importance splitting.</summary>
-    Screening,
-
-    /// <summary>The estimate on fresh paths with the method of the sweep.</summary>
+    /// <summary>The estimate on fresh paths.</summary>
     Confirmation,
 }
 
@@ -62,7 +59,6 @@ internal sealed class TrialRunner(ICaseRunner runner)
         new CaseRequest(target.Settings, paths)
         {
             SeedOffset = target.SeedOffset,
-            SkipsSplitting = true,
             HasOwnTimeGrid = true,
         });
 
@@ -85,23 +81,20 @@ internal sealed class TrialRunner(ICaseRunner runner)
             return null;
         }
 
-        var splits = request.Stage == TrialStage.Confirmation && target.Campaign.RareEvent is not null;
-        var paths = splits ? CaseSimulator.RoundPaths(target.Campaign, request.Paths) : request.Paths;
-        var hasFreshPaths = request.Stage is TrialStage.Screening or TrialStage.Confirmation;
+        var hasFreshPaths = request.Stage == TrialStage.Confirmation;
         var seedOffset = hasFreshPaths ? unchecked(target.SeedOffset + 1) : target.SeedOffset;
 
         // A reported trial keeps the grid of the whole sweep, so that a command line can replay it.
         var hasOwnGrid = request.Stage == TrialStage.Search;
         var values = string.Join(' ', overrides.Select(input => BitConverter.DoubleToInt64Bits(input.Value)));
         var key = string.Join(
-            '|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, hasOwnGrid, values);
+            '|', target.Cell, target.AttackIndex, target.StressCase, request.Paths, seedOffset, hasOwnGrid, values);
         key += request.Retest is { } retest ? $"|{string.Join(' ', retest.Limits)}" : "";
-        return new PreparedTrial(request, key, new CaseRequest(target.Settings, paths)
+        return new PreparedTrial(request, key, new CaseRequest(target.Settings, request.Paths)
         {
             Retest = request.Retest,
             Overrides = overrides,
             SeedOffset = seedOffset,
-            SkipsSplitting = !splits,
             HasOwnTimeGrid = hasOwnGrid,
         });
     }

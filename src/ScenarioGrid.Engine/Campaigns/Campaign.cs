@@ -174,9 +174,6 @@ public sealed record Campaign
     /// </summary>
     public required IReadOnlyList<string> Statistics { get; init; }
 
-    /// <summary>The score measure for importance splitting, or null for crude Monte Carlo.</summary>
-    public RareEventSpec? RareEvent { get; init; }
-
     /// <summary>The text of the campaign file, with command-line overrides applied.</summary>
     public required string Text { get; init; }
 
@@ -393,16 +390,6 @@ public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, b
 
     /// <summary>Formats the objective as in a campaign file, such as "minimise vaults.badDebt.es99".</summary>
     public string Text(Campaign campaign) => $"{Verb} {campaign.Measures[Measure].Name}.{Statistic}";
-}
-
-/// <summary>The score for importance splitting: a measure that rises or falls as a rare event approaches.</summary>
-public sealed record RareEventSpec(int Measure, bool Falls)
-{
-    /// <summary>Number of paths that are resampled together.</summary>
-    public const int GroupSize = 512;
-
-    /// <summary>Minimum number of groups needed to estimate a confidence interval.</summary>
-    public const int MinGroups = 8;
 }
 
 /// <summary>A risk limit that a configuration must meet.</summary>

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Cases;
 /// <summary>A runner that keeps the values of continued cases, and simulates only the paths that they lack.</summary>
 /// <remarks>
 /// A path depends only on its number, so the estimates are those of a simulation from path 0. A case that is too large
-/// to keep, or uses importance splitting, is simulated from path 0. This class is not thread-safe.
+/// to keep is simulated from path 0. This class is not thread-safe.
 /// </remarks>
 /// <param name="campaign">The campaign of <paramref name="inner"/>.</param>
 /// <param name="inner">The executor of the simulations.</param>
@@ -31,7 +31,7 @@ public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICas
         {
             var columns = request.ContinuedCell is null ? 0 : request.GetValueColumns(campaign).Length;
             var size = (long)columns * request.Paths;
-            var isAppended = size > 0 && size <= room && campaign.RareEvent is null;
+            var isAppended = size > 0 && size <= room;
             room -= isAppended ? size : 0;
             cases.Add(isAppended ? Begin(request) : null);
         }

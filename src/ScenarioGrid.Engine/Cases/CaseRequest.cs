@@ -45,9 +45,6 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// </summary>
     public uint SeedOffset { get; init; }
 
-    /// <summary>True to use crude Monte Carlo, on any number of paths, even if the campaign has a rare event.</summary>
-    public bool SkipsSplitting { get; init; }
-
     /// <summary>
     /// True to keep the sweep's time grid even if an override would change it. Cases that differ only in their
     /// overrides then have exactly the same random numbers.
@@ -80,7 +77,6 @@ public sealed record CaseRequest(double[] Settings, int Paths)
 
     /// <summary>
     /// True to return <see cref="CellResult.PathValues"/>, so that several cases can be pooled into one sample.
-    /// Importance splitting then needs only one group of paths.
     /// </summary>
     public bool KeepsPathValues { get; init; }
 
@@ -105,7 +101,7 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <summary>
     /// The number of the first path to simulate, or null for statistics. The result has only
     /// <see cref="CellResult.PathValues"/>, for the measures of <see cref="GetValueColumns"/> from that path up to
-    /// <see cref="Paths"/>. It cannot be combined with importance splitting.
+    /// <see cref="Paths"/>.
     /// </summary>
     public int? ValuesFrom { get; init; }
 

@@ -23,7 +23,7 @@ public static class CaseSimulator
     {
         if (request.Block is { } block)
         {
-            return CreateBlockPlan(CreateCampaign(campaign, request with { SkipsSplitting = true }), block);
+            return CreateBlockPlan(CreateCampaign(campaign, request), block);
         }
 
         var single = CreateCampaign(campaign, request, out var probed);
@@ -67,8 +67,7 @@ public static class CaseSimulator
             settings[isolated.Axis] = isolated.OthersLevel;
         }
 
-        var minGroups = request.KeepsPathValues ? 1 : RareEventSpec.MinGroups;
-        var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths, minGroups);
+        var paths = request.Paths;
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
         var changed = ApplyOverrides(campaign, request);
         probed = null;
@@ -84,19 +83,11 @@ public static class CaseSimulator
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,
-            RareEvent = request.SkipsSplitting ? null : campaign.RareEvent,
             StressCases = StressCaseSet.None with { BaseUsesMedians = campaign.UsesMedians(request.Settings) },
             Seed = unchecked(campaign.Seed + request.SeedOffset),
             Paths = paths,
             InitialPaths = paths,
         };
-    }
-
-    /// <summary>Returns the number of paths that is simulated. Importance splitting needs whole groups.</summary>
-    public static int RoundPaths(Campaign campaign, int paths, int minGroups = RareEventSpec.MinGroups)
-    {
-        var groups = (paths + RareEventSpec.GroupSize - 1) / RareEventSpec.GroupSize;
-        return campaign.RareEvent is null ? paths : Math.Max(groups, minGroups) * RareEventSpec.GroupSize;
     }
 
     private static ScenarioPlan CreateBlockPlan(Campaign single, BlockRequest block)

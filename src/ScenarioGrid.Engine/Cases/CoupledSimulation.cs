@@ -19,9 +19,8 @@ public sealed record CoupledCase(CaseRequest Request, TimeGrid Grid, TimeGrid Fi
 /// <summary>The simulation of the same market paths on a campaign's grid and on a finer one.</summary>
 /// <remarks>
 /// Markets are stepped on the finer grid in both simulations (see <see cref="MarketSubsteps"/>). Random numbers that
-/// are fixed for a path are also the same. Other instances' random numbers differ wherever the ticks differ. The paths
-/// are crude Monte Carlo paths, even if the campaign uses importance splitting. Coupling hides the error of the markets
-/// themselves, so a third simulation uses the campaign's grid for all instances.
+/// are fixed for a path are also the same. Other instances' random numbers differ wherever the ticks differ. Coupling
+/// hides the error of the markets themselves, so a third simulation uses the campaign's grid for all instances.
 /// </remarks>
 public static class CoupledSimulation
 {

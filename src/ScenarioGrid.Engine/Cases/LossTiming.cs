@@ -22,7 +22,7 @@ internal sealed class LossTiming
     public LossTiming(Campaign single)
     {
         _campaign = single;
-        _plan = new ScenarioPlan(single with { RareEvent = null, Measures = [] }, Vec.MaxWidth);
+        _plan = new ScenarioPlan(single with { Measures = [] }, Vec.MaxWidth);
         _settings = _plan.Cells.Settings(0);
         _wired = _plan.WiringVariants.ResolveCampaign(single, _settings);
         var instances = ScenarioFactory.CreateInstances(_plan);

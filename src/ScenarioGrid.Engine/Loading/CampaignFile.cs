@@ -22,7 +22,7 @@ public static class CampaignFile
     internal static readonly string[] Keys =
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
-        "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
+        "current", "change", "labels", "measures", "costs", "objectives", "limits", "extraPaths",
         "exhaustive", "draft", "missing", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
         CampaignAdjustments.Key,
     ];
@@ -96,8 +96,6 @@ public static class CampaignFile
             keys.OptionalMap(map, "objectives"), costs, sweep.Axes.All(axis => axis.IsDecision(system.Instances)));
         var limits = measures.ReadLimits(keys.OptionalList(map, "limits"));
         var (initialPaths, paths) = ReadPaths(map, keys);
-        map.TryGet("rareEvent", out var rareNode);
-        var rareEvent = measures.ReadRareEvent(rareNode, initialPaths, paths);
         var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(limits.Select(t => t.Measure)));
         var stressCases = new UncertaintyBinder(system, sweep, keys, values)
             .Read(keys.OptionalMap(map, "uncertainties"), criteria);
@@ -138,7 +136,6 @@ public static class CampaignFile
             Sweep = sweep,
             StressCases = stressCases,
             Assumptions = assumptions,
-            RareEvent = rareEvent,
             Current = current,
             Objectives = objectives,
             Limits = limits,

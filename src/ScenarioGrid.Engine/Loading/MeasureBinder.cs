@@ -97,46 +97,6 @@ internal sealed class MeasureBinder
             $"{spec.Name}.{port.Name}.{named}", instance, port with { DisplayName = $"{port.DisplayName} of {named}" })
             { Item = item, ListItemName = named });
 
-    /// <summary>Reads the score for importance splitting: "bridge.keysCompromised" or "eth.price falls".</summary>
-    /// <param name="node">The value of the key <c>rareEvent</c>, or null.</param>
-    /// <param name="initialPaths">The initial number of paths per configuration.</param>
-    /// <param name="maxPaths">The maximum number of paths per configuration.</param>
-    public RareEventSpec? ReadRareEvent(SpecNode? node, int initialPaths, int maxPaths)
-    {
-        const int MinPaths = RareEventSpec.GroupSize * RareEventSpec.MinGroups;
-        if (node is null
-            || _keys.As<SpecScalar>(node, "rareEvent", "a measure like 'bridge.keysCompromised'") is not { } scalar)
-        {
-            return null;
-        }
-
-        var words = scalar.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (words.Length is 0 or > 2 || (words.Length == 2 && words[1] is not ("rises" or "falls")))
-        {
-            _keys.Problems.Add(scalar, "EXPRESSION",
-                "write a measure that rises as the rare event approaches, or 'instance.measure falls'");
-            return null;
-        }
-
-        if (initialPaths < MinPaths
-            || initialPaths % RareEventSpec.GroupSize != 0
-            || maxPaths % RareEventSpec.GroupSize != 0)
-        {
-            _keys.Problems.Add(scalar, "PATHS", FormattableString.Invariant(
-                $"with 'rareEvent', paths must be a multiple of {RareEventSpec.GroupSize} and at least {MinPaths}"));
-        }
-
-        foreach (var unsupported in _statistics.Where(s => StatisticCatalog.Find(s) is not IWeightedStatistic))
-        {
-            _keys.Problems.Add(scalar, "RARE", $"{unsupported} cannot be estimated with importance splitting; "
-                + "remove 'rareEvent', or use mean, prob, p99 or es99");
-        }
-
-        return FindMeasure(scalar, words[0], words[0]) is { } measure
-            ? new RareEventSpec(measure, Falls: words[^1] == "falls")
-            : null;
-    }
-
     /// <summary>Returns true for a limit on all subjects of an exact figure, such as "lending.failureLoss.*".</summary>
     public static bool HasWildcardSubject(SpecScalar limit) =>
         limit.Text.Split(' ')[0].EndsWith(".*", StringComparison.Ordinal);

@@ -20,7 +20,7 @@ public static class PathCountChecks
         var lines = (nodes?.Items ?? []).OfType<SpecScalar>().Where(line => !MeasureBinder.HasWildcardSubject(line))
             .SelectMany(line => system.Groups.Expand(line, system.AttackNames), (line, _) => line);
         SpecScalar? warned = null;
-        foreach (var (line, limit) in lines.Zip(campaign.Limits).Where(_ => campaign.RareEvent is null))
+        foreach (var (line, limit) in lines.Zip(campaign.Limits))
         {
             if (line != warned && FindProblem(campaign, limit) is { } problem)
             {
@@ -51,9 +51,7 @@ public static class PathCountChecks
             };
         }
 
-        var remedy = worst is null
-            ? ""
-            : $", {alternative}, or use rareEvent (the test allows for a total loss that no path showed)";
+        var remedy = worst is null ? "" : $", or {alternative} (the test allows for a total loss that no path showed)";
         var shortfall = FormattableString.Invariant($"needs {needed} paths to pass, but paths is {campaign.Paths}");
         var effect = campaign.ExtraPaths == 0 ? "" : ", so a pass depends on extraPaths";
         return FormattableString.Invariant($"{shortfall}{effect}; set paths to {needed} or more{remedy}");

@@ -21,7 +21,7 @@ internal static class StartChecks
             return;
         }
 
-        var plan = new ScenarioPlan(campaign with { RareEvent = null }, Vec.MaxWidth);
+        var plan = new ScenarioPlan(campaign, Vec.MaxWidth);
         foreach (var (label, settings) in GetVariants(plan))
         {
             if (FindFault(plan, settings) is { } fault)

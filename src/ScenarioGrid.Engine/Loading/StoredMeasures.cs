@@ -73,15 +73,10 @@ internal static class StoredMeasures
     public static Campaign SelectLimited(Campaign campaign) =>
         Keep(campaign with { Objectives = [], Costs = [] }, campaign.Limits.Select(limit => limit.Measure));
 
-    /// <summary>Keeps some measures, the score of importance splitting, and the terms of the sums among them.</summary>
+    /// <summary>Keeps some measures and the terms of the sums among them.</summary>
     private static Campaign Keep(Campaign campaign, IEnumerable<int> kept)
     {
         HashSet<int> used = [.. kept];
-        if (campaign.RareEvent is not null)
-        {
-            used.Add(campaign.RareEvent.Measure);
-        }
-
         used.UnionWith([.. used.SelectMany(measure => campaign.Measures[measure].Terms)]);
         var byIsStored = campaign.Measures.Index().ToLookup(measure => used.Contains(measure.Index));
         var positions = byIsStored[true].Index().ToDictionary(m => m.Item.Index, m => m.Index);
@@ -90,7 +85,6 @@ internal static class StoredMeasures
         var stored = byIsStored[true].Select(m => m.Item with { Terms = Renumber(m.Item.Terms) });
         var objectives = campaign.Objectives.Select(item => item with { Measure = positions[item.Measure] });
         var limits = campaign.Limits.Select(item => item with { Measure = positions[item.Measure] });
-        var rareEvent = campaign.RareEvent is { } score ? score with { Measure = positions[score.Measure] } : null;
         return campaign with
         {
             Measures = [.. stored],
@@ -98,7 +92,6 @@ internal static class StoredMeasures
             Objectives = [.. objectives],
             Limits = [.. limits],
             Costs = Renumber(campaign.Costs),
-            RareEvent = rareEvent,
         };
     }
 

@@ -91,9 +91,6 @@ public sealed partial class CampaignSchema
             ("limits", List(Pattern($@"{NameOrGroup}\.[^ <>]+ (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             (StoredMeasures.Key, List(Pattern($@"{NameOrGroup}(\.[^ ]+)?",
                 "A measure to store besides those that the verdict and the memo need, such as pool-*.volume."))),
-            ("rareEvent", Pattern(
-                $"{NameOrSlot}( +(rises|falls))?",
-                "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")),
         ]);
         root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);
         root["if"] = WithProperty(IncludedFiles.Key, false);

@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Sharing;
 
 namespace ScenarioGrid.Engine.Simulation;
 
-/// <summary>Consecutive blocks of paths of one case. With importance splitting, a block is a whole group.</summary>
+/// <summary>Consecutive blocks of paths of one case.</summary>
 /// <param name="Settings">The cell's settings. In a stress case, the values of the uncertainties follow.</param>
 /// <param name="CasePaths">The number of paths of the whole case. Its last block may be partial.</param>
 /// <param name="First">The index of the first block.</param>
@@ -17,7 +17,7 @@ public sealed record BlockRange(double[] Settings, int CasePaths, int First, int
 
     /// <summary>Allocates the values of the range, indexed by measure and then by path within the range.</summary>
     public double[][] CreateValues(ScenarioPlan plan) =>
-        [.. Enumerable.Range(0, CountColumns(plan)).Select(_ => new double[CountPaths(plan)])];
+        [.. plan.Campaign.Measures.Select(_ => new double[CountPaths(plan)])];
 
     /// <summary>Returns the first block of the range, ready for its first tick.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -42,8 +42,4 @@ public sealed record BlockRange(double[] Settings, int CasePaths, int First, int
 
         return block;
     }
-
-    /// <summary>Returns the number of values per path. Importance splitting adds a weight to the measures.</summary>
-    internal static int CountColumns(ScenarioPlan plan) =>
-        plan.Campaign.Measures.Count + (plan.Campaign.RareEvent is null ? 0 : 1);
 }

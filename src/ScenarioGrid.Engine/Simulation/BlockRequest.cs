@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Engine.Simulation;
 
-/// <summary>A request for the values on one block of crude Monte Carlo paths, instead of statistics.</summary>
+/// <summary>A request for the values on one block of paths, instead of statistics.</summary>
 /// <remarks>
 /// The result has only <see cref="Statistics.CellResult.PathValues"/>: one column for each of the
 /// <see cref="Measures"/>, and then one for each time point of each of the <see cref="Series"/>.

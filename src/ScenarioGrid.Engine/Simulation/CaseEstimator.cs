@@ -85,7 +85,7 @@ internal sealed class CaseEstimator
         var spec = _campaign.Measures[measure];
         var isProfit = spec is { IsSum: false, Port.Name: WellKnownNames.Ports.Profit }
             && _campaign.Instances[spec.Instance].Kind.IsAttack;
-        return Statistics[statistic] is TailMean tailMean && sample is { IsFinite: true, Weighted: null } && !isProfit
+        return Statistics[statistic] is TailMean tailMean && sample.IsFinite && !isProfit
             ? KeepSupportedBounds(measure, tailMean, sample, estimate)
             : estimate;
     }

@@ -86,7 +86,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
 
     private static Instance[] Start(Campaign campaign, double[] settings)
     {
-        var small = new ScenarioPlan(campaign with { RareEvent = null }, Vec.MaxWidth);
+        var small = new ScenarioPlan(campaign, Vec.MaxWidth);
         var instances = ScenarioFactory.CreateInstances(small);
         ScenarioFactory.StartBlock(small, settings, instances, blockIndex: 0, last: null);
         return instances;

@@ -46,12 +46,11 @@ public sealed class CellRunner
     public CellRunner(
         ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValueCache? pathCache = null)
     {
-        // The cache does not store weights, so it cannot be used with importance splitting.
         _plan = plan;
-        _pathCache = plan.Campaign.RareEvent is null ? pathCache : null;
+        _pathCache = pathCache;
         _instances = instances;
         _cells = new Queue<long>(cells);
-        var columns = plan.Block is null ? BlockRange.CountColumns(plan) : 0;
+        var columns = plan.Block is null ? plan.Campaign.Measures.Count : 0;
         _values = [.. Enumerable.Range(0, columns).Select(_ => new double[plan.Campaign.Paths])];
     }
 

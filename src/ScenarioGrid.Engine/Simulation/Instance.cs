@@ -161,33 +161,6 @@ public sealed class Instance
     }
 
     /// <summary>
-    /// Clones the state of source paths onto target paths. Memoryless (exponential) timers are redrawn for each clone.
-    /// Lanes of other instances are not changed.
-    /// </summary>
-    /// <param name="tick">The completed tick, with a random stream that is used for nothing else.</param>
-    /// <param name="paths">The pairs of source and target paths.</param>
-    public void ClonePaths(in Tick tick, ReadOnlySpan<(int From, int To)> paths)
-    {
-        // The rows of all lanes are stored consecutively, and each has one value per path.
-        for (var row = UsedMemory; row.Length > 0; row = row[Paths..])
-        {
-            foreach (var (from, to) in paths)
-            {
-                row[to] = row[from];
-            }
-        }
-
-        foreach (var port in Enumerable.Range(0, Lanes.Length).Where(port => Kind.Ports[port].IsMemoryless))
-        {
-            foreach (var (_, to) in paths)
-            {
-                var uniform = tick.Uniform(Kind.Ports[port].RedrawStream, to / Vec.Width)[to % Vec.Width];
-                Lanes[port][0].Span[to] = -LaneMath.Log(uniform);
-            }
-        }
-    }
-
-    /// <summary>
     /// Returns the first non-finite value among the given number of paths, or null if all are finite.
     /// </summary>
     public NonFiniteValue? FindNonFinite(int paths)

@@ -207,38 +207,6 @@ internal sealed class MeasureAccumulator
     }
 
     /// <summary>
-    /// Adds the score by which importance splitting ranks paths. If the port is summed over time, the score is its
-    /// running total. For other ports it is the current value, or the accumulated value if
-    /// <paramref name="includeHistory"/> is true.
-    /// </summary>
-    public void AddScore(Span<double> paths, bool includeHistory)
-    {
-        var useCurrent = _aggregation == Aggregation.Final || (_aggregation != Aggregation.Total && !includeHistory);
-        for (var path = 0; path < paths.Length; path++)
-        {
-            paths[path] += useCurrent ? _port.Span[path] : _values[path];
-        }
-    }
-
-    /// <summary>Copies the accumulated state from source paths to target paths.</summary>
-    public void Copy(ReadOnlySpan<(int From, int To)> paths)
-    {
-        foreach (var (from, to) in paths)
-        {
-            _values[to] = _values[from];
-            if (_counts.Length > 0)
-            {
-                _counts[to] = _counts[from];
-            }
-
-            if (_worst.Length > 0)
-            {
-                _worst[to] = _worst[from];
-            }
-        }
-    }
-
-    /// <summary>
     /// Returns false if the measured event did not occur on the path. Returns true for a count of NaN, so that the
     /// fault is not hidden.
     /// </summary>

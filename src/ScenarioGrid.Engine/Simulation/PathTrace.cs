@@ -26,7 +26,7 @@ public static class PathTrace
     {
         ArgumentOutOfRangeException.ThrowIfNegative(path);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(path, plan.Campaign.Paths);
-        var replayPlan = new ScenarioPlan(plan.WithoutSplitting.Campaign, BlockPaths);
+        var replayPlan = new ScenarioPlan(plan.Campaign, BlockPaths);
         var instances = ScenarioFactory.CreateInstances(replayPlan);
         var settings = plan.GetTracedSettings(cell);
         var block = ScenarioFactory.StartBlock(replayPlan, settings, instances, path / BlockPaths, last: null);
@@ -46,7 +46,6 @@ public static class PathTrace
     public static double[][] ComputeValues(ScenarioPlan plan, long cell, int maxPaths = int.MaxValue)
     {
         var settings = plan.GetTracedSettings(cell);
-        plan = plan.WithoutSplitting;
         var paths = Math.Min(plan.Campaign.Paths, maxPaths);
         var values = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var instances = ScenarioFactory.CreateInstances(plan);

@@ -25,9 +25,8 @@ public static class Racing
     public static bool AppliesTo(ScenarioPlan plan, long cell) =>
         cell < plan.Cells.SweptCount && plan.Campaign.GetCellName(cell) is null && AppliesTo(plan.Campaign);
 
-    /// <summary>Returns the paths of the first test. Importance splitting needs all its groups at once.</summary>
-    public static int GetFirstPaths(Campaign campaign) =>
-        campaign.RareEvent is null ? Math.Min(FirstPaths, campaign.InitialPaths) : campaign.InitialPaths;
+    /// <summary>Returns the paths of the first test.</summary>
+    public static int GetFirstPaths(Campaign campaign) => Math.Min(FirstPaths, campaign.InitialPaths);
 
     /// <summary>Returns the number of paths that the cells would have simulated without racing.</summary>
     /// <remarks>The budgets of the checks after the sweep follow from it, so racing does not weaken them.</remarks>

@@ -27,7 +27,6 @@ public sealed class ScenarioBlock
     private readonly int _startPasses;
     private readonly double[] _settings;
     private readonly MeasureAccumulator?[] _measures;
-    private readonly WeightedEnsembleResampler? _resampler;
     private TickTime _time;
     private SharedBlock? _lastShared;
 
@@ -65,7 +64,6 @@ public sealed class ScenarioBlock
         _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
         _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
             : CreateAccumulator(m, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
-        _resampler = plan.Campaign.RareEvent is null ? null : new WeightedEnsembleResampler(plan.Campaign);
     }
 
     /// <summary>The phases of a tick, in order.</summary>
@@ -115,7 +113,6 @@ public sealed class ScenarioBlock
         FirstPath = firstPath;
         TicksDone = 0;
         _shared = null;
-        _resampler?.Start(firstPath);
 
         foreach (var instance in _instances)
         {
@@ -239,10 +236,6 @@ public sealed class ScenarioBlock
 
             StepAll(TicksDone);
             CheckFinite(_instances);
-            if (_resampler?.IsDue(TicksDone) == true)
-            {
-                Resample();
-            }
         }
 
         if (ticks > 0 && TicksDone == _plan.Campaign.Ticks)
@@ -277,7 +270,6 @@ public sealed class ScenarioBlock
         }
 
         _plan.ComputeSums(_settings, values, first, count);
-        _resampler?.Weights.AsSpan(0, count).CopyTo(values[^1].AsSpan(first));
     }
 
     /// <summary>Writes one measure, which must not be a sum of other measures.</summary>
@@ -313,30 +305,6 @@ public sealed class ScenarioBlock
         foreach (var (i, term) in spec.GetMeasuredTerms(measure).Index())
         {
             _measures[term]!.AddCurrent(paths, spec.IsSum ? spec.Factors[i] : 1);
-        }
-    }
-
-    /// <summary>
-    /// Performs one resampling step of importance splitting, in which paths closer to the rare event replace others.
-    /// </summary>
-    private void Resample()
-    {
-        var copies = _resampler!.Resample(CreateTick(0, TicksDone), (measure, includeHistory, paths) =>
-        {
-            foreach (var term in _plan.Campaign.Measures[measure].GetMeasuredTerms(measure))
-            {
-                _measures[term]!.AddScore(paths, includeHistory);
-            }
-        });
-        foreach (var instance in _instances)
-        {
-            instance.ClonePaths(CreateTick(0, TicksDone).WithKey(_resampler.GetKey(instance.Name)), copies);
-        }
-
-        Array.ForEach(_measures, measure => measure?.Copy(copies));
-        foreach (var check in _conservationChecks.SelectMany(l => l))
-        {
-            check.RecordOpeningBalances();
         }
     }
 
@@ -513,8 +481,7 @@ public sealed class ScenarioBlock
             _time = _plan.Campaign.Grid[index];
         }
 
-        return new Tick(
-            _time, FirstPath, _instances[instance].Paths, _plan.Keys[instance], _plan.SharedKey, _resampler?.Ancestors)
+        return new Tick(_time, FirstPath, _instances[instance].Paths, _plan.Keys[instance], _plan.SharedKey)
         {
             PathNumbers = PathNumbers,
         };

@@ -27,7 +27,6 @@ public sealed class ScenarioPlan
     private readonly (int Position, Axis Axis)[] _members;
 
     private readonly bool _sweepsSchedule;
-    private readonly bool _withoutFeedback;
     private readonly double[][] _cholesky;
 
     /// <param name="campaign">The campaign.</param>
@@ -38,8 +37,7 @@ public sealed class ScenarioPlan
         ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.MaxWidth);
         ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.MaxWidth, 0);
         Campaign = campaign;
-        BlockPaths = campaign.RareEvent is null ? blockPaths : RareEventSpec.GroupSize;
-        _withoutFeedback = withoutFeedback;
+        BlockPaths = blockPaths;
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
         Keys = campaign.Instances.Select(i => PhiloxKey.Create(campaign.Seed, i.Name)).ToArray();
         SharedKey = PhiloxKey.Create(campaign.Seed, "");
@@ -72,16 +70,7 @@ public sealed class ScenarioPlan
     /// <summary>The wiring and instance substitutions for each cell and stress case.</summary>
     public WiringVariants WiringVariants { get; }
 
-    /// <summary>
-    /// The same plan with crude Monte Carlo instead of importance splitting, so that each path can be replayed
-    /// independently.
-    /// </summary>
-    public ScenarioPlan WithoutSplitting =>
-        Campaign.RareEvent is null
-            ? this
-            : new ScenarioPlan(Campaign with { RareEvent = null }, BlockPaths, _withoutFeedback);
-
-    /// <summary>Number of paths in a full block. Importance splitting resamples paths within a block.</summary>
+    /// <summary>Number of paths in a full block.</summary>
     public int BlockPaths { get; }
 
     /// <summary>Number of blocks per cell.</summary>
@@ -126,19 +115,12 @@ public sealed class ScenarioPlan
     /// <summary>The block whose values are the result of the only cell, or null to compute statistics.</summary>
     internal BlockRequest? Block { get; init; }
 
-    /// <summary>
-    /// For each measure, true if an objective, a limit or the score of importance splitting depends on it.
-    /// </summary>
+    /// <summary>For each measure, true if an objective or a limit depends on it.</summary>
     internal bool[] IsUsedByCriteria { get; }
 
     private static bool[] FindMeasuresOfCriteria(Campaign campaign)
     {
         HashSet<int> used = [.. campaign.Objectives.Select(o => o.Measure), .. campaign.Limits.Select(l => l.Measure)];
-        if (campaign.RareEvent is { } rareEvent)
-        {
-            used.Add(rareEvent.Measure);
-        }
-
         used.UnionWith([.. campaign.Measures.Where((_, m) => used.Contains(m)).SelectMany(sum => sum.Terms)]);
         return [.. campaign.Measures.Select((_, measure) => used.Contains(measure))];
     }
@@ -327,21 +309,15 @@ public sealed class ScenarioPlan
 
     /// <summary>Creates the sample of a measure from the first paths, with the bounds that its port declares.</summary>
     /// <param name="measure">The index of the measure.</param>
-    /// <param name="values">
-    /// One array of per-path values for each measure. With importance splitting, an extra last array holds the weights.
-    /// </param>
+    /// <param name="values">One array of per-path values for each measure.</param>
     /// <param name="paths">The number of paths.</param>
     /// <param name="exposure">The amounts at risk in the case.</param>
     public Sample CreateSample(int measure, double[][] values, int paths, CaseExposure exposure)
     {
         ArgumentNullException.ThrowIfNull(values);
         var (lowest, highest) = Campaign.GetBounds(measure);
-        var weighted = Campaign.RareEvent is null ? null
-            : new WeightedSample(
-                values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareEventSpec.GroupSize);
         return new Sample(values[measure].AsSpan(0, paths), lowest, highest)
         {
-            Weighted = weighted,
             Highest = exposure.FindWorstPath(measure, sign: 1),
             Lowest = exposure.FindWorstPath(measure, sign: -1),
         };

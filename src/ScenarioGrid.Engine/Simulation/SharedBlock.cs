@@ -65,12 +65,10 @@ internal sealed class SharedBlock
     public IEnumerable<Instance> Stepped { get; }
 
     /// <summary>Returns true if the blocks of a plan can be shared.</summary>
-    /// <remarks>Importance splitting copies paths across all instances, so it needs the state of each.</remarks>
     public static bool Supports(ScenarioPlan plan)
     {
         var pathTicks = (long)plan.GetPaddedPathCount(0) * plan.Campaign.Ticks;
-        return plan.Campaign.RareEvent is null && pathTicks >= MinPathTicks
-            && pathTicks * plan.Campaign.Instances.Count <= MaxBlockSize;
+        return pathTicks >= MinPathTicks && pathTicks * plan.Campaign.Instances.Count <= MaxBlockSize;
     }
 
     /// <summary>Decides for each instance of a block that has just started whether to replay or record it.</summary>

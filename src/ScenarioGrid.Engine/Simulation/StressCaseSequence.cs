@@ -170,11 +170,7 @@ public sealed class StressCaseSequence
         };
     }
 
-    private double[][] CopyPathValues()
-    {
-        var limits = _plan.Campaign.Limits.Select(limit => _values[limit.Measure][..Paths]);
-        return _plan.Campaign.RareEvent is null ? [.. limits] : [.. limits, _values[^1][..Paths]];
-    }
+    private double[][] CopyPathValues() => [.. _plan.Campaign.Limits.Select(limit => _values[limit.Measure][..Paths])];
 
     /// <summary>Stores the result of the current case.</summary>
     private void Record(Estimate[] estimates, float[][] residuals)

@@ -42,7 +42,7 @@ public static class BatchResiduals
         ArgumentNullException.ThrowIfNull(statistic);
         ArgumentNullException.ThrowIfNull(sample);
         var residuals = new float[BatchCount];
-        if (!(error > 0) || !double.IsFinite(error) || sample.Paths < MinPaths || sample.Weighted is not null)
+        if (!(error > 0) || !double.IsFinite(error) || sample.Paths < MinPaths)
         {
             return residuals;
         }

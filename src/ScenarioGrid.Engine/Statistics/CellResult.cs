@@ -46,8 +46,8 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     public bool IsStopped { get; init; }
 
     /// <summary>
-    /// The value of each limit's measure on every path, followed by the weights of importance splitting if it is used.
-    /// It is empty unless a single case has asked for it. A request for one block chooses its own columns.
+    /// The value of each limit's measure on every path. It is empty unless a single case has asked for it. A request
+    /// for one block chooses its own columns.
     /// </summary>
     public IReadOnlyList<double[]> PathValues { get; init; } = [];
 

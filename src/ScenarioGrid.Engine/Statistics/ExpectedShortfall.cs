@@ -19,8 +19,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]
-internal sealed class ExpectedShortfall(string name, decimal percent)
-    : TailMean(name, (double)((100 - percent) / 100)), IWeightedStatistic
+internal sealed class ExpectedShortfall(string name, decimal percent) : TailMean(name, (double)((100 - percent) / 100))
 {
     public override string Definition =>
         FormattableString.Invariant($"Mean of the highest {100 - percent} % of the paths.");
@@ -32,15 +31,6 @@ internal sealed class ExpectedShortfall(string name, decimal percent)
     {
         var quantile = sample.Quantile(1 - TailShare);
         return value => Math.Max(0, value - quantile);
-    }
-
-    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted)
-    {
-        var quantile = weighted.UpperQuantile(TailShare).Value;
-        var (value, low, high, error, paths) = weighted.Mean(path => Math.Max(0, path - quantile));
-        return new Estimate(
-            quantile + value / TailShare, quantile + low / TailShare, quantile + high / TailShare, error / TailShare,
-            paths);
     }
 
     protected override Estimate Compute(Sample sample)

@@ -6,16 +6,13 @@ namespace ScenarioGrid.Engine.Statistics;
 /// those that did not. With a single path or an infinite value, it is unbounded.
 /// </remarks>
 [Statistic("mean")]
-public sealed class Mean() : TailMean("mean", tail: 1), IWeightedStatistic
+public sealed class Mean() : TailMean("mean", tail: 1)
 {
     public override string Definition => "Arithmetic mean over all paths.";
 
     public override string GetLabel(string measure) => $"{measure} on average";
 
     internal override Func<double, double> Influence(Sample sample) => value => value;
-
-    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
-        weighted.Mean(value => value, isSigned: sample.Min < 0);
 
     protected override Estimate Compute(Sample sample)
     {

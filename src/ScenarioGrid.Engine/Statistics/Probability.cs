@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// of n) therefore still counts as uncertain when cells are compared.
 /// </remarks>
 [Statistic("prob")]
-internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
+internal sealed class Probability() : Statistic("prob")
 {
     private static readonly FunctionCache<(int Hits, int Paths), double> UpperBounds =
         new(sample => Proportion.UpperBound(sample.Hits, sample.Paths, Estimate.OneSidedLevel));
@@ -21,17 +21,8 @@ internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
 
     internal override Func<double, double> Influence(Sample sample) => value => value > 0 ? 1 : 0;
 
-    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
-        weighted.Probability(value => value > 0);
-
     internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample)
     {
-        if (sample.Weighted is not null)
-        {
-            var widened = estimate.WidenForRepeatedTest();
-            return widened with { Low = Math.Max(widened.Low, 0), High = Math.Min(widened.High, 1) };
-        }
-
         var hits = CountHits(sample);
         return estimate with
         {
@@ -44,7 +35,7 @@ internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
     /// </summary>
     internal override Estimate WidenForLaterStage(Estimate estimate, Sample sample, TestStage[] stages, double limit)
     {
-        if (sample.Weighted is not null || limit <= 0 || limit >= 1)
+        if (limit <= 0 || limit >= 1)
         {
             return WidenForInterimTest(estimate, sample);
         }

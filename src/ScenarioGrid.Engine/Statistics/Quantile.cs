@@ -18,7 +18,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </para>
 /// </remarks>
 [Statistic("p{percent}", "p1", "p5", "p25", "p50", "p75", "p90", "p95", "p99", "p99.9")]
-internal sealed class Quantile(string name, decimal percent) : Statistic(name), IWeightedStatistic
+internal sealed class Quantile(string name, decimal percent) : Statistic(name)
 {
     private static readonly FunctionCache<RankQuery, int> FirstRanks = new(FindFirstRank);
 
@@ -57,23 +57,14 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
         return value => value > quantile ? 1 : 0;
     }
 
-    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
-        weighted.UpperQuantile((double)(1 - percent / 100));
-
     /// <summary>Uses the ranks of a stricter level, because tied values give an interval with no width to scale.
     /// </summary>
-    internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample) => sample.Weighted is null
-        ? Compute(sample, Estimate.RepeatedTestLevel)
-        : base.WidenForInterimTest(estimate, sample);
+    internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample) =>
+        Compute(sample, Estimate.RepeatedTestLevel);
 
     /// <summary>Uses the values at the boundary counts, so that interval and test agree for every limit.</summary>
     internal override Estimate WidenForLaterStage(Estimate estimate, Sample sample, TestStage[] stages, double limit)
     {
-        if (sample.Weighted is not null)
-        {
-            return WidenForInterimTest(estimate, sample);
-        }
-
         var pathsBelow = BinomialBoundary.Compute(stages, _share).Last();
         var pathsAbove = BinomialBoundary.Compute(stages, 1 - _share).Last();
         var bounded = SelectRanks(sample, pathsBelow + 1, sample.Paths - pathsAbove);

@@ -42,11 +42,6 @@ public sealed class Sample
         Array.Sort(_sorted);
     }
 
-    /// <summary>
-    /// The weighted values from importance splitting, or null. If present, statistics are computed from them.
-    /// </summary>
-    public WeightedSample? Weighted { get; init; }
-
     /// <summary>The highest path that upper confidence bounds must allow for, or null.</summary>
     public WorstPath? Highest
     {

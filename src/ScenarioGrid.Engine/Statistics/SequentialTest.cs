@@ -22,15 +22,14 @@ public sealed record SequentialTest(int[] Stages, int[] Limits)
     /// <summary>Returns the stages from one number of paths to another, both included.</summary>
     /// <param name="first">The paths of the first test.</param>
     /// <param name="last">The largest number of paths.</param>
-    /// <param name="blockPaths">The number of paths that are added together.</param>
-    public static int[] CreateStages(int first, int last, int blockPaths = BlockPaths)
+    public static int[] CreateStages(int first, int last)
     {
         List<int> stages = [first];
         while (stages[^1] < last)
         {
-            var blocks = stages[^1] / blockPaths;
+            var blocks = stages[^1] / BlockPaths;
             var added = Math.Max(1, blocks / GrowthDivisor);
-            stages.Add(Math.Min((blocks + added) * blockPaths, last));
+            stages.Add(Math.Min((blocks + added) * BlockPaths, last));
         }
 
         return [.. stages];

@@ -30,15 +30,7 @@ public abstract class Statistic(string name)
     public Estimate Evaluate(Sample sample)
     {
         ArgumentNullException.ThrowIfNull(sample);
-        if (sample.Paths == 0)
-        {
-            return Estimate.NoData;
-        }
-
-        var estimate = sample.Weighted is { } weighted
-            ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample)
-            : Compute(sample);
-        return AllowForUnobservedPaths(estimate, sample);
+        return sample.Paths == 0 ? Estimate.NoData : AllowForUnobservedPaths(Compute(sample), sample);
     }
 
     /// <summary>
@@ -65,18 +57,11 @@ public abstract class Statistic(string name)
     /// </summary>
     internal virtual Func<double, double> Influence(Sample sample) => _ => 0;
 
-    /// <summary>Computes the statistic of an unweighted sample with at least one path.</summary>
+    /// <summary>Computes the statistic of a sample with at least one path.</summary>
     protected abstract Estimate Compute(Sample sample);
 
     /// <summary>Extends the interval of an estimate towards the sample's worst paths.</summary>
     private protected virtual Estimate AllowForUnobservedPaths(Estimate estimate, Sample sample) => estimate;
-}
-
-/// <summary>A statistic that can be estimated from the weighted paths of importance splitting.</summary>
-internal interface IWeightedStatistic
-{
-    /// <summary>Estimates the statistic from a weighted sample with at least one path.</summary>
-    Estimate EvaluateWeighted(Sample sample, WeightedSample weighted);
 }
 
 /// <summary>

@@ -14,10 +14,6 @@ namespace ScenarioGrid.Engine.Statistics;
 /// high = q + GammaQuantile(0.975, shape T^2 / V, scale V / T) / (n * a)
 /// </code>
 /// <para>
-/// With importance splitting, the interval of the groups covers losses up to the largest one observed. The rest of the
-/// exposure is added for 3.7 paths, at the typical weight of the paths that carry the estimate.
-/// </para>
-/// <para>
 /// On a side without an exposure, the bound allows for more paths like the most extreme one (<see cref="SkewedTail"/>).
 /// </para>
 /// <para>The estimate and its standard error do not change, and so neither do comparisons between cells.</para>
@@ -111,8 +107,7 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
             return ComputeBound(sample, sign, path, approximate.High);
         }
 
-        // The interval of importance splitting already allows for its skew.
-        return sample.Weighted is null && double.IsFinite(approximate.High)
+        return double.IsFinite(approximate.High)
             ? Math.Max(approximate.High, approximate.Value + MeasureTail(sample, sign).GetHalfWidth(approximate))
             : approximate.High;
     }
@@ -143,14 +138,12 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
         var (origin, largest) = sign > 0 ? (sample.Min, sample.Max) : (-sample.Max, -sample.Min);
         if (TailShare < 1)
         {
-            origin = sample.Weighted?.UpperQuantile(TailShare).Value ?? sample.Quantile(1 - TailShare);
+            origin = sample.Quantile(1 - TailShare);
         }
 
         double GetExcess(double value) => Math.Max(0, sign * value - origin);
         var extreme = Math.Max(worst.GetValue(origin), largest);
-        var bound = sample.Weighted is { } weighted
-            ? approximateBound + UnobservedCount * (extreme - largest) * weighted.GetTypicalShare(GetExcess) / TailShare
-            : origin + BoundTotal(sample, GetExcess, extreme - origin) / (sample.Paths * TailShare);
+        var bound = origin + BoundTotal(sample, GetExcess, extreme - origin) / (sample.Paths * TailShare);
         return Math.Min(Math.Max(bound, approximateBound), worst.GetCeiling(largest));
     }
 

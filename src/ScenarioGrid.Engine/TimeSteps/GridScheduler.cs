@@ -33,7 +33,7 @@ internal sealed class GridScheduler
         _campaign = campaign;
         _horizon = campaign.Grid.Horizon;
         var blockPaths = ownCase?.BlockPaths ?? Vec.MaxWidth;
-        var plan = new ScenarioPlan(campaign with { RareEvent = null, Measures = [] }, blockPaths)
+        var plan = new ScenarioPlan(campaign with { Measures = [] }, blockPaths)
         {
             HasProvisionalGrid = true,
         };

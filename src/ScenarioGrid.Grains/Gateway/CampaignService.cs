@@ -51,8 +51,6 @@ internal sealed class CampaignService(
             submission = submission with { Id = identity.StoredId };
             var contentHash = identity.ContentHash;
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
-            Require(!submission.IsPartitioned || plan.Campaign.RareEvent is null,
-                "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
             if (WorkerMemory.CheckBudget(plan, host.WorkerBytes) is { } problem)
             {
                 throw new GridException(GridErrorCode.Invalid, problem) { Shortage = Shortage.WorkerMemory };

@@ -261,9 +261,7 @@ public sealed class ComponentKind
     private Members ReadMembers()
     {
         var records = new ParameterRecords(Type);
-        var members = ReadMembers(records, records.Parameters, new IInputData?[records.DataInputs.Count]);
-        CheckRedrawStreams(members.Ports);
-        return members;
+        return ReadMembers(records, records.Parameters, new IInputData?[records.DataInputs.Count]);
     }
 
     /// <summary>Reads the ports and slots from a component that has the default parameters.</summary>
@@ -362,17 +360,6 @@ public sealed class ComponentKind
         return new PortInfo(
             PortInfo.GetName(chain), chain, kind, unit, Rows: 1, IsList: false, Route: null, Fallback: null,
             Aggregation.None, low, high, balanceAsset, inflowAsset, outflowAsset);
-    }
-
-    private void CheckRedrawStreams(IReadOnlyList<PortInfo> ports)
-    {
-        var streams = ports.Where(port => port.IsMemoryless).GroupBy(port => port.RedrawStream);
-        if (streams.FirstOrDefault(stream => stream.Count() > 1) is { } shared)
-        {
-            var names = string.Join(" and ", shared.Select(port => port.Name));
-            throw new InvalidOperationException(
-                $"{Type.Name}: {names} are redrawn from the same stream. Give each its own [Memoryless(Stream = n)].");
-        }
     }
 
     private void CheckQuotingFamily()

@@ -127,14 +127,6 @@ public sealed record PortInfo(
     }
 
     /// <summary>
-    /// True if the state can be redrawn when a path is cloned. See <see cref="MemorylessAttribute"/>.
-    /// </summary>
-    public bool IsMemoryless { get; } = PropertyChain[^1].IsDefined(typeof(MemorylessAttribute));
-
-    /// <summary>The random stream from which a memoryless state is redrawn. The outermost attribute decides.</summary>
-    public int RedrawStream { get; } = FindOutermost<MemorylessAttribute>(PropertyChain)?.Stream ?? 0;
-
-    /// <summary>
     /// True if only one instance of the kind may read a given source. See <see cref="ExclusiveReaderAttribute"/>.
     /// </summary>
     public bool IsExclusiveReader { get; } = PropertyChain[^1].IsDefined(typeof(ExclusiveReaderAttribute));

@@ -21,7 +21,6 @@ public readonly struct Tick
     private readonly TickTime _time;
     private readonly PhiloxKey _key;
     private readonly PhiloxKey _sharedKey;
-    private readonly ulong[]? _ancestors;
 
     /// <summary>Creates the context of one step.</summary>
     /// <param name="time">The tick's place in the time grid.</param>
@@ -29,12 +28,7 @@ public readonly struct Tick
     /// <param name="paths">Number of paths in the block.</param>
     /// <param name="key">Key of the instance's random stream.</param>
     /// <param name="sharedKey">Key of the random stream that all instances share.</param>
-    /// <param name="ancestors">
-    /// For each path, the index of the original path from which it was cloned. It is null unless importance splitting
-    /// is used.
-    /// </param>
-    public Tick(
-        in TickTime time, int firstPath, int paths, PhiloxKey key, PhiloxKey sharedKey, ulong[]? ancestors = null)
+    public Tick(in TickTime time, int firstPath, int paths, PhiloxKey key, PhiloxKey sharedKey)
     {
         _time = time;
         Years = time.Seconds / SecondsPerYear;
@@ -42,7 +36,6 @@ public readonly struct Tick
         Paths = paths;
         _key = key;
         _sharedKey = sharedKey;
-        _ancestors = ancestors;
     }
 
     /// <summary>Creates the context of one step in a grid in which all ticks have the same length.</summary>
@@ -61,8 +54,7 @@ public readonly struct Tick
     /// <summary>
     /// Returns a copy of this tick that draws all random numbers, including shared ones, from the given key.
     /// </summary>
-    public Tick WithKey(PhiloxKey key) =>
-        new(_time, FirstPath, Paths, key, key, _ancestors) { PathNumbers = PathNumbers };
+    public Tick WithKey(PhiloxKey key) => new(_time, FirstPath, Paths, key, key) { PathNumbers = PathNumbers };
 
     /// <summary>
     /// Zero-based ordinal of this tick. Ticks differ in length, so use <see cref="Start"/> to measure time.
@@ -168,9 +160,8 @@ public readonly struct Tick
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec PathUniform(int draw, int i)
     {
-        // A clone uses the counter of its ancestor. The last counter word is 1 here and even in a tick's draws.
-        var paths = _ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width);
-        return Philox.Generate(paths, uint.MaxValue, (uint)draw, 1, _key).Uniform0;
+        // The last counter word is 1 here and even in a tick's draws.
+        return Philox.Generate(Counters(i), uint.MaxValue, (uint)draw, 1, _key).Uniform0;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -20,7 +20,6 @@ internal sealed class ImpactBlock(MemoContext context)
     private const int MaxIntervals = 3;
 
     private const string Arrow = "\u2192";
-    private const string EffectiveSample = " Crude Monte Carlo would need that many paths for the same precision.";
 
     private readonly IReadOnlyList<EvaluatedCell> _cells = ProposalSummary.GetComparedCells(context);
 
@@ -167,7 +166,7 @@ internal sealed class ImpactBlock(MemoContext context)
             ? $"{limit.Format(estimate.Value)}, with no variation"
             : limit.FormatInterval(estimate);
 
-    /// <summary>Notes the estimates that rest on only some of the paths, or on importance splitting.</summary>
+    /// <summary>Notes the estimates that rest on only some of the paths.</summary>
     private IEnumerable<MemoNote> GetNotes()
     {
         var cell = _cells[^1];
@@ -184,13 +183,9 @@ internal sealed class ImpactBlock(MemoContext context)
                 { Rank = CaveatRank.Background };
             }
 
-            var basis = ReportData.DescribePathCount(estimate, context.Data.Results[cell.Index])
-                + context.Data.DescribeEffectiveSampleSize(criterion.Statistic, estimate);
-            if (basis.Length > 0)
+            if (ReportData.DescribePathCount(estimate, context.Data.Results[cell.Index]) is { } paths)
             {
-                var meaning = basis.Contains("effective", StringComparison.Ordinal) ? EffectiveSample : "";
-                yield return new MemoNote("Sample", $"{criterion.Label}: {basis[2..]}.{meaning}")
-                { Rank = CaveatRank.Background };
+                yield return new MemoNote("Sample", $"{criterion.Label}: {paths}.") { Rank = CaveatRank.Background };
             }
         }
     }

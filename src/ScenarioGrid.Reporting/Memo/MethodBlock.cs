@@ -46,7 +46,6 @@ internal static class MethodBlock
     private static string DescribeSimulation(MemoContext context)
     {
         var campaign = context.Campaign;
-        var method = campaign.RareEvent is null ? "Monte Carlo" : "Monte Carlo with importance splitting";
         var results = context.Data.Outcome.Evidence.Results
             .Concat(ProposalSummary.AppendToCells(context).Select(cell => context.Data.Results[cell.Index]));
         var cases = results.SelectMany(result => result.StressCases.Prepend(result.Estimates));
@@ -59,7 +58,7 @@ internal static class MethodBlock
             ? $" The base case ES of {Prose.Count(tail.Cells.Count, "configuration")} also uses the "
                 + $"{tail.SelectedPaths} most severe of {tail.ScreenedPaths} price paths (stratified sampling)."
             : "";
-        return $"{method}, {campaign.PathsText} paths per configuration, seed {campaign.Seed}."
+        return $"Monte Carlo, {campaign.PathsText} paths per configuration, seed {campaign.Seed}."
             + racing + refinement + stratified;
     }
 

@@ -55,8 +55,6 @@ internal static class CampaignKeywords
         new("limits", "Risk limits that a configuration must meet to pass.", "- vaults.badDebt.p99 < 8M USD"),
         new("store", "The measures to store besides those that the verdict and the memo need. By default, all are "
             + "stored.", "store: [pool-*.volume]"),
-        new("rareEvent", "Enables importance splitting. Names a measure that rises as a rare event approaches.",
-            "rareEvent: bridge.stolen"),
     ];
 }
 

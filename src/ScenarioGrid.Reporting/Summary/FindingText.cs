@@ -43,7 +43,6 @@ internal static class FindingText
                 "Raise paths to compare the passing configurations by it."),
             FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "
                 + $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}.",
-            FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.TacticError =>
                 $"Some tactics of {finding.Subject} could not be simulated, so its result is undecided.",
@@ -117,15 +116,6 @@ internal static class FindingText
 
         return $"The limits in {Prose.List(cases)} disregard the tactic of {attack} in the file. "
             + $"It loses at least {loss}, which exceeds {attack}.maxLoss. Other figures include it.";
-    }
-
-    private static string DescribeBlindSpot(Campaign campaign, Finding finding)
-    {
-        var direction = campaign.RareEvent!.Falls ? "fall" : "rise";
-        var probability = Figures.Format(finding.Figures["probability"], Fraction.Info);
-        var measure = MeasureLabels.Get(campaign, campaign.RareEvent.Measure);
-        return $"Importance splitting finds events that follow a gradual {direction} of {measure}. "
-            + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
     }
 
     private static string DescribeTerms(Campaign campaign, IReadOnlyList<Finding> terms)

@@ -44,7 +44,7 @@ public sealed class ReportData : ResultLookup
         Campaign.Description, (text, adjustment) => $"{text.Trim()} Adjustment: {adjustment.Text}.".TrimStart());
 
     /// <summary>The plan from which reports read the parameters of a configuration.</summary>
-    internal ScenarioPlan Plan => field ??= new ScenarioPlan(Campaign with { RareEvent = null });
+    internal ScenarioPlan Plan => field ??= new ScenarioPlan(Campaign);
 
     public Frontier Frontier => Outcome.Frontier;
 
@@ -166,16 +166,6 @@ public sealed class ReportData : ResultLookup
         };
     }
 
-    /// <summary>Returns "; effective sample size 2.1M" for a probability estimated by importance splitting, and
-    /// otherwise an empty string. Crude Monte Carlo would need that many paths for the same standard error.</summary>
-    public string DescribeEffectiveSampleSize(string statistic, Estimate estimate)
-    {
-        var size = estimate.Value * (1 - estimate.Value) / (estimate.StandardError * estimate.StandardError);
-        return Campaign.RareEvent is not null && statistic == "prob" && size > estimate.Paths
-            ? $"; effective sample size {QuantityFormat.Text(QuantityFormat.Rounded(size, 2), Count.Info)}"
-            : "";
-    }
-
     /// <summary>Formats the settings of a cell, as in "twap.window 30m, vaults.liquidationThreshold 83 %".</summary>
     public string FormatSettings(double[] settings) => Axes.Count == 0
         ? "the scenario's settings"
@@ -222,11 +212,11 @@ public sealed class ReportData : ResultLookup
         return smallest == largest ? largest : Figures.Join(smallest, "to", largest);
     }
 
-    /// <summary>Returns, for example, ", on 12 of 64 paths" if the measure has no value on the other paths.</summary>
-    public static string DescribePathCount(Estimate estimate, CellResult result) =>
+    /// <summary>Returns, for example, "on 12 of 64 paths", or null if all paths or none have a value.</summary>
+    public static string? DescribePathCount(Estimate estimate, CellResult result) =>
         estimate.HasData && estimate.Paths < result.Paths
-        ? FormattableString.Invariant($", on {estimate.Paths} of {result.Paths} paths")
-        : "";
+        ? FormattableString.Invariant($"on {estimate.Paths} of {result.Paths} paths")
+        : null;
 
     /// <summary>Formats a verdict with a symbol, so that it can be read without colour.</summary>
     public static string FormatVerdict(Verdict verdict) => verdict switch

@@ -61,8 +61,7 @@ public static class TimeStepText
             || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
         var result = differs ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
-            + $"{DescribeStep(campaign, check)}.{result}"
-            + (campaign.RareEvent is null ? "" : " The rare event is not checked: these paths are too few.");
+            + $"{DescribeStep(campaign, check)}.{result}";
         foreach (var note in GetUnresolved(campaign, assessment))
         {
             yield return note.ToString();

@@ -67,9 +67,10 @@ public static class VerdictText
         {
             var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
             var estimate = data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value;
-            var interval = Figures.FormatInterval(estimate, unit, [limit.Limit])
-                + ReportData.DescribePathCount(estimate, data.Results[cell.Index])
-                + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
+            var interval = Figures.FormatInterval(estimate, unit, [limit.Limit]);
+            interval += ReportData.DescribePathCount(estimate, data.Results[cell.Index]) is { } paths
+                ? $", {paths}"
+                : "";
             var passing = data.Cells.Count(other => other.Limits[i].Verdict == Verdict.Pass);
             var value = Figures.Format(estimate.Value, unit, limit.Limit);
             return new LimitRow(limit.Text, value, interval, cell.Limits[i].Verdict, passing);

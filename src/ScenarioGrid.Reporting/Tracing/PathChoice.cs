@@ -17,10 +17,6 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
     /// <summary>Selects the path with the median value of the tightest limit.</summary>
     public const string Median = "median";
 
-    /// <summary>The caveat for runs with importance splitting, whose paths cannot be replayed.</summary>
-    public const string RareEventCaveat =
-        "traced paths use crude Monte Carlo, so they differ from the run's paths, which used importance splitting";
-
     /// <summary>Returns true if a campaign has a limit or an objective by which its paths can be ranked.</summary>
     public static bool CanRank(Campaign campaign) => campaign.Limits.Count + campaign.Objectives.Count > 0;
 

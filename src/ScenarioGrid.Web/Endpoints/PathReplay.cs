@@ -65,7 +65,7 @@ internal static class PathReplay
 
     private static IReadOnlyList<InstanceLoss>? GetMeanLosses(RunFolder folder, long cell) =>
         FindResult(folder, cell) is { } result
-            ? InstanceLoss.Rank(new ScenarioPlan(folder.Campaign with { RareEvent = null }), result)
+            ? InstanceLoss.Rank(new ScenarioPlan(folder.Campaign), result)
             : null;
 
     private static CellResult? FindResult(RunFolder folder, long cell)

@@ -89,11 +89,6 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
                 yield return string.Join(", ", labels);
             }
 
-            if (configurations.Campaign.RareEvent is not null)
-            {
-                yield return $"{Prose.Capitalise(PathChoice.RareEventCaveat)}.";
-            }
-
             if (configurations.Tightest?.Attack is { } attack && cell == configurations.DefaultCell)
             {
                 yield return $"The run found a more harmful tactic for {attack}. This path has the one in the file.";

@@ -82,15 +82,6 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_rare_event_campaign_cannot_be_partitioned()
-    {
-        var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrareEvent: vaults.badDebt\n";
-        var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
-            new CampaignSubmission(text, BlockPaths: 64, IsPartitioned: true), Caller.Local));
-        Assert.Contains("cannot be partitioned across silos", error.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task A_campaign_that_exceeds_the_memory_of_a_worker_is_rejected()
     {
         await using var small = await TestCluster.Start(silos: 1, limits: new AdmissionLimits(WorkerBytes: 1 << 20));

@@ -18,7 +18,6 @@ public sealed class CellSplitterTests
         ["base case"] = RandomWalk.CreateCampaign("1100", Ticks),
         ["stress cases"] = RandomWalk.CreateCampaign("1100", Ticks, lines: StressCases),
         ["sequential sampling"] = RandomWalk.CreateCampaign("{from: 100, to: 1500}", Ticks, lines: StressCases),
-        ["importance splitting"] = RandomWalk.CreateCampaign("4096", Ticks, lines: "rareEvent: walk.value"),
         ["fault"] = RandomWalk.CreateCampaign("1100", Ticks, ", failsFrom: 700"),
         ["fault in a stress case"] =
             RandomWalk.CreateCampaign("1100", Ticks, ", failsFrom: 700, failingScale: 3", StressCases),
@@ -29,7 +28,6 @@ public sealed class CellSplitterTests
     [InlineData("base case", 8), InlineData("base case", 64), InlineData("base case", 256)]
     [InlineData("stress cases", 8), InlineData("stress cases", 64)]
     [InlineData("sequential sampling", 8), InlineData("sequential sampling", 64)]
-    [InlineData("importance splitting", 64)]
     [InlineData("fault", 8), InlineData("fault", 64), InlineData("fault in a stress case", 64)]
     public void A_split_cell_has_the_same_bytes_and_the_same_error_as_an_unsplit_one(string campaign, int blockPaths)
     {

@@ -82,8 +82,8 @@ internal static class ResumeCommand
 
         if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.BaseCaseTable)))
         {
-            terminal.WriteMessage($"all paths will be recomputed: {folder.Id} did not store them, because it has too "
-                + "many or uses importance splitting");
+            terminal.WriteMessage(
+                $"all paths will be recomputed: {folder.Id} did not store them, because it has too many");
         }
 
         var campaign = await CampaignArguments.ReadAsync(

@@ -65,11 +65,6 @@ public static class TraceCommand
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
             var (plan, number, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell)!, terminal, stop);
-            if (plan.Campaign.RareEvent is not null)
-            {
-                terminal.WriteMessage(PathChoice.RareEventCaveat);
-            }
-
             var window = TickRange.Parse(parsed.GetValue(ticks), plan.Campaign.Grid);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
             var traced = await Cancellable.RunAsync(

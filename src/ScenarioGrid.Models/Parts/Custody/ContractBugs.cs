@@ -35,7 +35,7 @@ public sealed class ContractBugs(BugParameters p) : Part
     public Lane<Count> PreviousExploits { get; } = Lane.State<Count>();
 
     /// <summary>Clock of the bugs that are found at random.</summary>
-    [Memoryless(Stream = 108)] public HazardClock BugClock { get; } = new();
+    public HazardClock BugClock { get; } = new();
 
     /// <summary>True while a bug that was found at random is open.</summary>
     public FlagLane HasRandomBug { get; } = FlagLane.State();

@@ -130,7 +130,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public Lane<Count> Keys { get; } = Lane.State<Count>(0, p.Organisations);
 
     /// <summary>Clock of breaches and key rotations.</summary>
-    [Memoryless(Stream = 36)] public HazardClock KeyClock { get; } = new();
+    public HazardClock KeyClock { get; } = new();
 
     /// <summary>Number of organisations with at least one uncompromised key.</summary>
     public Lane<Count> IntactOrganisations { get; } = Lane.State<Count>();

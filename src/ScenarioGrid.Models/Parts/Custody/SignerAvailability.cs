@@ -35,7 +35,7 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
     private readonly double _failureRate = 1 / p.OutageTime * (1 - p.Availability) / p.Availability;
 
     /// <summary>Clock of signer failures and recoveries.</summary>
-    [Memoryless(Stream = 72)] public HazardClock SignerClock { get; } = new();
+    public HazardClock SignerClock { get; } = new();
 
     /// <summary>Signers online.</summary>
     [Bounds(0, 64)] public Lane<Count> SignersOnline { get; } = Lane.Output<Count>(0, Aggregation.Mean);

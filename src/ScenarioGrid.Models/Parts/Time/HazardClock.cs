@@ -14,7 +14,7 @@ public sealed class HazardClock : Part
     public const int MaxEvents = 1000;
 
     /// <summary>Integrated hazard that remains until the next event.</summary>
-    [Memoryless] public Lane<Number> RemainingHazard { get; } = Lane.State<Number>();
+    public Lane<Number> RemainingHazard { get; } = Lane.State<Number>();
 
     /// <summary>Draws the exponential variate for the first event.</summary>
     public void Start(in Tick tick, int i, int draw) => RemainingHazard[i] = -LaneMath.Log(tick.PathUniform(draw, i));

@@ -220,7 +220,6 @@ public sealed class SharingTests
             var campaign = read with
             {
                 Paths = BlockPaths,
-                RareEvent = null,
                 Grid = TimeGrid.Uniform(read.Grid.Horizon / Ticks, Ticks),
                 StressCases = read.StressCases with { All = [.. read.StressCases.All.Take(1)] },
             };

@@ -128,7 +128,6 @@ public sealed class CaseSetUpTests
             {
                 Settings = new ScenarioPlan(campaign).Cells.Settings(0),
                 Overrides = [new InputOverride(owner.Name, owner.Kind.Parameters[0].Name, owner.Values[0])],
-                SkipsSplitting = true,
             };
             var expected = RunWithNewComponents(campaign, request) with { Estimates = [], Residuals = [] };
             var actual = CaseSimulator.Run(campaign, request with { OmitsEstimates = true });

@@ -46,19 +46,6 @@ public sealed class TailMeanTests(ITestOutputHelper output)
         Assert.True(Evaluate("mean", values).High > 2 * Exposure);
     }
 
-    [Theory]
-    [InlineData(0, 1e-3, 1e-2)]
-    [InlineData(Exposure / 2, 1e-9, 1e-7)]
-    public void Splitting_narrows_the_bound_only_if_it_reaches_a_loss(double loss, double from, double to)
-    {
-        double[] values = [.. Enumerable.Range(0, 2048).Select(path => path % 2 * loss)];
-        double[] weights = [.. Enumerable.Range(0, 2048).Select(path => path % 2 == 0 ? 1 : 1e-8)];
-        var weighted = new WeightedSample(values, weights, 256);
-        var sample = new Sample(values, 0) { Highest = new WorstPath(Exposure), Weighted = weighted };
-
-        Assert.InRange(new Mean().Evaluate(sample).High / Exposure, from, to);
-    }
-
     /// <remarks>The third distribution resembles the bad debt of a lender in a crash.</remarks>
     [Theory]
     [Trait("Length", "Long")]

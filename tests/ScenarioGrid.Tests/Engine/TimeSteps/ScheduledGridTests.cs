@@ -159,18 +159,6 @@ public class ScheduledGridTests
         Assert.Equal(expected, TestCampaigns.Parse(Write("", "correlations: []", horizon)).Grid.BaseTick, 1e-9);
 
     [Fact]
-    public void Importance_splitting_resamples_both_around_a_shock_and_in_calm_periods()
-    {
-        var campaign = TestCampaigns.Parse(Write(Halt, "tick: 10m"));
-        var resampler = new WeightedEnsembleResampler(campaign);
-
-        var times = GetTicks(campaign.Grid).Where(tick => resampler.IsDue(tick.Index)).Select(tick => tick.End);
-
-        Assert.Equal(127, times.Count());
-        Assert.InRange(times.Count(time => time < 3 * 3600), 20, 64);
-    }
-
-    [Fact]
     public void The_ceiling_is_the_minimum_over_the_overlapping_windows()
     {
         var window = Gen.Select(Gen.Int[-5, 100], Gen.Int[1, 30], Gen.Int[1, 50])
