@@ -11,7 +11,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult Result)
 {
     /// <summary>True if racing stopped the base case, whose few paths may have missed the losses.</summary>
-    public bool HasShortBaseCase => Result.IsStopped && Result.Paths < Campaign.InitialPaths;
+    public bool HasShortBaseCase => Result.IsStopped && Result.Paths < Campaign.Paths;
 
     /// <summary>Returns the recommended cell of a run, or its only cell. Returns null if there is neither.</summary>
     public static long? FindDefault(DecisionState state) =>

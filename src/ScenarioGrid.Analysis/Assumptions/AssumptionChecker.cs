@@ -149,7 +149,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     private DrawnCase CreateCase(RequiredCase required)
     {
         // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
-        var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.InitialPaths, limit.GetFewestPathsToPass() ?? 0));
+        var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.Paths, limit.GetFewestPathsToPass() ?? 0));
         var request = required.Request with { Paths = Math.Max(fewest, required.Request.Paths / 4) };
         JointDraws Vary(CaseRequest stated) => new(new VariedCase(_plan, required.Id.StressCase, stated));
         var continued = ContinuedCase.Create(_campaign, cell, request);

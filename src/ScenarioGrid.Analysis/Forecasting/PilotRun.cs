@@ -36,14 +36,9 @@ internal sealed class PilotRun
     /// <summary>Warms up the code of a campaign and runs the cells.</summary>
     public PilotRun(Campaign campaign)
     {
-        var paths = Math.Min(Racing.FirstPaths, campaign.InitialPaths);
         _campaign = campaign;
-        _plan = new ScenarioPlan(campaign with
-        {
-            Paths = paths,
-            InitialPaths = paths,
-            Current = null,
-        });
+        var paths = Racing.GetFirstPaths(campaign);
+        _plan = new ScenarioPlan(campaign with { Paths = paths, Current = null });
         _instances = ScenarioFactory.CreateInstances(_plan);
         var (seconds, pathTicks) = WarmUp();
         RunCells();
@@ -121,7 +116,7 @@ internal sealed class PilotRun
 
             _timings.Add((CpuSeconds - cellStart, runner.PathTicks));
             _results.AddRange(runner.TakeResults());
-            var sweepSeconds = SweepRate * _plan.Cells.Count * _campaign.InitialPaths * _campaign.Ticks
+            var sweepSeconds = SweepRate * _plan.Cells.Count * _campaign.Paths * _campaign.Ticks
                 * (1 + _plan.Campaign.StressCases.All.Count);
             if (CpuSeconds - start >= Math.Clamp(ShareOfSweep * sweepSeconds, MinSeconds, MaxSeconds))
             {

@@ -127,7 +127,7 @@ public sealed class RunForecast
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var stressCases = campaign.StressCases;
-        double basePaths = campaign.InitialPaths;
+        double basePaths = campaign.Paths;
         var allPaths = basePaths * (1 + stressCases.All.Count);
         (double Swept, double Exhaustive) Predict(CellResult result)
         {
@@ -159,14 +159,13 @@ public sealed class RunForecast
         return (Scale(predicted.Average(cell => cell.Swept)), Scale(predicted.Average(cell => cell.Exhaustive)));
     }
 
-    private static int GetBlockPaths(Campaign campaign) =>
-        Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.InitialPaths);
+    private static int GetBlockPaths(Campaign campaign) => Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.Paths);
 
     /// <summary>Returns the paths of a cell that run in sequence: one block for each test of each case.</summary>
     private static double CountSerialPaths(Campaign campaign)
     {
         var doublings = Racing.AppliesTo(campaign)
-            ? Math.Ceiling(Math.Log2((double)campaign.InitialPaths / Racing.GetFirstPaths(campaign)))
+            ? Math.Ceiling(Math.Log2((double)campaign.Paths / Racing.GetFirstPaths(campaign)))
             : 0;
         return (1 + campaign.StressCases.All.Count) * (1 + doublings) * GetBlockPaths(campaign);
     }
@@ -182,9 +181,9 @@ public sealed class RunForecast
         ForecastStage Create(double paths, double serial) => new(secondsPerPath * paths, secondsPerPath * serial);
 
         // Typically one configuration is confirmed, and another is refuted.
-        var assumptionPaths = 2.0 * JointDraws.EstimatePaths(campaign.InitialPaths);
+        var assumptionPaths = 2.0 * JointDraws.EstimatePaths(campaign.Paths);
         var tacticPaths = TacticBudget.EstimatePaths(campaign, exhaustive);
-        var bisectionPaths = Math.Min((double)BisectionBatches * campaign.InitialPaths, BisectionShare * exhaustive);
+        var bisectionPaths = Math.Min((double)BisectionBatches * campaign.Paths, BisectionShare * exhaustive);
         return
         [
             Create(RefinementShare * exhaustive, RefinementBatches * GetBlockPaths(campaign)),
@@ -199,7 +198,7 @@ public sealed class RunForecast
         var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
         var costCells = campaign.Costs.Count > 0 ? Math.Min(cells, 2) : 0;
         var paths = Math.Min(RerunCells, 2 * cells) * DiagnosticReruns.GetPathCount(campaign)
-            + costCells * campaign.InitialPaths;
+            + costCells * campaign.Paths;
         return new ForecastStage(secondsPerPath * paths, secondsPerPath * ScenarioPlan.DefaultBlockPaths);
     }
 }

@@ -21,7 +21,7 @@ internal readonly record struct CaseAddress(long Cell, int? StressCase)
 
     /// <summary>Returns the number of paths of this case in a cell that racing has not stopped.</summary>
     public int CountPaths(Campaign campaign, CellResult result) => Math.Max(
-        campaign.InitialPaths, StressCase is null ? result.Paths : Estimate.CountPaths(GetCriteria(campaign, result)));
+        campaign.Paths, StressCase is null ? result.Paths : Estimate.CountPaths(GetCriteria(campaign, result)));
 
     /// <summary>Returns the values of the uncertainties in this case. It is empty for the base case.</summary>
     public double[] GetUncertainties(Campaign campaign, CellResult result) => StressCase is { } index

@@ -46,7 +46,7 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
     /// <remarks>Tactics that were carried over from other searches are numerous, so they are only screened.</remarks>
     public int GetTailPaths(RequiredCase required) =>
         required.Tactic is null || state.Evidence.IsBestTactic(required.Tactic)
-            ? Campaign.InitialPaths
+            ? Campaign.Paths
             : ScreeningPaths;
 
     /// <summary>Returns the continuation that covers the declared delays of a case.</summary>

@@ -96,7 +96,7 @@ internal sealed class ConfirmationCheck : IPassCheck
 
         var isPromising = test.Paths == test.Case.Request.Paths
             ? open.TrueForAll(limit => limit.Verdict != Verdict.Fail)
-            : open.TrueForAll(limit => limit.Margin >= 0) && test.Paths <= Growth * campaign.InitialPaths;
+            : open.TrueForAll(limit => limit.Margin >= 0) && test.Paths <= Growth * campaign.Paths;
         var fits = Growth * test.Paths <= PathBudget.GetMaxPathsInMemory(campaign);
         return isPromising && fits ? Verdict.Undecided : Verdict.Fail;
     }

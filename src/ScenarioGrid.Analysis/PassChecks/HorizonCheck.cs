@@ -56,7 +56,7 @@ internal sealed class HorizonCheck : IPassCheck
     private static HorizonTrial CreateTrial(CellInspector inspector, RequiredCase required, bool isTightest)
     {
         var continuation = inspector.GetContinuation(required);
-        var paths = continuation.HasUnfinishedStress ? inspector.Campaign.InitialPaths : FinishedPaths;
+        var paths = continuation.HasUnfinishedStress ? inspector.Campaign.Paths : FinishedPaths;
         return new HorizonTrial(inspector, required, continuation, isTightest ? paths : CellInspector.ScreeningPaths);
     }
 

@@ -59,11 +59,8 @@ internal sealed class MissingCellsStep : IDecisionStep
             return [];
         }
 
-        // With a range of paths, the cells get as many as the recommendation with which they are compared.
         var campaign = DecisionState.AddCells(state.Campaign, cells);
-        var recommended = state.GetResult(state.Frontier.Recommendation!.Cell.Index);
-        var paths = Math.Clamp(recommended.Paths, campaign.InitialPaths, campaign.Paths);
-        var results = runner.Run([.. cells.Select(settings => new CaseRequest(settings, paths))])
+        var results = runner.Run([.. cells.Select(settings => new CaseRequest(settings, campaign.Paths))])
             .Select((result, index) => result with { Cell = state.Grid.Count + index });
         return StressCaseCompletion.Complete(campaign, new CellGrid(campaign.Sweep, campaign.Seed), results, runner);
     }

@@ -29,7 +29,7 @@ internal sealed class NeighbourPathsStep : IDecisionStep
             .Concat(recommendation.Changes.Select(change => change.Reverted?.Index).OfType<long>())
             .ToHashSet();
         var cells = state.Results
-            .Where(result => result.IsStopped && result.Paths < campaign.InitialPaths && compared.Contains(result.Cell))
+            .Where(result => result.IsStopped && result.Paths < campaign.Paths && compared.Contains(result.Cell))
             .Select(result => result.Cell);
 
         // A cell that fails the base case has no stress cases in any run, so its evaluation is now complete.

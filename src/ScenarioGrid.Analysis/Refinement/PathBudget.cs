@@ -32,8 +32,8 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
         }
 
         var swept = Racing.CountExhaustivePaths(campaign, results);
-        var perCase = campaign.InitialPaths < campaign.Paths ? campaign.Paths : MaxMultiplePerCase * campaign.Paths;
-        var oneCase = (MaxMultiplePerCase - 1L) * campaign.InitialPaths;
+        var perCase = MaxMultiplePerCase * campaign.Paths;
+        var oneCase = (MaxMultiplePerCase - 1L) * campaign.Paths;
         return new PathBudget(Math.Max(swept / SweepDivisor, oneCase), Math.Min(perCase, fitsInMemory));
     }
 

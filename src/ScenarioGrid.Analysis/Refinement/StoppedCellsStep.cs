@@ -48,7 +48,7 @@ internal sealed class StoppedCellsStep : IDecisionStep
     /// <summary>Returns the results of stopped cells with all paths in the base case.</summary>
     public static CellResult[] RunBaseCases(DecisionState state, IEnumerable<long> cells, ICaseRunner runner)
     {
-        var paths = state.Campaign.InitialPaths;
+        var paths = state.Campaign.Paths;
         var numbers = cells.ToHashSet();
         var isShort = state.Results.Where(result => numbers.Contains(result.Cell)).ToLookup(r => r.Paths < paths);
         CaseRequest[] requests = [.. isShort[true].Select(r => new CaseRequest(state.Grid.Settings(r.Cell), paths))];

@@ -57,11 +57,11 @@ internal static class StressCaseCompletion
         var requests = new List<CaseRequest>();
         foreach (var (owner, result) in results.Index().Where(entry => IsIncomplete(campaign, entry.Item)))
         {
-            var paths = Math.Clamp(result.Paths, campaign.InitialPaths, campaign.Paths);
             for (var index = result.StressCases.Count; index < count; index++)
             {
                 owners.Add(owner);
-                requests.Add(new CaseAddress(result.Cell, index).CreateMinimalRequest(campaign, grid, result, paths));
+                var address = new CaseAddress(result.Cell, index);
+                requests.Add(address.CreateMinimalRequest(campaign, grid, result, campaign.Paths));
             }
         }
 

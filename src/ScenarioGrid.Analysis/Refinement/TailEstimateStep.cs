@@ -49,7 +49,7 @@ internal sealed class TailEstimateStep : IDecisionStep
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;
-        var screenedPaths = Math.Min(ScreeningMultiple * campaign.InitialPaths, MaxScreenedPaths);
+        var screenedPaths = Math.Min(ScreeningMultiple * campaign.Paths, MaxScreenedPaths);
         _objectives ??= FindObjectives(state);
 
         // The limits of a case without an excluded attack come from a second simulation, which returns no values.
@@ -84,7 +84,7 @@ internal sealed class TailEstimateStep : IDecisionStep
     private static int[] FindObjectives(DecisionState state)
     {
         var campaign = state.Campaign;
-        if (campaign.InitialPaths < SequentialTest.BlockPaths || !MarketScreening.AppliesTo(campaign))
+        if (campaign.Paths < SequentialTest.BlockPaths || !MarketScreening.AppliesTo(campaign))
         {
             return [];
         }

@@ -85,7 +85,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     public static int GetScreeningPaths(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return Math.Min(campaign.InitialPaths, Math.Max(MinScreeningPaths, campaign.InitialPaths / ScreeningDivisor));
+        return Math.Min(campaign.Paths, Math.Max(MinScreeningPaths, campaign.Paths / ScreeningDivisor));
     }
 
     /// <summary>Runs the search.</summary>

@@ -81,7 +81,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
 
         var removals = candidates.Select(candidate => candidate.Apply(candidate.Removed));
         var extremes = candidates.Select(candidate => candidate.Apply(candidate.Axis.Levels[^1]));
-        var paths = Math.Min(ProbePaths, Campaign.InitialPaths);
+        var paths = Math.Min(ProbePaths, Campaign.Paths);
         var results = await simulate([.. removals, .. extremes, []], paths).ConfigureAwait(false);
         double GetEffect(int probe) => results[probe].Length > 0 && results[^1].Length > 0
             ? double.MaxNumber(Math.Abs(results[probe][limit].Value - results[^1][limit].Value), 0)
@@ -103,10 +103,10 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     private async Task<Estimate[][]> SimulateSquaresAsync(List<MapChange[]> cases)
     {
         var needed = Campaign.Limits.Where(spec => !spec.IsExact).Max(spec => spec.GetFewestPathsToPass() ?? 0);
-        var firstPaths = Math.Min(Campaign.InitialPaths, Math.Max(MinSquarePaths, needed));
+        var firstPaths = Math.Min(Campaign.Paths, Math.Max(MinSquarePaths, needed));
         var squares = cases.Select(_ => tested).ToArray();
         var open = Enumerable.Range(0, cases.Count).Where(index => cases[index].Length > 0).ToList();
-        foreach (var paths in new[] { firstPaths, Campaign.InitialPaths }.Distinct().TakeWhile(_ => open.Count > 0))
+        foreach (var paths in new[] { firstPaths, Campaign.Paths }.Distinct().TakeWhile(_ => open.Count > 0))
         {
             var results = await simulate(open.ConvertAll(index => cases[index]), paths).ConfigureAwait(false);
             foreach (var (index, result) in open.Zip(results))

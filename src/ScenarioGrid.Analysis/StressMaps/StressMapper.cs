@@ -42,7 +42,7 @@ public static class StressMapper
         var isAsSwept = stated is { Overrides.Count: 0, Continuation: null } && !cell.IsStopped;
         var tested = isAsSwept
             ? GetLimits(campaign, result)
-            : (await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0];
+            : (await SimulateAsync([[]], campaign.Paths).ConfigureAwait(false))[0];
         var inputs = new ScenarioInputs(campaign, cell.Settings) { Horizon = horizon };
         var builder = new MapBuilder(inputs, limit, tested, SimulateAsync);
         return tested.Length == 0 ? null : await builder.BuildAsync(cell.Settings).ConfigureAwait(false);
@@ -84,7 +84,7 @@ public static class StressMapper
 
         try
         {
-            if ((await SimulateAsync([[]], campaign.InitialPaths).ConfigureAwait(false))[0] is not [_, ..] tested)
+            if ((await SimulateAsync([[]], campaign.Paths).ConfigureAwait(false))[0] is not [_, ..] tested)
             {
                 return (null, single);
             }
@@ -125,7 +125,7 @@ public static class StressMapper
         var tactics = cell.AttackCases
             .Where(attack => attack is { StressCase: null, IsDisregarded: false, Criteria.Length: > 0 });
         var worst = tactics.Where(attack => GetMargin(attack) < cell.Limits[limit].Margin).MinBy(GetMargin);
-        var request = new CaseRequest(cell.Settings, campaign.InitialPaths)
+        var request = new CaseRequest(cell.Settings, campaign.Paths)
         {
             Overrides = worst?.Tactic ?? [], MeasuresOnlyCriteria = true,
         };

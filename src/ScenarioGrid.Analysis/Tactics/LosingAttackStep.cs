@@ -232,7 +232,7 @@ internal sealed class LosingAttackStep : IDecisionStep
         var campaign = state.Campaign;
 
         // A case with more than the initial paths has been tested before.
-        var stages = PathBudget.Create(campaign, state.Results).CreateStages(campaign.InitialPaths);
+        var stages = PathBudget.Create(campaign, state.Results).CreateStages(campaign.Paths);
         var retest = new SequentialTest(stages, [.. Enumerable.Range(0, campaign.Limits.Count)]);
         var requests = cases.Select(losing => ExcludedAttack.Remove(losing.Case.FullRequest, losing.Attacks));
         var simulated = Run(runner, requests.Select(r => r.Paths > stages[0] ? r with { Retest = retest } : r));

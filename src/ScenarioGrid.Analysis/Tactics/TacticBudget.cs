@@ -43,7 +43,7 @@ internal sealed class TacticBudget(DecisionState state)
     {
         var attacks = CountSearchedAttacks(campaign);
         var cases = 1 + campaign.StressCases.All.Count;
-        var guaranteed = attacks * cases * (GetGuaranteedPaths(campaign.InitialPaths) + 2.0 * campaign.InitialPaths);
+        var guaranteed = attacks * cases * (GetGuaranteedPaths(campaign.Paths) + 2.0 * campaign.Paths);
         return attacks == 0 ? 0 : Math.Max(ShareOfSweep * swept, guaranteed);
     }
 

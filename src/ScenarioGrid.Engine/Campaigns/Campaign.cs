@@ -25,18 +25,8 @@ public sealed record Campaign
 
     public required ulong Seed { get; init; }
 
-    /// <summary>Maximum number of Monte Carlo paths per configuration, from 1 to 10,000,000.</summary>
+    /// <summary>Number of Monte Carlo paths per configuration, from 1 to 10,000,000.</summary>
     public required int Paths { get; init; }
-
-    /// <summary>
-    /// Initial number of paths per configuration. Sequential sampling adds paths, up to <see cref="Paths"/>, while the
-    /// result is undecided.
-    /// </summary>
-    public int InitialPaths
-    {
-        get => Math.Min(field == 0 ? Paths : field, Paths);
-        init;
-    }
 
     /// <summary>
     /// The budget of paths for results that the sweep leaves undecided, summed over all configurations and cases. It is
@@ -65,9 +55,8 @@ public sealed record Campaign
     /// <summary>The labels that the campaign gives to its uncertainties and assumptions, by key.</summary>
     public IReadOnlyDictionary<string, string> InputLabels { get; init; } = FrozenDictionary<string, string>.Empty;
 
-    /// <summary>The number of paths for display, such as "4,096" or "512 to 32,768".</summary>
-    public string PathsText => string.Create(CultureInfo.InvariantCulture,
-        $"{(InitialPaths < Paths ? $"{InitialPaths:N0} to " : "")}{Paths:N0}");
+    /// <summary>The number of paths for display, such as "4,096".</summary>
+    public string PathsText => Paths.ToString("N0", CultureInfo.InvariantCulture);
 
     /// <summary>The ticks of a path.</summary>
     public required TimeGrid Grid { get; init; }

@@ -67,14 +67,15 @@ public static class CaseSimulator
             settings[isolated.Axis] = isolated.OthersLevel;
         }
 
-        var paths = request.Paths;
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
         var changed = ApplyOverrides(campaign, request);
         probed = null;
         if (request is { Overrides.Count: > 0, KeepsTimeGrid: false })
         {
             // An isolated member has an axis that the sweep lacks.
-            var ownCase = request is { HasOwnTimeGrid: true, Isolated: null } ? new ProbedCase(settings, paths) : null;
+            var ownCase = request is { HasOwnTimeGrid: true, Isolated: null }
+                ? new ProbedCase(settings, request.Paths)
+                : null;
             changed = GridScheduler.Reschedule(changed, ownCase, out probed) ?? changed;
         }
 
@@ -85,8 +86,7 @@ public static class CaseSimulator
             Current = null,
             StressCases = StressCaseSet.None with { BaseUsesMedians = campaign.UsesMedians(request.Settings) },
             Seed = unchecked(campaign.Seed + request.SeedOffset),
-            Paths = paths,
-            InitialPaths = paths,
+            Paths = request.Paths,
         };
     }
 

@@ -15,6 +15,9 @@ public static class CampaignFile
     /// <summary>The supported version of the file format.</summary>
     public const int Version = 1;
 
+    /// <summary>The largest value of <c>paths</c>.</summary>
+    internal const int MaxPaths = 10_000_000;
+
     /// <summary>The largest value of <c>extraPaths</c>.</summary>
     internal const int MaxExtraPaths = 100_000_000;
 
@@ -95,7 +98,7 @@ public static class CampaignFile
         var objectives = new ObjectiveBinder(measures, keys, values).Read(
             keys.OptionalMap(map, "objectives"), costs, sweep.Axes.All(axis => axis.IsDecision(system.Instances)));
         var limits = measures.ReadLimits(keys.OptionalList(map, "limits"));
-        var (initialPaths, paths) = ReadPaths(map, keys);
+        var paths = (int)keys.Integer(map, "paths", min: 1, MaxPaths, defaultValue: null);
         var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(limits.Select(t => t.Measure)));
         var stressCases = new UncertaintyBinder(system, sweep, keys, values)
             .Read(keys.OptionalMap(map, "uncertainties"), criteria);
@@ -103,7 +106,7 @@ public static class CampaignFile
         CheckConsistency(system, sweep, stressCases, clock, problems);
         var header = ReadHeader(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
-        var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
+        var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, paths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
@@ -121,7 +124,6 @@ public static class CampaignFile
             Description = header.Description,
             Seed = (ulong)seed,
             Paths = paths,
-            InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
             IsExhaustive = isExhaustive,
             IsDraft = header.IsDraft,
@@ -232,32 +234,6 @@ public static class CampaignFile
         {
             onsets.WarnAboutConfigurations(sweep, clock.LatestOnset);
         }
-    }
-
-    /// <summary>Reads the initial and maximum number of paths, given as one number or as {from, to}.</summary>
-    private static (int Initial, int Max) ReadPaths(SpecMap map, KeyReader keys)
-    {
-        const int MaxPaths = 10_000_000;
-        if (!map.TryGet("paths", out var node) || node is not SpecMap range)
-        {
-            var fixedCount = (int)keys.Integer(map, "paths", min: 1, MaxPaths, defaultValue: null);
-            return (fixedCount, fixedCount);
-        }
-
-        keys.CheckKnown(range, ["from", "to"]);
-        var first = keys.Integer(range, "from", min: 1, MaxPaths, defaultValue: null);
-        var last = keys.Integer(range, "to", min: 1, MaxPaths, defaultValue: null);
-        if (first > last)
-        {
-            keys.Problems.Add(range, "RANGE", $"paths.from ({first}) must not exceed paths.to ({last})");
-        }
-        else if (!map.TryGet("objectives", out _) && !map.TryGet("limits", out _))
-        {
-            keys.Problems.Add(range, "PATHS",
-                "a range of paths needs objectives or limits to decide when to stop; give a single number");
-        }
-
-        return ((int)first, (int)last);
     }
 
     /// <summary>Returns the place of a key that is often written at the wrong level, or null.</summary>

@@ -54,25 +54,14 @@ public sealed partial class CampaignSchema
         return map;
     }
 
-    private static JsonObject Paths()
-    {
-        JsonObject Count(string description) => new()
-        {
-            ["anyOf"] = new JsonArray(Integer(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)),
-        };
-        var range = Map(
-            ("from", Count("Initial number of paths per configuration.")),
-            ("to", Count("Maximum number of paths. Paths are added only while the result is undecided.")));
-        var fixedCount = Count("Number of Monte Carlo paths per configuration.");
-        return new JsonObject { ["anyOf"] = new JsonArray(fixedCount, WithRequired(range, "from", "to")) };
-    }
+    private static JsonObject Paths() =>
+        PathCount(1, CampaignFile.MaxPaths, "Number of Monte Carlo paths per configuration.");
 
-    private static JsonObject ExtraPaths()
-    {
-        const string Description = "Budget of paths for results that the sweep leaves undecided. 0 adds none.";
-        var number = Integer(0, CampaignFile.MaxExtraPaths, Description);
-        return new JsonObject { ["anyOf"] = new JsonArray(number, Pattern("[0-9]+[kM]", Description)) };
-    }
+    private static JsonObject ExtraPaths() => PathCount(
+        0, CampaignFile.MaxExtraPaths, "Budget of paths for results that the sweep leaves undecided. 0 adds none.");
+
+    private static JsonObject PathCount(int min, int max, string description) =>
+        new() { ["anyOf"] = new JsonArray(Integer(min, max, description), Pattern("[0-9]+[kM]", description)) };
 
     private static JsonObject Presets() => new()
     {

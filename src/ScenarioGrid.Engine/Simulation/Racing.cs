@@ -26,7 +26,7 @@ public static class Racing
         cell < plan.Cells.SweptCount && plan.Campaign.GetCellName(cell) is null && AppliesTo(plan.Campaign);
 
     /// <summary>Returns the paths of the first test.</summary>
-    public static int GetFirstPaths(Campaign campaign) => Math.Min(FirstPaths, campaign.InitialPaths);
+    public static int GetFirstPaths(Campaign campaign) => Math.Min(FirstPaths, campaign.Paths);
 
     /// <summary>Returns the number of paths that the cells would have simulated without racing.</summary>
     /// <remarks>The budgets of the checks after the sweep follow from it, so racing does not weaken them.</remarks>
@@ -39,6 +39,6 @@ public static class Racing
 
         // Without a stress case, the cell was stopped in the base case, whose failure skips them in any run.
         var stressCases = result.StressCases.Count == 0 ? 0 : campaign.StressCases.All.Count;
-        return (1L + stressCases) * campaign.InitialPaths;
+        return (1L + stressCases) * campaign.Paths;
     });
 }

@@ -18,9 +18,6 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public sealed class StressCaseSequence
 {
-    /// <summary>Relative standard error at which an objective needs no more paths.</summary>
-    private const double TargetRelativeError = 0.01;
-
     private readonly ScenarioPlan _plan;
     private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria;
     private readonly long _cell;
@@ -44,7 +41,7 @@ public sealed class StressCaseSequence
     /// <param name="cell">The cell number.</param>
     /// <param name="values">
     /// The buffer that the caller fills when it runs a case. It has one array per measure, with room for the campaign's
-    /// maximum number of paths.
+    /// paths.
     /// </param>
     /// <param name="pathCache">
     /// The cache that supplies per-path values from an earlier run and receives the new ones.
@@ -84,8 +81,8 @@ public sealed class StressCaseSequence
 
     private bool IsCompared => _cell == _plan.Campaign.Current || _cell == _plan.Campaign.Proposal;
 
-    /// <summary>The number of paths that the current case gets at least, unless racing stops it.</summary>
-    private int RequiredPaths => _plan.Campaign.InitialPaths;
+    /// <summary>The number of paths that the current case gets, unless racing stops it.</summary>
+    private int RequiredPaths => _plan.Campaign.Paths;
 
     private bool IsInterim => Paths < RequiredPaths;
 
@@ -107,10 +104,10 @@ public sealed class StressCaseSequence
         var isInterim = IsInterim;
         var isBaseCase = _baseResult is null;
         var fails = Fails(estimates);
-        if (isInterim ? !_isPilot && !fails : NeedsMorePaths(estimates))
+        if (isInterim && !_isPilot && !fails)
         {
             _pathsDone = Math.Max(_pathsDone, Paths);
-            Paths = (int)Math.Min(2L * Paths, isInterim ? RequiredPaths : _plan.Campaign.Paths);
+            Paths = Math.Min(2 * Paths, RequiredPaths);
             return true;
         }
 
@@ -220,29 +217,6 @@ public sealed class StressCaseSequence
         }
 
         return (estimates, residuals);
-    }
-
-    /// <summary>
-    /// Returns true if the case needs more paths (sequential sampling). A cell that fails at 95 % confidence needs no
-    /// more. Any other cell needs more until all its limits pass and its objectives are precise enough.
-    /// </summary>
-    private bool NeedsMorePaths(Estimate[] estimates)
-    {
-        if (Paths == _plan.Campaign.Paths)
-        {
-            return false;
-        }
-
-        var verdicts = EvaluateInterim(estimates);
-        if (Array.Exists(verdicts, IsFailure))
-        {
-            return false;
-        }
-
-        bool IsImprecise(int j) => IsUnobserved(estimates[j], j)
-            || estimates[j].StandardError > TargetRelativeError * Math.Abs(estimates[j].Value);
-        return verdicts.Any(v => v.Verdict == Verdict.Undecided)
-            || Enumerable.Range(0, _plan.Campaign.Objectives.Count).Any(IsImprecise);
     }
 
     /// <summary>Returns true if the current case fails. With fewer than its required paths, it must do so clearly.

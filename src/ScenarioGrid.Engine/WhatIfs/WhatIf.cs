@@ -61,7 +61,7 @@ public sealed class WhatIf
         var named = campaign.ListNamedSettings();
         var assessed = named.First(entry => Preset.IsProposalName(entry.Key) || entry.Key.Length == 0).Value;
         var settings = question.Cases.Select(changes => changes.UnionBy(assessed, s => s.Key).ToList()).ToList();
-        var paths = FormattableString.Invariant($"paths={question.Paths ?? campaign.InitialPaths}");
+        var paths = FormattableString.Invariant($"paths={question.Paths ?? campaign.Paths}");
         var seed = FormattableString.Invariant($"seed={question.Seed ?? campaign.Seed}");
 
         // The sweep and the presets stay, because they fill caps, switch mechanisms on and shape the time grid.

@@ -178,7 +178,7 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
         {
             DecisionBytes = hasCases && criteria > 0 ? decisionBytes : 0,
             StressCases = campaign.StressCases.All.Count,
-            MaxHelpers = (campaign.InitialPaths - 1) / plan.BlockPaths,
+            MaxHelpers = (campaign.Paths - 1) / plan.BlockPaths,
         };
     }
 

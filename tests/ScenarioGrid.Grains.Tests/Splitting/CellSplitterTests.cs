@@ -12,22 +12,23 @@ public sealed class CellSplitterTests
 {
     private const int Ticks = 130;
     private const string StressCases = "uncertainties: {walk.scale: [2, 3]}\nlimits: [walk.value.mean < 50]";
+    private const string Sweep = "sweep: {walk.failingScale: [0, 1]}";
 
     private static readonly Dictionary<string, string> Campaigns = new()
     {
-        ["base case"] = RandomWalk.CreateCampaign("1100", Ticks),
-        ["stress cases"] = RandomWalk.CreateCampaign("1100", Ticks, lines: StressCases),
-        ["sequential sampling"] = RandomWalk.CreateCampaign("{from: 100, to: 1500}", Ticks, lines: StressCases),
-        ["fault"] = RandomWalk.CreateCampaign("1100", Ticks, ", failsFrom: 700"),
+        ["base case"] = RandomWalk.CreateCampaign(1100, Ticks),
+        ["stress cases"] = RandomWalk.CreateCampaign(1100, Ticks, lines: StressCases),
+        ["racing"] = RandomWalk.CreateCampaign(1500, Ticks, lines: $"{StressCases}\n{Sweep}"),
+        ["fault"] = RandomWalk.CreateCampaign(1100, Ticks, ", failsFrom: 700"),
         ["fault in a stress case"] =
-            RandomWalk.CreateCampaign("1100", Ticks, ", failsFrom: 700, failingScale: 3", StressCases),
+            RandomWalk.CreateCampaign(1100, Ticks, ", failsFrom: 700, failingScale: 3", StressCases),
     };
 
     [Theory]
     [Trait("Length", "Long")]
     [InlineData("base case", 8), InlineData("base case", 64), InlineData("base case", 256)]
     [InlineData("stress cases", 8), InlineData("stress cases", 64)]
-    [InlineData("sequential sampling", 8), InlineData("sequential sampling", 64)]
+    [InlineData("racing", 8), InlineData("racing", 64)]
     [InlineData("fault", 8), InlineData("fault", 64), InlineData("fault in a stress case", 64)]
     public void A_split_cell_has_the_same_bytes_and_the_same_error_as_an_unsplit_one(string campaign, int blockPaths)
     {
@@ -57,7 +58,8 @@ public sealed class CellSplitterTests
     [Trait("Length", "Long")]
     public void Lost_released_late_and_repeated_ranges_change_neither_the_result_nor_the_count_of_work()
     {
-        var plan = CreatePlan("sequential sampling", 8);
+        var plan = CreatePlan("racing", 8);
+        Assert.True(Racing.AppliesTo(plan, cell: 0));
         var unsplit = new SteppedRun(plan);
         var expected = unsplit.Finish(() => { }).ToBytes();
         Gen.Int[0, 5].Array[50].Sample(actions =>
@@ -76,7 +78,7 @@ public sealed class CellSplitterTests
     [InlineData(1), InlineData(3), InlineData(7)]
     public void Workers_of_equal_speed_simulate_equal_numbers_of_blocks(int spareWorkers)
     {
-        var plan = new ScenarioPlan(ReferenceCampaign.Read(RandomWalk.CreateCampaign("2048", Ticks)), blockPaths: 8);
+        var plan = new ScenarioPlan(ReferenceCampaign.Read(RandomWalk.CreateCampaign(2048, Ticks)), blockPaths: 8);
         var run = new SteppedRun(plan);
         var leases = new RangeLease?[spareWorkers];
         var remaining = new int[spareWorkers];
@@ -124,7 +126,7 @@ public sealed class CellSplitterTests
     [Fact]
     public void The_values_of_a_range_are_limited_in_size()
     {
-        var plan = new ScenarioPlan(ReferenceCampaign.Read(RandomWalk.CreateCampaign("1000000", ticks: 2)));
+        var plan = new ScenarioPlan(ReferenceCampaign.Read(RandomWalk.CreateCampaign(1000000, ticks: 2)));
         var run = new SteppedRun(plan);
         run.Runner.Advance(pathTicks: 400_000);
 
@@ -137,7 +139,7 @@ public sealed class CellSplitterTests
     [Trait("Length", "Long")]
     public async Task The_library_and_its_cases_give_the_same_results_with_more_workers_than_cells()
     {
-        var campaign = ReferenceCampaign.Read(RandomWalk.CreateCampaign("4100", ticks: 1000, lines: StressCases));
+        var campaign = ReferenceCampaign.Read(RandomWalk.CreateCampaign(4100, ticks: 1000, lines: StressCases));
         var request = new CaseRequest([2], Paths: 8000);
 
         var result = await CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 3 });

@@ -60,11 +60,11 @@ public sealed class RandomWalk(RandomWalk.Parameters p) : Component
         && distance % 100 == 0 && (distance > 0 || tick > 0);
 
     /// <summary>Returns a campaign with one cell of this component.</summary>
-    /// <param name="paths">The value of the key <c>paths</c>.</param>
+    /// <param name="paths">The number of paths.</param>
     /// <param name="ticks">The number of ticks.</param>
     /// <param name="parameters">Further parameters, each after a comma.</param>
     /// <param name="lines">Further top-level keys.</param>
-    public static string CreateCampaign(string paths, int ticks, string parameters = "", string lines = "") => $$"""
+    public static string CreateCampaign(int paths, int ticks, string parameters = "", string lines = "") => $$"""
         version: 1
         campaign: walk
         seed: 5

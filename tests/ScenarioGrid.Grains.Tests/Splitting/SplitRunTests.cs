@@ -162,7 +162,7 @@ public sealed class SplitRunTests : IDisposable
         const int Paths = 65_536;
         var sums = Enumerable.Range(2, 4)
             .Select(n => $"m{n}: {string.Join(" + ", Enumerable.Repeat("walk.value", n))}");
-        var text = RandomWalk.CreateCampaign($"{Paths}", ticks: 2, lines: $"measures: {{{string.Join(", ", sums)}}}");
+        var text = RandomWalk.CreateCampaign(Paths, ticks: 2, lines: $"measures: {{{string.Join(", ", sums)}}}");
         await using var cluster = await TestCluster.Start(silos: 1);
         var silo = cluster.Cluster.Silos[0];
         var plan = new ScenarioPlan(ReferenceCampaign.Read(text), Paths);
@@ -184,7 +184,7 @@ public sealed class SplitRunTests : IDisposable
     }
 
     private static string CreateCampaign(string parameters = "") =>
-        RandomWalk.CreateCampaign("16400", ticks: 1030, parameters);
+        RandomWalk.CreateCampaign(16400, ticks: 1030, parameters);
 
     private static IReadOnlyList<CellResult> RunUnsplit(string text) =>
         CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(text)));

@@ -42,7 +42,7 @@ public sealed class RunForecastTests
     public void More_paths_can_use_more_workers()
     {
         var small = RacingTests.Create(RacingTests.Uncertain);
-        var large = small with { Paths = 64 * small.Paths, InitialPaths = 64 * small.Paths };
+        var large = small with { Paths = 64 * small.Paths };
 
         Assert.True(Predict(large).CountUsefulWorkers() > 4 * Predict(small).CountUsefulWorkers());
     }

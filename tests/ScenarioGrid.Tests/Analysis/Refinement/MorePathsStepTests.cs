@@ -30,7 +30,7 @@ public sealed class MorePathsStepTests
     {
         var campaign = Create("eth.price.p99 < 2000 USD", Objective);
         var revised = new StepRig(campaign).Apply(new MorePathsStep()).Results[0];
-        var direct = CellRunner.Run(new ScenarioPlan(campaign with { Paths = 448, InitialPaths = 448 }))[0];
+        var direct = CellRunner.Run(new ScenarioPlan(campaign with { Paths = 448 }))[0];
 
         Assert.Equal(direct.Estimates.Select(e => e.Value), revised.Estimates.Select(e => e.Value));
         Assert.Equal(direct.Residuals, revised.Residuals);
@@ -58,14 +58,13 @@ public sealed class MorePathsStepTests
     }
 
     [Theory]
-    [InlineData("eth.price.mean < 2000 USD", "", "64")]
-    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 0", "64")]
-    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 300", "64")]
-    [InlineData("eth.price.p99.9 < 2000 USD", "", "64")]
-    [InlineData("eth.price.p99 < 2000 USD", "", "{from: 64, to: 256}")]
-    public void No_paths_are_spent_where_they_are_not_needed_or_cannot_decide(string limit, string rest, string paths)
+    [InlineData("eth.price.mean < 2000 USD", "")]
+    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 0")]
+    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 300")]
+    [InlineData("eth.price.p99.9 < 2000 USD", "")]
+    public void No_paths_are_spent_where_they_are_not_needed_or_cannot_decide(string limit, string rest)
     {
-        var rig = new StepRig(Create(limit, rest, paths));
+        var rig = new StepRig(Create(limit, rest));
 
         var state = rig.Apply(new MorePathsStep());
 
@@ -152,12 +151,12 @@ public sealed class MorePathsStepTests
         Assert.Equal(cells[0].Objectives, cells[1].Objectives);
     }
 
-    private static Campaign Create(string limit, string rest = "", string paths = "64")
+    private static Campaign Create(string limit, string rest = "")
     {
         return TestCampaigns.Parse($$"""
             version: 1
             campaign: more-paths
-            paths: {{paths}}
+            paths: 64
             scenario:
               horizon: 88h
               tick: 44h

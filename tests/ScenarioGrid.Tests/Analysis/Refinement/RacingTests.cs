@@ -25,7 +25,6 @@ public sealed class RacingTests
     [InlineData(Uncertain, "512")]
     [InlineData(Uncertain, "100")]
     [InlineData(Uncertain, "32")]
-    [InlineData(Uncertain, "{from: 128, to: 512}")]
     [InlineData("uncertainties: {book.multiple: [3, 4, 1.2], minPassShare: 50 %}", "256")]
     public void A_cell_is_either_stopped_with_a_failure_or_has_its_exhaustive_result(string rest, string paths)
     {
@@ -221,7 +220,7 @@ public sealed class RacingTests
     {
         const int Seeds = 300;
         var campaign = Create("uncertainties: {}", statistic: statistic, levels: "3 USD, 20 USD");
-        var precise = campaign with { Paths = 100_000, InitialPaths = 100_000, Seed = 0, IsExhaustive = true };
+        var precise = campaign with { Paths = 100_000, Seed = 0, IsExhaustive = true };
         var truth = CellRunner.Run(new ScenarioPlan(precise), [0])[0].GetBaseCriteria(campaign)[^1].Value;
         campaign = campaign with { Limits = [campaign.Limits[0] with { Limit = truth }] };
         var changed = 0;

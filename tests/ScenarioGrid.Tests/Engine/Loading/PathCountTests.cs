@@ -8,6 +8,7 @@ public class PathCountTests
 {
     [Theory]
     [InlineData("paths: 40k\nrareEvent: eth.price falls", "UNKNOWN_KEY")]
+    [InlineData("paths: {from: 512, to: 40k}", "SHAPE")]
     public void A_campaign_can_only_ask_for_a_number_of_ordinary_paths(string lines, string code) =>
         Assert.Equal(code, Assert.Single(FindProblems(lines)).Code);
 

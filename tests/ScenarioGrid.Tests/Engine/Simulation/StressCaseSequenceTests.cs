@@ -46,23 +46,8 @@ public class StressCaseSequenceTests
     }
 
     [Theory]
-    [InlineData("1", "-1 USD", 72), InlineData("1", "1B USD", 576)]
-    [InlineData("0", "1B USD", 600)] // An unobserved loss does not justify stopping early.
-    public void Sequential_sampling_stops_when_decided_and_matches_a_run_with_that_many_paths(
-        string severity, string limit, int paths)
-    {
-        const string Range = "{from: 72, to: 600}";
-        var cell = Run("20M USD", severity, "uncertainties: {}", limit, paths: Range).Cell;
-        Assert.Equal(paths, cell.Paths);
-        Assert.Equal(
-            cell.ToBytes(), Run("20M USD", severity, "uncertainties: {}", limit, paths: $"{paths}").Cell.ToBytes());
-        var small = Run("20M USD", severity, "uncertainties: {}", limit, block: 8, paths: Range).Cell;
-        Assert.Equal(cell.ToBytes(), small.ToBytes());
-    }
-
-    [Theory]
-    [InlineData("72"), InlineData("200"), InlineData("{from: 72, to: 200}")]
-    public void Cached_paths_are_reused_and_give_identical_results(string pathCount)
+    [InlineData(72), InlineData(200)]
+    public void Cached_paths_are_reused_and_give_identical_results(int pathCount)
     {
         var fresh = Run("20M USD", severity: "1", lines: "", paths: pathCount).Cell.ToBytes();
         var cache = new InMemoryPathCache();
@@ -81,7 +66,7 @@ public class StressCaseSequenceTests
 
     private static (Campaign Campaign, CellResult Cell) Run(
         string liquidity, string severity, string lines, string? limit = "1B USD", int block = 64,
-        string paths = "72", IPathValueCache? cache = null)
+        int paths = 72, IPathValueCache? cache = null)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
