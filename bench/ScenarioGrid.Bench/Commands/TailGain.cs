@@ -24,7 +24,8 @@ public sealed class TailGain(Campaign campaign) : ICaseRunner, IPathValueCache
     {
         var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
         campaign = campaign with { StressCases = campaign.StressCases with { All = [] }, IsExhaustive = true };
-        var objective = campaign.Objectives.ToList().FindIndex(o => o.Statistic is ['e', 's', ..]);
+        var objective = campaign.Objectives.ToList()
+            .FindIndex(o => o.Estimator is { LimitTest: LimitTest.UnobservedLoss, TailShare: < 1 });
 
         // Seed 0 only warms up the process.
         var trials = Enumerable.Range(0, seeds + 1)

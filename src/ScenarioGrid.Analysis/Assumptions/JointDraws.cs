@@ -55,7 +55,7 @@ internal sealed class JointDraws(VariedCase varied)
     public bool IsDecided(int limit)
     {
         // Only the intervals of percentiles and probabilities allow for a loss that no draw has shown.
-        var isBounded = varied.Campaign.Limits[limit].Statistic[0] == 'p';
+        var isBounded = varied.Campaign.Limits[limit].Estimator.BoundsUnobservedEvents;
         var fewestToHold = isBounded ? 2 * MinDraws : FullDraws / 2;
         var sample = GetSample(limit);
         return _results.Count >= FullDraws

@@ -16,7 +16,7 @@ internal sealed class LimitSample
     public LimitSample(Campaign campaign, int limit, params IReadOnlyList<CellResult> results)
     {
         _limit = campaign.Limits[limit];
-        _statistic = StatisticCatalog.Find(_limit.Statistic)!;
+        _statistic = _limit.Estimator;
         var values = results.SelectMany(result => result.PathValues[limit]).ToArray();
         _sample = new Sample(values);
         Value = _statistic.Evaluate(_sample).Value;
@@ -38,7 +38,7 @@ internal sealed class LimitSample
 
     /// <summary>The share of paths beyond a limit on a percentile, or null for any other limit.</summary>
     public double? BreachShare =>
-        _limit.Statistic is ['p', >= '0' and <= '9', ..] && _sample.Paths > 0
+        _statistic.LimitTest == LimitTest.BreachCount && _sample.Paths > 0
             ? _sample.Sorted.ToArray().Count(value => !Meets(value)) / (double)_sample.Paths
             : null;
 

@@ -52,7 +52,7 @@ internal sealed class LimitExtrapolation
         _values = values;
         _coarse = new Sample(values.Coarse);
         _fine = new Sample(values.Fine);
-        _statistic = StatisticCatalog.Find(limit.Statistic)!;
+        _statistic = limit.Estimator;
     }
 
     /// <summary>1 if higher values are worse, and -1 if lower values are.</summary>
@@ -106,7 +106,8 @@ internal sealed class LimitExtrapolation
         // The spread of a few paths can be far too small, so the spread that the run predicts is a lower bound.
         var runVariance = _run.StandardError * _run.StandardError;
         var fineVariance = Math.Max(fine.StandardError * fine.StandardError, runVariance * _run.Paths / fine.Paths);
-        return _limit.Statistic is "mean" or "prob" && fine.Paths >= PairedValues.MinPaths
+        return _statistic.PairedTest is PairedTest.Location or PairedTest.Frequency
+            && fine.Paths >= PairedValues.MinPaths
             && AdverseSign * (fine.Value - _run.Value)
             > PairedMeans.CriticalValue * Math.Sqrt(runVariance + fineVariance);
     }
@@ -116,17 +117,17 @@ internal sealed class LimitExtrapolation
     private double GetSignificantChange(double change)
     {
         var means = _values.CompareMeans(value => value);
-        var sign = _limit.Statistic switch
+        var sign = _statistic.PairedTest switch
         {
-            "mean" => HasOutliers(means) ? AdverseSign : means.SignificantSign,
-            "prob" => _values.CompareMeans(value => value > 0 ? 1 : 0).SignificantSign,
-            "sd" => GetSpreadSign(),
+            PairedTest.Location => HasOutliers(means) ? AdverseSign : means.SignificantSign,
+            PairedTest.Frequency => _values.CompareMeans(value => value > 0 ? 1 : 0).SignificantSign,
+            PairedTest.Spread => GetSpreadSign(),
             _ => GetTailSign() is not 0 and var tailSign ? tailSign : means.SignificantSign,
         };
 
         // An extreme quantile rests on one or two paths. Towards the limit, it moves at least as far as the mean.
-        var isOrderStatistic = _limit.Statistic is not ("mean" or "prob" or "sd");
-        var minChange = isOrderStatistic && sign == AdverseSign ? Math.Max(0, sign * means.Difference) : 0;
+        var isTail = _statistic.PairedTest == PairedTest.Tail;
+        var minChange = isTail && sign == AdverseSign ? Math.Max(0, sign * means.Difference) : 0;
         return sign * Math.Max(sign * change, minChange);
     }
 

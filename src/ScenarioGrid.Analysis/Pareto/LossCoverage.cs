@@ -30,7 +30,7 @@ internal static class LossCoverage
 
     private static double GetIgnoredShare(LimitSpec limit)
     {
-        var limitsBestPath = limit.Statistic == (limit.IsUpper ? "min" : "max");
+        var limitsBestPath = limit.Estimator.IsExtreme(isHighest: !limit.IsUpper);
         return limitsBestPath ? 1 : limit.GetToleratedShare();
     }
 

@@ -48,7 +48,7 @@ internal sealed class ConfirmationCheck : IPassCheck
             campaign, Array.ConvertAll(passed.Criteria, estimate => estimate.WidenForSelection(alternatives)));
 
         // The interval of a percentile does not show a large loss just beyond its last rank, however it is scaled.
-        bool IsTightestPercentile(int limit) => campaign.Limits[limit].Statistic is ['p', >= '0' and <= '9', ..]
+        bool IsTightestPercentile(int limit) => campaign.Limits[limit].Estimator.LimitTest == LimitTest.BreachCount
             && cases.TrueForAll(other => other.Limits[limit].Margin >= passed.Limits[limit].Margin);
         var limits = Enumerable.Range(0, corrected.Length);
         return [.. limits.Where(limit => corrected[limit].Verdict != Verdict.Pass || IsTightestPercentile(limit))];

@@ -110,7 +110,7 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
 
         var accruals = control.Before.PathValues[limit].Zip(control.After.PathValues[limit], GetAccrual);
         double[] values = [.. after.PathValues[limit].Zip(accruals, (value, accrual) => value - accrual)];
-        return StatisticCatalog.Find(spec.Statistic)!.Evaluate(new Sample(values));
+        return spec.Estimator.Evaluate(new Sample(values));
     }
 
     private Estimate GetEstimate(int limit, CellResult result) =>

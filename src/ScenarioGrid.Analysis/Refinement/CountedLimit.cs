@@ -8,15 +8,16 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// <param name="ToleratedShare">The share of the paths that may breach it, above 0 and below 1.</param>
 internal sealed record CountedLimit(LimitSpec Limit, double ToleratedShare)
 {
+    private readonly bool _countsEvents = Limit.Estimator.LimitTest == LimitTest.EventCount;
+
     /// <summary>Returns null for any other limit.</summary>
     public static CountedLimit? From(Campaign campaign, int index, bool usesMedians)
     {
         var limit = campaign.Limits[index];
         limit = usesMedians ? limit with { Statistic = StressCase.ToMedian(limit.Statistic) } : limit;
-        var share = limit switch
+        var share = limit.Estimator.LimitTest switch
         {
-            { Statistic: "prob", IsUpper: true } => limit.Limit,
-            { Statistic: "prob" } => 1 - limit.Limit,
+            LimitTest.EventCount => limit.IsUpper ? limit.Limit : 1 - limit.Limit,
             _ => limit.GetToleratedShare(),
         };
         return share is > 0 and < 1 ? new CountedLimit(limit, share) : null;
@@ -25,7 +26,7 @@ internal sealed record CountedLimit(LimitSpec Limit, double ToleratedShare)
     /// <summary>Returns the number of paths that count against the limit.</summary>
     public int CountBreaches(double[] values) => values.Count(value => !double.IsNaN(value) && IsBreach(value));
 
-    private bool IsBreach(double value) => Limit.Statistic == "prob"
+    private bool IsBreach(double value) => _countsEvents
         ? value > 0 == Limit.IsUpper
         : Limit.Evaluate(Estimate.Exact(value, paths: 1)).Verdict != Verdict.Pass;
 }

@@ -91,7 +91,7 @@ internal sealed class TailEstimateStep : IDecisionStep
 
         var cells = state.Frontier.Cells.Where(cell => !cell.IsStopped).ToList();
         bool IsNeeded(ObjectiveSpec objective, int index) =>
-            StatisticCatalog.Find(objective.Statistic) is TailMean { TailShare: < 1 }
+            objective.Estimator is { LimitTest: LimitTest.UnobservedLoss, TailShare: < 1 }
             && !campaign.Limits.Any(l => l.Measure == objective.Measure && l.Statistic == objective.Statistic)
             && cells.Exists(cell => cell.Objectives[index] is { HasInterval: false, StandardError: > 0 });
         return [.. campaign.Objectives.Index().Where(o => IsNeeded(o.Item, o.Index)).Select(o => o.Index)];
@@ -199,7 +199,7 @@ internal sealed class TailEstimateStep : IDecisionStep
             }
 
             var (measure, statistic) = campaign.CriterionStatistics()[objective];
-            var tailShare = StatisticCatalog.Find(campaign.Statistics[statistic])!.TailShare;
+            var tailShare = StatisticCatalog.Get(campaign.Statistics[statistic]).TailShare;
             var stratified =
                 _stratum!.EstimateShortfall(tailShare, ordinary.Values[column], selected.PathValues[column]);
             var position = measure * campaign.Statistics.Count + statistic;

@@ -58,7 +58,7 @@ public sealed record RankedPath(int Path, int Measure, double Value, int PathCou
         var limit = plan.Campaign.Limits[index];
         var name = plan.TracedCase is { UsesMedians: true } ? StressCase.ToMedian(limit.Statistic) : limit.Statistic;
         var (lowest, highest) = plan.Campaign.GetBounds(limit.Measure);
-        var estimate = StatisticCatalog.Find(name)!.Evaluate(new Sample(values, lowest, highest));
+        var estimate = StatisticCatalog.Get(name).Evaluate(new Sample(values, lowest, highest));
         return new LimitResult(index, estimate, limit.Evaluate(estimate));
     }
 

@@ -181,11 +181,11 @@ public sealed record Campaign
 
     /// <summary>Returns the unit of a statistic of a measure. A probability is always a fraction.</summary>
     public UnitInfo GetUnit(int measure, string statistic) =>
-        statistic == "prob" ? Fraction.Info : Measures[measure].Port.Unit;
+        StatisticCatalog.Get(statistic).GetUnit(Measures[measure].Port.Unit);
 
     /// <summary>Returns the upper bound of a statistic of a measure, which is 1 for a probability.</summary>
     public double GetUpperBound(int measure, string statistic) =>
-        statistic == "prob" ? 1 : GetBounds(measure).Highest;
+        StatisticCatalog.Get(statistic).GetUpperBound(GetBounds(measure).Highest);
 
     /// <summary>Returns the bounds of a measure on any path. For a total, they cover all ticks.</summary>
     public (double Lowest, double Highest) GetBounds(int measure)
@@ -357,6 +357,9 @@ public readonly record struct PricedParameter(int Instance, int Parameter, doubl
 /// <param name="Maximise">True if higher values are better.</param>
 public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, bool Maximise)
 {
+    /// <summary>The statistic that <see cref="Statistic"/> names.</summary>
+    public Statistic Estimator => StatisticCatalog.Get(Statistic);
+
     /// <summary>True for a result that is reported without a preferred direction.</summary>
     public bool IsReportOnly { get; init; }
 
@@ -383,12 +386,15 @@ public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, b
 
 /// <summary>A risk limit that a configuration must meet.</summary>
 /// <param name="Measure">Position of the measure.</param>
-/// <param name="Statistic">Statistic of the measure.</param>
+/// <param name="Statistic">The name of the statistic, such as "p99".</param>
 /// <param name="Comparison">The comparison that must hold.</param>
 /// <param name="Limit">Limit in base units.</param>
 /// <param name="Text">The limit as written in the campaign file.</param>
 public sealed record LimitSpec(int Measure, string Statistic, Comparison Comparison, double Limit, string Text)
 {
+    /// <summary>The statistic that <see cref="Statistic"/> names.</summary>
+    public Statistic Estimator => StatisticCatalog.Get(Statistic);
+
     /// <summary>True if the measure is the same on every path.</summary>
     public bool IsExact { get; init; }
 
@@ -416,9 +422,9 @@ public sealed record LimitSpec(int Measure, string Statistic, Comparison Compari
         : LimitVerdict.Evaluate(Text, estimate, Comparison, Limit) with { IsExact = IsExact };
 
     /// <summary>Returns the share of paths that a percentile lets breach the limit, or 0 for other limits.</summary>
-    public double GetToleratedShare() => StatisticCatalog.Find(Statistic) switch
+    public double GetToleratedShare() => (double?)(Estimator.Percentile / 100) switch
     {
-        Quantile quantile => IsUpper ? 1 - quantile.Level : quantile.Level,
+        { } level => IsUpper ? 1 - level : level,
         _ => 0,
     };
 }

@@ -19,12 +19,17 @@ public static class MeasureLabels
             return figure.Label + GetOwnerSuffix(campaign, measure);
         }
 
-        // The mean of an event indicator is the probability of the event.
-        var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
-        var estimator = StatisticCatalog.Find(name)!;
+        var estimator = GetStatistic(spec, statistic);
         var subject = spec.Port.DisplayName;
         var label = spec.Port.IsLoss ? estimator.GetLossLabel(subject) : estimator.GetLabel(subject);
         return label + GetOwnerSuffix(campaign, measure);
+    }
+
+    /// <summary>Returns the statistic whose labels describe a statistic of a measure.</summary>
+    public static Statistic GetStatistic(MeasureSpec measure, string statistic)
+    {
+        var stated = StatisticCatalog.Get(statistic);
+        return measure.Port.IsEvent ? stated.EventEquivalent : stated;
     }
 
     /// <summary>Returns the label of a measure, such as "bad debt".</summary>

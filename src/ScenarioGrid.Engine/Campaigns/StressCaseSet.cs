@@ -19,7 +19,7 @@ public sealed record StressCase(string Name, double[]? Settings, int Uncertainty
 
     /// <summary>Returns the statistic that replaces another in a case that is judged by medians.</summary>
     public static string ToMedian(string statistic) =>
-        StatisticCatalog.Find(statistic) is Quantile or ExpectedShortfall or Maximum or Minimum ? "p50" : statistic;
+        StatisticCatalog.Get(statistic).IsReplacedByMedian ? "p50" : statistic;
 }
 
 /// <summary>The stress cases in which every configuration that passes the base case is also evaluated.</summary>

@@ -107,7 +107,8 @@ public static class StressCaseSettings
         var b = second[campaign.Objectives.Count + tightest];
 
         // An allowance for unobserved paths is common to both cases, so it is no part of their sampling error.
-        return StatisticCatalog.Find(campaign.Limits[tightest].Statistic) is TailMean or Maximum or Minimum
+        var test = campaign.Limits[tightest].Estimator.LimitTest;
+        return test is LimitTest.UnobservedLoss or LimitTest.HighestPath or LimitTest.LowestPath
             ? !(Math.Abs(a.Value - b.Value) > Estimate.Z * (a.StandardError + b.StandardError))
             : a.Low <= b.High && b.Low <= a.High;
     }

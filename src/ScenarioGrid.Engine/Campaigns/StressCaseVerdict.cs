@@ -17,11 +17,10 @@ public static class StressCaseVerdict
 
     /// <summary>Returns the <see cref="RequiredSampleSize"/> of a limit, or null if no number is enough.</summary>
     public static int? GetFewestPathsToPass(this LimitSpec limit) =>
-        RequiredSampleSize.Compute(StatisticCatalog.Find(limit.Statistic)!, limit.Comparison, limit.Limit);
+        RequiredSampleSize.Compute(limit.Estimator, limit.Comparison, limit.Limit);
 
     /// <summary>Returns true if a limit must hold on every possible path, which no number of paths can show.</summary>
-    public static bool CoversEveryPath(this LimitSpec limit) =>
-        limit.Statistic == (limit.IsUpper ? "max" : "min");
+    public static bool CoversEveryPath(this LimitSpec limit) => limit.Estimator.IsExtreme(isHighest: limit.IsUpper);
 
     /// <summary>
     /// Returns the factor by which the paths of an undecided limit must grow before the allowance for an unobserved
@@ -30,7 +29,7 @@ public static class StressCaseVerdict
     public static double GetGrowthForAllowance(this LimitSpec limit, Estimate estimate, double value)
     {
         var allowance = TailMean.GetAllowance(estimate, limit.IsUpper ? estimate.High : estimate.Low);
-        return allowance > 0 && StatisticCatalog.Find(limit.Statistic) is TailMean
+        return allowance > 0 && limit.Estimator.LimitTest == LimitTest.UnobservedLoss
             ? allowance / Math.Abs(limit.Limit - value)
             : 0;
     }

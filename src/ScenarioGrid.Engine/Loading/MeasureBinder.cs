@@ -51,7 +51,7 @@ internal sealed class MeasureBinder
 
     /// <summary>Returns the unit of a statistic of a measure. A probability is always a fraction.</summary>
     public UnitInfo GetUnit(int measure, string statistic) =>
-        statistic == "prob" ? Fraction.Info : _all[measure].Port.Unit;
+        StatisticCatalog.Get(statistic).GetUnit(_all[measure].Port.Unit);
 
     /// <summary>Returns the given measures, with each sum replaced by its terms.</summary>
     public IReadOnlyList<MeasureSpec> ExpandSums(IEnumerable<int> measures) =>

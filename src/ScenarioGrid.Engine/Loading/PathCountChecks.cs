@@ -73,8 +73,8 @@ public static class PathCountChecks
         var ordinary = double.IsFinite(best) ? best : 0;
         var headroom = sign * (limit.Limit - ordinary);
         var hasHeadroom = headroom > 0 || (headroom == 0 && double.IsFinite(best));
-        return worst is { } path && hasHeadroom && StatisticCatalog.Find(limit.Statistic) is TailMean statistic
-            ? statistic.GetFewestPaths(sign * (path.GetValue(ordinary) - ordinary), headroom)
+        return worst is { } path && hasHeadroom && limit.Estimator.LimitTest == LimitTest.UnobservedLoss
+            ? TailMean.GetFewestPaths(limit.Estimator.TailShare, sign * (path.GetValue(ordinary) - ordinary), headroom)
             : limit.GetFewestPathsToPass() ?? double.PositiveInfinity;
     }
 

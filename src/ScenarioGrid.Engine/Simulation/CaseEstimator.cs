@@ -31,7 +31,7 @@ internal sealed class CaseEstimator
         var names = _campaign.UsesMedians(settings)
             ? _campaign.Statistics.Select(StressCase.ToMedian)
             : _campaign.Statistics;
-        Statistics = [.. names.Select(name => StatisticCatalog.Find(name)!)];
+        Statistics = [.. names.Select(StatisticCatalog.Get)];
     }
 
     /// <summary>The statistics of the campaign, as this case computes them.</summary>
@@ -85,8 +85,8 @@ internal sealed class CaseEstimator
         var spec = _campaign.Measures[measure];
         var isProfit = spec is { IsSum: false, Port.Name: WellKnownNames.Ports.Profit }
             && _campaign.Instances[spec.Instance].Kind.IsAttack;
-        return Statistics[statistic] is TailMean tailMean && sample.IsFinite && !isProfit
-            ? KeepSupportedBounds(measure, tailMean, sample, estimate)
+        return Statistics[statistic].LimitTest == LimitTest.UnobservedLoss && sample.IsFinite && !isProfit
+            ? KeepSupportedBounds(measure, Statistics[statistic], sample, estimate)
             : estimate;
     }
 
@@ -106,7 +106,7 @@ internal sealed class CaseEstimator
         return false;
     }
 
-    private Estimate KeepSupportedBounds(int measure, TailMean statistic, Sample sample, Estimate estimate)
+    private Estimate KeepSupportedBounds(int measure, Statistic statistic, Sample sample, Estimate estimate)
     {
         var spec = _campaign.Measures[measure];
         if (!spec.IsSum && CaseExposure.IsShare(spec.Port) && double.IsFinite(sample.LowerBound))
@@ -137,7 +137,7 @@ internal sealed class CaseEstimator
         _campaign.Measures[measure].Port is { IsLoss: true } or { HasExposure: true } or { IsExpectedLoss: true };
 
     /// <summary>Returns the bound on one side, which is open if an unobserved loss could dwarf the estimate.</summary>
-    private double GetBound(int measure, TailMean statistic, Sample sample, Estimate estimate, int sign)
+    private double GetBound(int measure, Statistic statistic, Sample sample, Estimate estimate, int sign)
     {
         double Select(Estimate interval) => sign > 0 ? interval.High : interval.Low;
         if (!CaseExposure.IsExposed(_campaign, measure, sign))

@@ -19,7 +19,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
 
     /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
     public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
-        (limit.CoversEveryPath() || StatisticCatalog.Find(limit.Statistic) is TailMean)
+        (limit.CoversEveryPath() || limit.Estimator.LimitTest == LimitTest.UnobservedLoss)
         && IsExposed(campaign, limit.Measure, limit.AdverseSign);
 
     /// <summary>Returns true if a path that loses an exposure moves a measure upwards (1) or downwards (-1).</summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Units;
+
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>
@@ -23,6 +25,20 @@ public sealed class ContinuousRankedProbabilityScore() : Statistic("crps")
 {
     public override string Definition =>
         "Continuous ranked probability score of a measure that is a forecast minus the observed value.";
+
+    public override decimal? Percentile => null;
+
+    public override LimitTest LimitTest => LimitTest.ObservedValues;
+
+    public override PairedTest PairedTest => PairedTest.Tail;
+
+    public override bool IsReplacedByMedian => false;
+
+    public override bool IsComparableWithPaths => false;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
+
+    public override double GetUpperBound(double measureBound) => measureBound;
 
     public override string GetLabel(string measure) => $"CRPS of {measure}";
 

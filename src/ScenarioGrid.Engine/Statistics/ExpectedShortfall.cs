@@ -24,8 +24,17 @@ internal sealed class ExpectedShortfall(string name, decimal percent) : TailMean
     public override string Definition =>
         FormattableString.Invariant($"Mean of the highest {100 - percent} % of the paths.");
 
+    public override PairedTest PairedTest => PairedTest.Tail;
+
+    public override bool IsReplacedByMedian => true;
+
     public override string GetLabel(string measure) =>
         FormattableString.Invariant($"expected shortfall (ES {percent}) of {measure}");
+
+    public override string GetShortLabel(bool isLoss) => FormattableString.Invariant($"ES {percent}");
+
+    public override string DefineShortLabel(bool isLoss) =>
+        FormattableString.Invariant($"ES {percent} is the mean of the values above percentile {percent}.");
 
     internal override Func<double, double> Influence(Sample sample)
     {

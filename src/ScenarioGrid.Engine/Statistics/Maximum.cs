@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Units;
+
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Largest value over the simulated paths.</summary>
@@ -7,6 +9,20 @@ internal sealed class Maximum() : Statistic("max")
 {
     public override string Definition =>
         "Largest value over the simulated paths. Further paths can raise it.";
+
+    public override decimal? Percentile => null;
+
+    public override LimitTest LimitTest => LimitTest.HighestPath;
+
+    public override PairedTest PairedTest => PairedTest.Tail;
+
+    public override bool IsReplacedByMedian => true;
+
+    public override bool IsComparableWithPaths => true;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
+
+    public override double GetUpperBound(double measureBound) => measureBound;
 
     public override string GetLabel(string measure) => $"highest {measure} on any path";
 

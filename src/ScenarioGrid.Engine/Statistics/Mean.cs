@@ -10,6 +10,13 @@ public sealed class Mean() : TailMean("mean", tail: 1)
 {
     public override string Definition => "Arithmetic mean over all paths.";
 
+    /// <summary>The mean of an event indicator is the probability of the event.</summary>
+    public override Statistic EventEquivalent => new Probability();
+
+    public override PairedTest PairedTest => PairedTest.Location;
+
+    public override bool IsReplacedByMedian => false;
+
     public override string GetLabel(string measure) => $"{measure} on average";
 
     internal override Func<double, double> Influence(Sample sample) => value => value;

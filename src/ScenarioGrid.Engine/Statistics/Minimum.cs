@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Units;
+
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Smallest value over the simulated paths.</summary>
@@ -7,6 +9,20 @@ internal sealed class Minimum() : Statistic("min")
 {
     public override string Definition =>
         "Smallest value over the simulated paths. Further paths can lower it.";
+
+    public override decimal? Percentile => null;
+
+    public override LimitTest LimitTest => LimitTest.LowestPath;
+
+    public override PairedTest PairedTest => PairedTest.Tail;
+
+    public override bool IsReplacedByMedian => true;
+
+    public override bool IsComparableWithPaths => true;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
+
+    public override double GetUpperBound(double measureBound) => measureBound;
 
     public override string GetLabel(string measure) => $"lowest {measure} on any path";
 

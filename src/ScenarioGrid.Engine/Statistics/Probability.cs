@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Statistics;
 
@@ -15,9 +16,23 @@ internal sealed class Probability() : Statistic("prob")
 
     public override string Definition => "Share of the paths on which the measure is above 0.";
 
+    public override decimal? Percentile => null;
+
+    public override LimitTest LimitTest => LimitTest.EventCount;
+
+    public override PairedTest PairedTest => PairedTest.Frequency;
+
+    public override bool IsReplacedByMedian => false;
+
+    public override bool IsComparableWithPaths => false;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => Fraction.Info;
+
+    public override double GetUpperBound(double measureBound) => 1;
+
     public override string GetLabel(string measure) => $"probability of {measure}";
 
-    public override bool BoundsUnobservedEvents => true;
+    public override string GetShortLabel(bool isLoss) => "probability";
 
     internal override Func<double, double> Influence(Sample sample) => value => value > 0 ? 1 : 0;
 

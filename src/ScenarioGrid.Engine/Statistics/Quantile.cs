@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Statistics;
 
@@ -20,26 +21,53 @@ namespace ScenarioGrid.Engine.Statistics;
 [Statistic("p{percent}", "p1", "p5", "p25", "p50", "p75", "p90", "p95", "p99", "p99.9")]
 internal sealed class Quantile(string name, decimal percent) : Statistic(name)
 {
+    /// <summary>The percentage from which a quantile of a loss is called its value at risk (VaR).</summary>
+    private const decimal MinValueAtRisk = 90;
+
     private static readonly FunctionCache<RankQuery, int> FirstRanks = new(FindFirstRank);
 
     private readonly double _share = (double)(percent / 100);
-
-    /// <summary>The share of paths at or below the quantile.</summary>
-    public double Level => _share;
 
     public override double TailShare => Math.Min(_share, 1 - _share);
 
     public override string Definition =>
         FormattableString.Invariant($"Smallest value that at least {percent} % of the paths do not exceed.");
 
+    public override decimal? Percentile => percent;
+
+    public override LimitTest LimitTest => LimitTest.BreachCount;
+
+    public override PairedTest PairedTest => PairedTest.Tail;
+
+    public override bool IsReplacedByMedian => true;
+
+    public override bool IsComparableWithPaths => true;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
+
+    public override double GetUpperBound(double measureBound) => measureBound;
+
     public override string GetLabel(string measure) => percent == 50
         ? $"median of {measure}"
         : FormattableString.Invariant($"{percent}{OrdinalSuffix} percentile of {measure}");
 
-    /// <inheritdoc/>
-    /// <remarks>A quantile of a loss from 90 % upwards is its value at risk (VaR).</remarks>
     public override string GetLossLabel(string loss) =>
-        percent >= 90 ? FormattableString.Invariant($"VaR {percent} of {loss}") : GetLabel(loss);
+        percent >= MinValueAtRisk ? $"{GetShortLabel(isLoss: true)} of {loss}" : GetLabel(loss);
+
+    public override string GetShortLabel(bool isLoss) => percent switch
+    {
+        50 => "median",
+        >= MinValueAtRisk when isLoss => FormattableString.Invariant($"VaR {percent}"),
+        _ => Name,
+    };
+
+    public override string? DefineShortLabel(bool isLoss) => percent switch
+    {
+        50 => null,
+        >= MinValueAtRisk when isLoss =>
+            FormattableString.Invariant($"VaR {percent} is the loss that {percent} % of the paths do not exceed."),
+        _ => FormattableString.Invariant($"{Name} is the value that {percent} % of paths do not exceed."),
+    };
 
     private string OrdinalSuffix => (percent % 10) switch
     {
@@ -48,8 +76,6 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name)
         3 when percent != 13 => "rd",
         _ => "th",
     };
-
-    public override bool BoundsUnobservedEvents => true;
 
     internal override Func<double, double> Influence(Sample sample)
     {

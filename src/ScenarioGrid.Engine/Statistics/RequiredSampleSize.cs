@@ -22,7 +22,7 @@ public static class RequiredSampleSize
     {
         ArgumentNullException.ThrowIfNull(statistic);
         var isBelow = comparison is Comparison.Less or Comparison.LessOrEqual;
-        if (isBelow ? statistic is Maximum : statistic is Minimum)
+        if (statistic.IsExtreme(isHighest: isBelow))
         {
             return null;
         }

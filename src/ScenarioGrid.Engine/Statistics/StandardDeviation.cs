@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Units;
+
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Sample standard deviation with its asymptotic interval.</summary>
@@ -14,6 +16,20 @@ namespace ScenarioGrid.Engine.Statistics;
 internal sealed class StandardDeviation() : Statistic("sd")
 {
     public override string Definition => "Standard deviation over all paths (divisor n - 1).";
+
+    public override decimal? Percentile => null;
+
+    public override LimitTest LimitTest => LimitTest.ObservedValues;
+
+    public override PairedTest PairedTest => PairedTest.Spread;
+
+    public override bool IsReplacedByMedian => false;
+
+    public override bool IsComparableWithPaths => false;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
+
+    public override double GetUpperBound(double measureBound) => measureBound;
 
     public override string GetLabel(string measure) => $"standard deviation of {measure}";
 

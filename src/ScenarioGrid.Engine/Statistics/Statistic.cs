@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Units;
+
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>
@@ -6,6 +8,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <remarks>
 /// Each subclass is one statistic, or one family of statistics that differ by a percentage in their name, such as p95
 /// and p99. <see cref="StatisticCatalog"/> discovers the subclasses.
+/// Other code asks the members of this class, and never tests the name or the type of a statistic.
 /// </remarks>
 public abstract class Statistic(string name)
 {
@@ -17,14 +20,44 @@ public abstract class Statistic(string name)
     /// <summary>The share of the paths in the tail that the statistic describes, or 0 if it has no level.</summary>
     public virtual double TailShare => 0;
 
+    /// <summary>The percentage of the paths at or below a percentile, or null for any other statistic.</summary>
+    public abstract decimal? Percentile { get; }
+
+    /// <summary>The kind of test that decides a limit.</summary>
+    public abstract LimitTest LimitTest { get; }
+
+    /// <summary>The kind of test that detects a change on paired paths.</summary>
+    public abstract PairedTest PairedTest { get; }
+
+    /// <summary>True if the median takes the place of this statistic in a case that is itself a tail event.</summary>
+    public abstract bool IsReplacedByMedian { get; }
+
+    /// <summary>True if a limit on the statistic can be compared with the value of a single path.</summary>
+    public abstract bool IsComparableWithPaths { get; }
+
+    /// <summary>The statistic whose labels describe this one if the measure indicates an event by 0 or 1.</summary>
+    public virtual Statistic EventEquivalent => this;
+
     /// <summary>One-sentence definition of the statistic.</summary>
     public abstract string Definition { get; }
+
+    /// <summary>Returns the unit of the statistic, given that of the measure.</summary>
+    public abstract UnitInfo GetUnit(UnitInfo measureUnit);
+
+    /// <summary>Returns the upper bound of the statistic, given that of the measure.</summary>
+    public abstract double GetUpperBound(double measureBound);
 
     /// <summary>Returns the display label of this statistic for the given measure label.</summary>
     public abstract string GetLabel(string measure);
 
     /// <summary>Returns the display label of this statistic for a measure that is a loss.</summary>
     public virtual string GetLossLabel(string loss) => GetLabel(loss);
+
+    /// <summary>Returns the label without the measure, such as "VaR 99".</summary>
+    public virtual string GetShortLabel(bool isLoss) => Name;
+
+    /// <summary>Returns a sentence that defines the short label, or null if it needs none.</summary>
+    public virtual string? DefineShortLabel(bool isLoss) => null;
 
     /// <summary>Estimates the statistic from a sample, in the unit of the measure.</summary>
     public Estimate Evaluate(Sample sample)
@@ -37,7 +70,13 @@ public abstract class Statistic(string name)
     /// True if the confidence interval allows for events that were not observed on any path. For other statistics, an
     /// unobserved event gives an interval of zero width, unless the sample has a <see cref="WorstPath"/>.
     /// </summary>
-    public virtual bool BoundsUnobservedEvents => false;
+    public bool BoundsUnobservedEvents => LimitTest is LimitTest.EventCount or LimitTest.BreachCount;
+
+    /// <summary>Returns true if the single highest path, or else the single lowest, determines the statistic.</summary>
+    public bool IsExtreme(bool isHighest) => LimitTest == (isHighest ? LimitTest.HighestPath : LimitTest.LowestPath);
+
+    /// <summary>Returns false if so few paths determine an estimate that they cannot support an interval.</summary>
+    internal virtual bool HasEnoughPaths(Sample sample, Estimate estimate) => estimate.HasInterval;
 
     /// <summary>Returns an estimate with the interval at <see cref="Estimate.RepeatedTestLevel"/>.</summary>
     internal virtual Estimate WidenForInterimTest(Estimate estimate, Sample sample) =>

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Reflection;
 
@@ -22,7 +23,7 @@ public static class StatisticCatalog
     [
         .. Known.SelectMany(k => k.Examples.Count == 0 ? [k.Name] : Enumerable.Range(1, 999).Select(tenths =>
             k.Name.Replace(Placeholder, (tenths / 10m).ToString("0.#", CultureInfo.InvariantCulture),
-                StringComparison.Ordinal))).Select(n => Find(n)!),
+                StringComparison.Ordinal))).Select(Get),
     ]);
 
     /// <summary>
@@ -31,8 +32,19 @@ public static class StatisticCatalog
     public static IReadOnlyList<string> Names { get; } =
         [.. Known.SelectMany(k => k.Examples.Count > 0 ? k.Examples : [k.Name]).Order(StringComparer.Ordinal)];
 
+    /// <summary>The statistics of <see cref="Names"/>, which reports look up for every cell.</summary>
+    private static FrozenDictionary<string, Statistic?> Common { get; } =
+        Names.ToFrozenDictionary(name => name, Create, StringComparer.Ordinal);
+
+    /// <summary>Returns the statistic with this name.</summary>
+    /// <exception cref="ArgumentException">There is no such statistic.</exception>
+    public static Statistic Get(string name) =>
+        Find(name) ?? throw new ArgumentException($"unknown statistic '{name}'", nameof(name));
+
     /// <summary>Returns the statistic with this name, or null if there is none.</summary>
-    public static Statistic? Find(string name)
+    public static Statistic? Find(string name) => Common.GetValueOrDefault(name) ?? Create(name);
+
+    private static Statistic? Create(string name)
     {
         foreach (var (pattern, type, _) in Known)
         {

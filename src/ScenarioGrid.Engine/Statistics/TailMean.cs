@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Statistics;
 
@@ -37,6 +38,16 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     /// <summary>The share of the paths that is averaged.</summary>
     public override double TailShare => tail;
 
+    public override decimal? Percentile => null;
+
+    public override LimitTest LimitTest => LimitTest.UnobservedLoss;
+
+    public override bool IsComparableWithPaths => true;
+
+    public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
+
+    public override double GetUpperBound(double measureBound) => measureBound;
+
     /// <summary>Returns the distance by which a bound lies beyond that of a normal interval.</summary>
     /// <remarks>It falls in proportion to the number of paths, whereas the rest falls with its square root.</remarks>
     public static double GetAllowance(Estimate estimate, double bound)
@@ -58,16 +69,16 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     }
 
     /// <summary>Returns the number of paths that a limit needs if none of them has a loss.</summary>
+    /// <param name="tailShare">The share of the paths that is averaged.</param>
     /// <param name="exposure">The distance from the best value to the worst.</param>
     /// <param name="headroom">The distance from the best value to the limit.</param>
-    internal double GetFewestPaths(double exposure, double headroom) =>
-        headroom > 0 ? Math.Ceiling(UnobservedCount * exposure / (TailShare * headroom)) : double.PositiveInfinity;
+    internal static double GetFewestPaths(double tailShare, double exposure, double headroom) =>
+        headroom > 0 ? Math.Ceiling(UnobservedCount * exposure / (tailShare * headroom)) : double.PositiveInfinity;
 
     internal override Estimate WidenForInterimTest(Estimate estimate, Sample sample) =>
         WidenForRepeatedTest(estimate).ClampTo(sample);
 
-    /// <summary>Returns false if so few paths determine an estimate that they cannot support an interval.</summary>
-    internal bool HasEnoughPaths(Sample sample, Estimate estimate)
+    internal override bool HasEnoughPaths(Sample sample, Estimate estimate)
     {
         if (TailShare < 1)
         {

@@ -140,7 +140,7 @@ internal static class RunSummaries
         var limit = campaign.Limits[index];
         var mean = result.At(limit.Measure, campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);
         var unit = campaign.GetUnit(limit.Measure, "mean");
-        return limit.Statistic == "prob" && double.IsFinite(mean.Value)
+        return limit.Estimator.LimitTest == LimitTest.EventCount && double.IsFinite(mean.Value)
             ? reading with { Mean = mean.Value, MeanText = Figures.Format(mean.Value, unit) }
             : reading;
     }

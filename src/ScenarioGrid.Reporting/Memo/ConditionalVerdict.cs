@@ -1,4 +1,3 @@
-using System.Globalization;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -87,10 +86,9 @@ internal sealed class ConditionalVerdict(MemoContext context)
             return $"{inputs}{place}, {statistic} is {limit.Format(check.Value)} (limit {limit.LimitText}).";
         }
 
-        var level = double.Parse(limit.Statistic[1..], CultureInfo.InvariantCulture) / 100;
-        var allowed = QuantityFormat.Rounded(limit.IsHigherBetter ? level : 1 - level, 6);
+        var allowed = QuantityFormat.Rounded(limit.Limit!.GetToleratedShare(), 6);
         var measure = MeasureLabels.Get(context.Campaign, limit.Measure);
-        var bound = Figures.FormatExact(limit.Limit!.Limit, limit.Unit);
+        var bound = Figures.FormatExact(limit.Limit.Limit, limit.Unit);
         return $"{inputs}{place}, {measure} is {(limit.IsHigherBetter ? "below" : "above")} {bound} on "
             + $"{Figures.Format(share, Fraction.Info, allowed)} of paths "
             + $"({Figures.FormatExact(allowed, Fraction.Info)} allowed).";

@@ -25,11 +25,14 @@ internal sealed class Criterion
         Unit = campaign.GetUnit(measure, statistic);
         var name = MeasureLabels.Get(campaign, measure);
         var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
-        StatisticLabel = GetStatisticLabel(campaign);
-        IsExact = campaign.Measures[measure].IsExact;
-        Label = IsExact ? Prose.Capitalise(noun) : $"{Prose.Capitalise(noun)}, {StatisticLabel}";
+        var spec = campaign.Measures[measure];
+        var labelled = MeasureLabels.GetStatistic(spec, statistic);
+        var statisticLabel = labelled.GetShortLabel(spec.Port.IsLoss);
+        StatisticDefinition = labelled.DefineShortLabel(spec.Port.IsLoss);
+        IsExact = spec.IsExact;
+        Label = IsExact ? Prose.Capitalise(noun) : $"{Prose.Capitalise(noun)}, {statisticLabel}";
         _limitValues = Figures.GetLimits(campaign, measure, statistic);
-        _isTailMean = StatisticCatalog.Find(statistic) is TailMean;
+        _isTailMean = StatisticCatalog.Get(statistic).LimitTest == LimitTest.UnobservedLoss;
         _isApproximate = _isTailMean && !CaseExposure.IsExposed(campaign, measure, sign: 1);
     }
 
@@ -39,8 +42,8 @@ internal sealed class Criterion
     /// <summary>The name of the statistic, such as "p99".</summary>
     public string Statistic { get; }
 
-    /// <summary>The statistic as the memo writes it, such as "VaR 99".</summary>
-    public string StatisticLabel { get; }
+    /// <summary>A sentence that defines the statistic in the label, such as "VaR 99", or null.</summary>
+    public string? StatisticDefinition { get; }
 
     /// <summary>The index among the objectives or among the limits.</summary>
     public int Position { get; }
@@ -175,18 +178,4 @@ internal sealed class Criterion
         !result.UsesMedians || (Limit is not null && result.Limits[Position].Verdict != Verdict.Pass);
 
     private bool IsSampled(double value) => !IsExact && double.IsFinite(value) && !BookFigures.IsAssetUnit(Unit);
-
-    private string GetStatisticLabel(Campaign campaign)
-    {
-        var port = campaign.Measures[Measure].Port;
-        return Statistic switch
-        {
-            "prob" => "probability",
-            "mean" when port.IsEvent => "probability",
-            "p50" => "median",
-            ['e', 's', .. var percent] => $"ES {percent}",
-            ['p', '9', >= '0' and <= '9', ..] when port.IsLoss => $"VaR {Statistic[1..]}",
-            _ => Statistic,
-        };
-    }
 }

@@ -97,13 +97,7 @@ internal static class MethodBlock
     }
 
     /// <summary>Returns a sentence that defines a tail statistic, after a space, or an empty text.</summary>
-    public static string Define(Criterion criterion) => criterion.StatisticLabel switch
-    {
-        ['V', 'a', 'R', ' ', .. var level] => $" VaR {level} is the loss that {level} % of the paths do not exceed.",
-        ['E', 'S', ' ', .. var level] => $" ES {level} is the mean of the values above percentile {level}.",
-        ['p', >= '0' and <= '9', ..] and var name => $" {name} is the value that {name[1..]} % of paths do not exceed.",
-        _ => "",
-    };
+    public static string Define(Criterion criterion) => criterion.StatisticDefinition is { } text ? $" {text}" : "";
 
     private static string DescribeLimits(Campaign campaign)
     {

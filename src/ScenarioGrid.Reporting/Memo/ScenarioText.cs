@@ -1,4 +1,3 @@
-using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
@@ -84,12 +83,11 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
     /// <remarks>A median has a name of its own.</remarks>
     private static string? DescribeShare(Criterion limit, LimitResult result)
     {
-        if (limit.Statistic is "p50" or not ['p', >= '0' and <= '9', ..] || result.Verdict == Verdict.Undecided)
+        if (limit.Limit?.Estimator.Percentile is not { } below || below == 50 || result.Verdict == Verdict.Undecided)
         {
             return null;
         }
 
-        var below = decimal.Parse(limit.Statistic[1..], CultureInfo.InvariantCulture);
         var share = IsUpperBound(limit, result) ? below : 100 - below;
         return FormattableString.Invariant($"{(result.Verdict == Verdict.Fail ? "the worst " : "")}{share} %");
     }

@@ -157,7 +157,7 @@ public sealed partial class Glossary(ComponentCatalog catalog)
         var componentRows = components.Select(
             k => new[] { k.Family.ToString(), k.Name, GetFirstSentence(XmlDocs.Summary(k.Type)) });
         var crisisRows = CrisisLibrary.All.Select(c => new[] { c.Name, GetFirstSentence(c.Description) });
-        var statisticRows = StatisticCatalog.Names.Select(n => new[] { n, StatisticCatalog.Find(n)!.Definition });
+        var statisticRows = StatisticCatalog.Names.Select(n => new[] { n, StatisticCatalog.Get(n).Definition });
         var unitRows = Units.Select(
             u => new[] { GetName(u), string.Join(", ", u.Suffixes.Select(a => a.Suffix)), u.Example });
         var formatRows = ReportFormats.All.Select(f => new[] { f.Key, f.Value.FileName });

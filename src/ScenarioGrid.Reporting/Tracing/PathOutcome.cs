@@ -13,7 +13,8 @@ internal static class PathOutcome
     /// <param name="measures">The value of every measure on the path.</param>
     public static IEnumerable<string> GetLines(Campaign campaign, IReadOnlyList<double> measures)
     {
-        bool HasLimit(int measure) => campaign.Limits.Any(limit => limit.Measure == measure && AppliesToValues(limit));
+        bool HasLimit(int measure) =>
+            campaign.Limits.Any(limit => limit.Measure == measure && limit.Estimator.IsComparableWithPaths);
         string Describe(int measure) => Text(campaign, measure, measures[measure]);
 
         var assessed = PathRecording.GetAssessedMeasures(campaign).ToList();
@@ -21,12 +22,6 @@ internal static class PathOutcome
         var withoutLimit = assessed.Where(measure => !HasLimit(measure)).Select(Describe).ToList();
         return withoutLimit.Count > 0 ? withLimit.Append(string.Join("; ", withoutLimit)) : withLimit;
     }
-
-    /// <summary>
-    /// Returns true if a limit can be compared with a single value. Limits on a probability or a standard deviation
-    /// cannot.
-    /// </summary>
-    public static bool AppliesToValues(LimitSpec limit) => limit.Statistic is not ("prob" or "sd");
 
     /// <summary>Returns true if a value meets a limit.</summary>
     public static bool Meets(LimitSpec limit, double value)
@@ -43,7 +38,8 @@ internal static class PathOutcome
             $", {(Meets(limit, value) ? "within" : "beyond")} the limit of "
             + Figures.FormatExact(limit.Limit, port.Unit);
 
-        var limits = campaign.Limits.Where(t => t.Measure == measure && AppliesToValues(t) && !double.IsNaN(value))
+        var limits = campaign.Limits
+            .Where(t => t.Measure == measure && t.Estimator.IsComparableWithPaths && !double.IsNaN(value))
             .DistinctBy(t => (t.Comparison, t.Limit))
             .ToList();
         var figure = Figures.Format(value, port.Unit, [.. limits.Select(limit => limit.Limit)]);

@@ -220,7 +220,8 @@ public sealed class PathTimeline
             $"{source.Port.DisplayName} {(limit.IsUpper ? "above" : "below")} {Text(limit.Limit, source)}";
 
         return _campaign.Limits
-            .Where(t => AppliesTo(t, source) && PathOutcome.AppliesToValues(t)).DistinctBy(t => (t.Comparison, t.Limit))
+            .Where(t => AppliesTo(t, source) && t.Estimator.IsComparableWithPaths)
+            .DistinctBy(t => (t.Comparison, t.Limit))
             .SelectMany(t => FindIntervals(source, v => !PathOutcome.Meets(t, v), Describe(t)));
     }
 

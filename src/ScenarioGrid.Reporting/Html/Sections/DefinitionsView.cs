@@ -14,8 +14,7 @@ public sealed class DefinitionsView(ReportData data)
 {
     public override string Title => "Definitions";
 
-    public IEnumerable<StatisticRow> Statistics => data.Campaign.Statistics.Select(StatisticCatalog.Find)
-        .OfType<Statistic>()
+    public IEnumerable<StatisticRow> Statistics => data.Campaign.Statistics.Select(StatisticCatalog.Get)
         .Select(statistic => new StatisticRow(statistic.Name, statistic.GetLabel("\u2026"), statistic.Definition));
 
     public IEnumerable<MeasureRow> Measures => data.Campaign.Measures.Select(CreateMeasureRow);

@@ -25,6 +25,18 @@ public class StatisticLabelTests
         Assert.Equal(name, StatisticCatalog.ParseLabel(label)?.Statistic.Name);
     }
 
+    [Theory]
+    [InlineData("p99", true, "VaR 99", true), InlineData("p99", false, "p99", true)]
+    [InlineData("p9.5", true, "p9.5", true), InlineData("es97.5", false, "ES 97.5", true)]
+    [InlineData("p50", true, "median", false), InlineData("prob", true, "probability", false)]
+    public void A_short_label_is_defined_unless_it_is_a_word(string name, bool isLoss, string label, bool isDefined)
+    {
+        var statistic = StatisticCatalog.Get(name);
+
+        Assert.Equal(label, statistic.GetShortLabel(isLoss));
+        Assert.Equal(isDefined ? label : null, statistic.DefineShortLabel(isLoss)?[..label.Length]);
+    }
+
     [Fact]
     public void Every_display_label_parses_back_to_its_statistic() => Assert.All(StatisticCatalog.Names, name =>
     {
