@@ -27,8 +27,7 @@ public static class PathForecast
         }
 
         var cases = GetCases(campaign, cell, result).Select(criteria => Forecast(campaign, criteria));
-        var needsAll = campaign.StressCases.MaxFailures > 0;
-        if (Combine([.. cases.OfType<Need>()], needsAll) is not { IsHopeless: false } need)
+        if (Combine([.. cases.OfType<Need>()]) is not { IsHopeless: false } need)
         {
             return null;
         }
@@ -105,7 +104,7 @@ public static class PathForecast
             needs.Add(new Need(paths * Math.Max(2, growth), isBreach, limit.CoversEveryPath()));
         }
 
-        return Combine(needs, needsAll: false);
+        return Combine(needs);
     }
 
     private static double GetFewestPaths(LimitSpec limit) => limit.GetFewestPathsToPass() ?? double.PositiveInfinity;
@@ -120,8 +119,8 @@ public static class PathForecast
     }
 
     /// <summary>Returns the need that decides. One confirmed breach is enough, but a pass needs every result.</summary>
-    private static Need? Combine(List<Need> needs, bool needsAll) =>
-        needs.Where(need => need.IsBreach && !needsAll).MinBy(need => need.Paths) ?? needs.MaxBy(need => need.Paths);
+    private static Need? Combine(List<Need> needs) =>
+        needs.Where(need => need.IsBreach).MinBy(need => need.Paths) ?? needs.MaxBy(need => need.Paths);
 
     private sealed record Need(double Paths, bool IsBreach, bool IsHopeless);
 }

@@ -4,7 +4,6 @@ using ScenarioGrid.Analysis.Pareto;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds the stress cases that an assessed configuration does not pass.</summary>
-/// <remarks>A case gives only a warning if <c>minPassShare</c> allows it to fail.</remarks>
 internal sealed class StressCaseRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context) => context.AssessedCells.SelectMany(Apply);
@@ -14,8 +13,7 @@ internal sealed class StressCaseRule : IFindingRule
         foreach (var stressCase in cell.StressCases.Where(stressCase => !stressCase.IsAccepted))
         {
             var code = stressCase.Fails ? FindingCode.StressCaseFailed : FindingCode.StressCaseUndecided;
-            var severity = cell.PassesRequiredCases ? FindingSeverity.Warning : FindingSeverity.Error;
-            yield return new Finding(code, severity) { Subject = stressCase.Name, Cell = cell.Index }
+            yield return new Finding(code, FindingSeverity.Error) { Subject = stressCase.Name, Cell = cell.Index }
                 .With("margin", stressCase.Limits.Min(limit => limit.Margin));
         }
     }

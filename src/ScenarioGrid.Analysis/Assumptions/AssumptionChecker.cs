@@ -22,11 +22,11 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     /// <summary>Returns the figures of the tightest limit, and the rows for the table of check results.</summary>
     public (AssumptionCheck Figures, CellCheck Rows) Run()
     {
-        var standing = StandingCases.Find(_campaign, cell, state.GetResult(cell.Index), Check);
+        var all = RequiredCase.FindAll(_campaign, cell, state.GetResult(cell.Index));
 
         // A case that is judged by medians applies only at the stated values.
-        var usesMedians = standing.All.ToLookup(c => c.Id != CaseId.Base && _campaign.UsesMedians(c.Request.Settings));
-        var cases = (standing with { All = [.. usesMedians[false]] }).ExcuseTightest();
+        var usesMedians = all.ToLookup(c => c.Id != CaseId.Base && _campaign.UsesMedians(c.Request.Settings));
+        var cases = usesMedians[false].ToList();
 
         // Of equally tight cases, the first is tested. That is the last stress case, which combines the others.
         var ordered = Enumerable.Reverse(cases).OrderBy(c => (c.Tactic is not null, c.Id == CaseId.Base, c.Margin));
@@ -37,7 +37,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         var outcome = figures.Holds ? CaseOutcome.Holds : CaseOutcome.Conditional;
         var rows = cases.ConvertAll(c => c.Id == deciding ? new(c.Id, Check, outcome) : c.Cover(Check, deciding));
         rows.AddRange(usesMedians[true].Select(required => required.Hold(Check)));
-        return (figures, new CellCheck(cell.Index, Check, standing.Complete(Check, rows)));
+        return (figures, new CellCheck(cell.Index, Check, RequiredCase.Complete(all, Check, rows)));
     }
 
     /// <summary>Tests each limit in its tightest case, and stops at the first that does not hold.</summary>

@@ -45,7 +45,7 @@ internal sealed class AssumptionStep : IDecisionStep
     }
 
     private static bool LacksCheck(EvaluatedCell cell) => cell is { Passes: true, IsTested: true }
-        && (cell.Assumptions is null || StandingCases.LacksResult(cell, PassCheck.Assumptions));
+        && (cell.Assumptions is null || RequiredCase.LacksResult(cell, PassCheck.Assumptions));
 
     private static EvaluatedCell? FindNext(DecisionState state)
     {
@@ -130,8 +130,8 @@ internal sealed class AssumptionStep : IDecisionStep
         // The check of routes simulates nothing, so no attempt is spent on a cell that it would refuse.
         bool StagesRoutes(EvaluatedCell cell)
         {
-            var cases = StandingCases.Find(campaign, cell, results[cell.Index], PassCheck.Routes);
-            return !cases.AreRefutedBy(new RouteCheck().Run(campaign, cases.All));
+            var cases = RequiredCase.FindAll(campaign, cell, results[cell.Index]);
+            return !new RouteCheck().Run(campaign, cases).Any(Gate.WithholdsPass);
         }
 
         var safestFirst = candidates.Where(StagesRoutes).OrderByDescending(cell => GetMargin(cell, last.Limit))

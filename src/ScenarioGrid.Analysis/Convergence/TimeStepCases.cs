@@ -16,13 +16,11 @@ internal sealed class TimeStepCases
     public TimeStepCases(Campaign campaign, EvaluatedCell cell, CellResult result)
     {
         Cell = cell;
-        _cases = cell.Passes
-            ? StandingCases.Find(campaign, cell, result, Check).ExcuseTightest()
-            : RequiredCase.FindAll(campaign, cell, result);
+        _cases = RequiredCase.FindAll(campaign, cell, result);
 
         // Of equally bad cases, the last one counts as the worst.
         var worstFirst = _cases.Where(c => c.IsStatedStress && c.Limits.Length > 0).Reverse().OrderBy(GetSafety);
-        Stated = [_cases[0], .. worstFirst.Skip(cell.Passes ? 0 : cell.MaxFailures).Take(1)];
+        Stated = [_cases[0], .. worstFirst.Take(1)];
 
         var carriedOut = _cases.Where(c => c.Tactic is { Origin: AttackCaseOrigin.Search, AttemptProbability: > 0 });
         Tactic = cell.Passes ? carriedOut.MinBy(c => (c.Margin, -c.Tactic!.Profit.Value)) : null;
@@ -30,7 +28,7 @@ internal sealed class TimeStepCases
 
     public EvaluatedCell Cell { get; }
 
-    /// <summary>The base case, followed by the worst stress case that the cell is not allowed to fail.</summary>
+    /// <summary>The base case, followed by the worst stress case.</summary>
     public RequiredCase[] Stated { get; }
 
     /// <summary>The searched tactic that leaves a passing cell the least headroom, or null.</summary>

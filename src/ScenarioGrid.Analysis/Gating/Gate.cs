@@ -44,8 +44,7 @@ internal static class Gate
         };
     }
 
-    /// <summary>Looks up every check in every required case of a cell.</summary>
-    /// <remarks>A stress case counts once against the allowed failures, however many of its results are open.</remarks>
+    /// <summary>Looks up every check in the base case and in the stress cases that meet their limits.</summary>
     public static GateReview Review(EvaluatedCell cell)
     {
         var table = cell.Checks.ToDictionary(result => (result.Case, result.Check));
@@ -55,27 +54,15 @@ internal static class Gate
             ? Find(tighter, result.Check).Outcome == CaseOutcome.Holds
             : result.Outcome == CaseOutcome.Holds;
 
-        var cases = RequiredCase.ListIds(cell);
-        HashSet<string?> excused = [.. cell.StressCases.Where(stress => !stress.IsAccepted).Select(s => s.Name)];
-        var open = new List<CaseCheck>();
-        foreach (var check in Enum.GetValues<PassCheck>())
-        {
-            var results = cases.Where(id => !excused.Contains(id.StressCase)).Select(id => Find(id, check));
-            var lost = results.Where(result => !Holds(result)).ToList();
-            var lostCases = lost.Select(result => result.Case.StressCase).ToHashSet();
-            var losesBaseCase = lostCases.Contains(null);
-            if (losesBaseCase || excused.Count + lostCases.Count > cell.MaxFailures)
-            {
-                open.AddRange(lost);
-            }
-            else
-            {
-                excused.UnionWith(lostCases);
-            }
-        }
-
-        return new GateReview(open, excused);
+        HashSet<string?> unmet = [.. cell.StressCases.Where(stress => !stress.IsAccepted).Select(s => s.Name)];
+        var cases = RequiredCase.ListIds(cell).FindAll(id => !unmet.Contains(id.StressCase));
+        var results = Enum.GetValues<PassCheck>().SelectMany(check => cases.Select(id => Find(id, check)));
+        return new GateReview([.. results.Where(result => !Holds(result))]);
     }
+
+    /// <summary>Returns true if a result rules out a pass whatever the others show, so that a check can stop.</summary>
+    public static bool WithholdsPass(CaseCheck result) =>
+        result.Outcome is not (CaseOutcome.Holds or CaseOutcome.Covered);
 
     private static RunStatus GetProposalStatus(EvaluatedCell proposal) => proposal.Change switch
     {

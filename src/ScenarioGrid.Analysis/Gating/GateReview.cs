@@ -4,8 +4,7 @@ namespace ScenarioGrid.Analysis.Gating;
 
 /// <summary>The state of a cell's checks.</summary>
 /// <param name="Open">The results that withhold a pass, including the missing ones.</param>
-/// <param name="Excused">The names of the stress cases that count against the allowed failures.</param>
-internal sealed record GateReview(IReadOnlyList<CaseCheck> Open, IReadOnlySet<string?> Excused)
+internal sealed record GateReview(IReadOnlyList<CaseCheck> Open)
 {
     /// <summary>The open results in which a check has found something against the cell.</summary>
     public IEnumerable<CaseCheck> Objections =>

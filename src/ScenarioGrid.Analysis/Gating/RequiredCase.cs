@@ -66,6 +66,20 @@ internal sealed record RequiredCase(CaseId Id, CaseRequest Request, Estimate[] C
         }
     }
 
+    /// <summary>Returns true if a case has no row for a check, as after a further tactic was found.</summary>
+    public static bool LacksResult(EvaluatedCell cell, PassCheck check)
+    {
+        var recorded = cell.Checks.Where(result => result.Check == check).Select(result => result.Case);
+        return ListIds(cell).Except(recorded).Any();
+    }
+
+    /// <summary>Returns one row for each case. Those that a check left out are marked as not checked.</summary>
+    public static List<CaseCheck> Complete(List<RequiredCase> cases, PassCheck check, IEnumerable<CaseCheck> results)
+    {
+        var byCase = results.ToDictionary(result => result.Case);
+        return cases.ConvertAll(c => byCase.GetValueOrDefault(c.Id) ?? new(c.Id, check, CaseOutcome.NotChecked));
+    }
+
     /// <summary>Returns a limit as this case tests it. Some stress cases are judged by medians.</summary>
     public LimitSpec GetLimit(Campaign campaign, int index)
     {

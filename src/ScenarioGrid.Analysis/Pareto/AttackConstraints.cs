@@ -32,7 +32,6 @@ public static class AttackConstraints
     private static EvaluatedCell Apply(Campaign campaign, EvaluatedCell cell, AttackCaseResult[] attacks, bool hasEnded)
     {
         StressCaseResult[] cases = [.. cell.StressCases.Select(result => Apply(campaign, result, attacks))];
-        var maxFailures = campaign.StressCases.MaxFailures;
         var tested = attacks.Where(attack => attack is { Origin: AttackCaseOrigin.Search, ReplacesLateTactic: true });
         return cell with
         {
@@ -40,8 +39,6 @@ public static class AttackConstraints
             AttackCases = attacks,
             LacksTacticSearch = hasEnded && !attacks.Any(attack => attack.Origin == AttackCaseOrigin.Search),
             StressCases = cases,
-            PassesRequiredCases = cell.PassesRequiredCases && cases.Count(c => !c.IsAccepted) <= maxFailures,
-            FailsRequiredCases = cell.FailsRequiredCases || cases.Count(c => c.Fails) > maxFailures,
         };
     }
 

@@ -26,11 +26,8 @@ public sealed record EvaluatedCell(
     /// <summary>The cell's rows in the table of check results.</summary>
     public IReadOnlyList<CaseCheck> Checks { get; init; } = [];
 
-    /// <summary>The rows in which a check has found something that no allowed failure excuses.</summary>
+    /// <summary>The rows in which a check has found something against the cell.</summary>
     public IReadOnlyList<CaseCheck> Objections { get; init; } = [];
-
-    /// <summary>The number of stress cases that the cell may lose.</summary>
-    public int MaxFailures { get; init; }
 
     /// <summary>True if the cell meets the limits, but a check has found a condition on which that rests.</summary>
     public bool IsConditional => HasObjection(CaseOutcome.Conditional) && Passes && IsTested;
@@ -74,9 +71,8 @@ public sealed record EvaluatedCell(
         ?? (LacksTacticSearch ? Verdict.Undecided : Verdict.Pass);
 
     /// <summary>
-    /// True if every limit passes at 95 % confidence in the base case and in as many
-    /// stress cases as the campaign requires, whichever known tactic an attacker uses. It is also true if
-    /// there are no limits.
+    /// True if every limit is met at 95 % confidence in the base case and in every stress case, whichever known tactic
+    /// an attacker uses. It is also true if there are no limits. A pass needs the checks too.
     /// </summary>
     public bool Passes => !IsStopped && !LacksConfirmation && PassesRequiredCases && AttackVerdict == Verdict.Pass
         && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
@@ -111,11 +107,11 @@ public sealed record EvaluatedCell(
     /// <summary>True if the run is unfinished, so that the checks which can overturn a pass have not run.</summary>
     public bool AwaitsChecks { get; init; }
 
-    /// <summary>True if the cell passes the required number of stress cases.</summary>
-    public bool PassesRequiredCases { get; init; } = true;
+    /// <summary>True if the limits are met in every stress case that was run.</summary>
+    public bool PassesRequiredCases => StressCases.All(result => result.IsAccepted);
 
-    /// <summary>True if more stress cases fail at 95 % confidence than the campaign allows.</summary>
-    public bool FailsRequiredCases { get; init; }
+    /// <summary>True if a stress case fails at 95 % confidence.</summary>
+    public bool FailsRequiredCases => StressCases.Any(result => result.Fails);
 
     /// <summary>
     /// Overall verdict of all limits. It is undecided if the cell neither passes nor fails at 95 % confidence.

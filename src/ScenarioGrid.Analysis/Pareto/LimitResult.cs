@@ -19,15 +19,13 @@ public sealed record LimitResult(int Limit, Estimate Estimate, LimitVerdict Outc
     public Verdict Verdict => Outcome.Verdict;
 
     /// <summary>Returns the results that count for the verdict of a cell, starting with the base case.</summary>
-    /// <remarks>It omits the stress cases that the cell may lose, and medians that meet their limit.</remarks>
+    /// <remarks>It omits medians that meet their limit.</remarks>
     public static List<LimitResult> List(Campaign campaign, EvaluatedCell cell, CellResult result)
     {
         IEnumerable<LimitResult> Read(Estimate[] criteria, string? stressCase) =>
             Evaluate(campaign, criteria.Skip(campaign.Objectives.Count))
                 .Select(limit => limit with { StressCase = stressCase });
 
-        var excused = cell.StressCases.Where(outcome => !outcome.IsAccepted).OrderByDescending(outcome => outcome.Fails)
-            .Take(cell.MaxFailures).Select(outcome => outcome.Name).ToList<string?>();
         var results = Read(result.GetBaseCriteria(campaign), stressCase: null).ToList();
         results.AddRange(cell.StressCases.Zip(result.StressCases).SelectMany(c => Read(c.Second, c.First.Name)));
         foreach (var attack in cell.AttackCases.Where(attack => !attack.IsDisregarded))
@@ -37,7 +35,6 @@ public sealed record LimitResult(int Limit, Estimate Estimate, LimitVerdict Outc
         }
 
         var byMedian = cell.StressCases.Where(outcome => outcome.UsesMedians).Select(c => c.Name).ToList<string?>();
-        results.RemoveAll(limit => excused.Contains(limit.StressCase));
         results.RemoveAll(limit => byMedian.Contains(limit.StressCase) && limit.Verdict == Verdict.Pass);
         return results.ConvertAll(limit => byMedian.Contains(limit.StressCase)
             ? limit with { Outcome = limit.Outcome with { UsesMedian = true } }

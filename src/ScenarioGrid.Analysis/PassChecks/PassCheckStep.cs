@@ -64,7 +64,7 @@ internal sealed class PassCheckStep : IDecisionStep
     }
 
     private bool NeedsCheck(EvaluatedCell cell) => cell is { Passes: true, IsTested: true }
-        && _checks.Any(check => StandingCases.LacksResult(cell, check.Check));
+        && _checks.Any(check => RequiredCase.LacksResult(cell, check.Check));
 
     private EvaluatedCell? FindNext(DecisionState state)
     {
@@ -77,17 +77,15 @@ internal sealed class PassCheckStep : IDecisionStep
     private CellCheck Check(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
     {
         var inspector = new CellInspector(state, cell, runner);
-        var earlier = cell.Checks.Where(result => result.Check < FirstCheck).ToList();
+        var cases = RequiredCase.FindAll(state.Campaign, cell, state.GetResult(cell.Index));
         var rows = new List<CaseCheck>();
         foreach (var check in _checks)
         {
-            var soFar = cell with { Checks = [.. earlier, .. rows] };
-            var cases = StandingCases.Find(state.Campaign, soFar, state.GetResult(cell.Index), check.Check);
             var results = RunUntilRefuted(check, inspector, cases);
-            rows.AddRange(cases.Complete(check.Check, results));
+            rows.AddRange(RequiredCase.Complete(cases, check.Check, results));
 
             // A conditional cell can still be recommended, so it needs the remaining checks.
-            if (cases.AreRefutedBy(results) && results[^1].Outcome != CaseOutcome.Conditional)
+            if (results.Exists(Gate.WithholdsPass) && results[^1].Outcome != CaseOutcome.Conditional)
             {
                 return new CellCheck(cell.Index, FirstCheck, rows) { Rejection = results[^1] };
             }
@@ -96,13 +94,13 @@ internal sealed class PassCheckStep : IDecisionStep
         return new CellCheck(cell.Index, FirstCheck, rows);
     }
 
-    private static List<CaseCheck> RunUntilRefuted(IPassCheck check, CellInspector inspector, StandingCases cases)
+    private static List<CaseCheck> RunUntilRefuted(IPassCheck check, CellInspector inspector, List<RequiredCase> cases)
     {
         var results = new List<CaseCheck>();
-        foreach (var result in check.Run(inspector, cases.All))
+        foreach (var result in check.Run(inspector, cases))
         {
             results.Add(result);
-            if (cases.AreRefutedBy(results))
+            if (Gate.WithholdsPass(result))
             {
                 break;
             }

@@ -118,7 +118,6 @@ internal sealed class MorePathsStep : IDecisionStep
             Paths = paths,
             Cost = paths == Hopeless ? paths : paths - present.Paths,
             CanFail = canFail,
-            IsRequired = campaign.StressCases.MaxFailures == 0,
         };
     }
 
@@ -159,9 +158,9 @@ internal sealed class MorePathsStep : IDecisionStep
     {
         // If one required case is likely to fail, the paths for the other cases of its cell would be wasted.
         var postponed = tests.Where(test => test.CanFail).Select(test => test.Address.Cell).ToHashSet();
-        var due = tests.Where(test => !test.OnlyServesPass || !postponed.Contains(test.Address.Cell));
+        var due = tests.Where(test => test.CanFail || !postponed.Contains(test.Address.Cell));
         var batch = new List<Retest>();
-        foreach (var group in due.GroupBy(test => test.OnlyServesPass ? test.Address.Cell : (object)test.Address))
+        foreach (var group in due.GroupBy(test => test.CanFail ? (object)test.Address : test.Address.Cell))
         {
             // A cell passes only if all of its required cases do, so it is useless to decide only some of them.
             var cost = group.Sum(test => (long)test.Cost);
@@ -253,13 +252,8 @@ internal sealed class MorePathsStep : IDecisionStep
         /// <summary>True if an estimate breaches its limit.</summary>
         public bool CanFail { get; init; }
 
-        /// <summary>True if the cell must pass this case.</summary>
-        public bool IsRequired { get; init; }
-
         /// <summary>The breaches of each counted limit, once the test has been simulated.</summary>
         public BreachCount?[] Counts { get; init; } = [];
-
-        public bool OnlyServesPass => IsRequired && !CanFail;
 
         /// <summary>The paths of the next test where no count of breaches determines it.</summary>
         public int DoubledPaths => Math.Min(2 * Paths, Test.Stages[^1]);

@@ -38,7 +38,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         }
 
         var cases = cell.StressCases
-            .Where(result => !cell.PassesRequiredCases && result.IsInconclusive)
+            .Where(result => result.IsInconclusive)
             .Select(result => new UndecidedCase(cell.Index, result.Name));
         return cell.Limits.Any(limit => limit.Verdict == Verdict.Undecided)
             ? cases.Prepend(new UndecidedCase(cell.Index, null))
@@ -69,9 +69,9 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         if (rule.CurrentSettings is not null)
         {
             var worthwhile = recommendation.Current is { Passes: true } current
-                ? _passing.Where(cell => IsImprovement(cell, current))
+                ? _passing.Where(cell => rule.Goal.IsClearlyBetter(cell, current))
                 : _passing;
-            var closest = worthwhile.OrderBy(ranking.GetChangeSize).ThenBy(CellRanking.GetFragility);
+            var closest = worthwhile.OrderBy(ranking.GetChangeSize);
             yield return (closest.ThenBy(rule.Goal.GetCost).FirstOrDefault(), OptionKind.SmallestChange);
         }
 
@@ -86,9 +86,6 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
             yield return (preset, OptionKind.Preset);
         }
     }
-
-    private bool IsImprovement(EvaluatedCell cell, EvaluatedCell current) => rule.Goal.IsClearlyBetter(cell, current)
-        || CellRanking.GetFragility(cell) < CellRanking.GetFragility(current);
 
     /// <summary>Returns the rule's choice among the passing cells that are clearly better on one objective.</summary>
     private EvaluatedCell? FindBetterOn(int objective, EvaluatedCell choice)

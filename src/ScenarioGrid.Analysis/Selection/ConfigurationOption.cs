@@ -12,7 +12,7 @@ public enum OptionKind
     /// <summary>It is the configuration that the rule would choose if a change were required.</summary>
     BestPassing,
 
-    /// <summary>It passes and is clearly better on the goal, although it may survive fewer stress cases.</summary>
+    /// <summary>It passes and is clearly better on the goal.</summary>
     BetterGoal,
 
     /// <summary>It passes and is closest to the current configuration.</summary>

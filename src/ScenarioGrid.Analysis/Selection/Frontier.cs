@@ -155,10 +155,8 @@ public sealed record Frontier(
         }
 
         var goal = new Goal(Objectives);
-        var fragility = CellRanking.GetFragility(choice);
         var skipped = Cells.Where(cell => cell.PassesOnlyAtStatedValues && !cell.IsConditional);
-        var asRobust = skipped.Where(cell => CellRanking.GetFragility(cell) <= fragility);
-        return [.. asRobust.Where(cell => goal.IsClearlyBetter(cell, choice))];
+        return [.. skipped.Where(cell => goal.IsClearlyBetter(cell, choice))];
     }
 
     /// <summary>Returns a number that is smaller for a cell with a better verdict.</summary>
@@ -210,13 +208,7 @@ public sealed record Frontier(
             Change = FindRemovedCap(campaign, grid, result.Cell),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
         };
-        return cell with
-        {
-            StressCases = cases,
-            MaxFailures = campaign.StressCases.MaxFailures,
-            PassesRequiredCases = cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
-            FailsRequiredCases = cases.Count(c => c.Fails) > campaign.StressCases.MaxFailures,
-        };
+        return cell with { StressCases = cases };
     }
 
     /// <summary>Marks a cell without a cap that other cells fill, because it would look safer than they do.</summary>

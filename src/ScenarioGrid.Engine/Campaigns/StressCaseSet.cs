@@ -26,16 +26,11 @@ public sealed record StressCase(string Name, double[]? Settings, int Uncertainty
 /// <param name="Axes">The uncertainties.</param>
 /// <param name="BaseValues">The base-case values of the uncertainties.</param>
 /// <param name="All">The stress cases in evaluation order, excluding the base case.</param>
-/// <param name="MinPassShare">The share of the stress cases in which a configuration must meet its limits.</param>
-public sealed record StressCaseSet(
-    IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, double MinPassShare = 1)
+public sealed record StressCaseSet(IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All)
 {
     /// <summary>True if this campaign reruns a single stress case that is judged by medians.</summary>
     internal bool BaseUsesMedians { get; init; }
 
     /// <summary>The empty set, for a campaign that has only a base case.</summary>
     public static StressCaseSet None { get; } = new([], [], []);
-
-    /// <summary>Maximum number of stress cases that a configuration may fail.</summary>
-    public int MaxFailures => (int)Math.Floor((1 - MinPassShare) * All.Count + 1e-9);
 }

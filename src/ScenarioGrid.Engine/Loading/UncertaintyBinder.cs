@@ -19,7 +19,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     /// <summary>The only value of <see cref="JudgedByKey"/>.</summary>
     public const string Median = "median";
 
-    private static readonly string[] Keys = ["design", "minPassShare", "sample", "cases"];
+    private static readonly string[] Keys = ["design", "sample", "cases"];
     private static readonly string[] Designs = ["one-by-one", "product"];
 
     /// <summary>Reads the stress cases of a campaign.</summary>
@@ -53,11 +53,6 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 $"{axis.Name} is also listed under sweep; it cannot be both a decision and an uncertainty");
         }
 
-        var shareParameter = new ParameterInfo(
-            "minPassShare", Fraction.Info, Low: 0, High: 1, IsInteger: false, Choices: null, Default: 1, null!);
-        var share = keys.Problems.HasErrors || !map.TryGet("minPassShare", out var node)
-            ? 1
-            : values.Read(node, shareParameter) ?? 1;
         if (keys.Problems.HasErrors || axes.Count == 0)
         {
             return StressCaseSet.None;
@@ -80,7 +75,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         var insertAt = cases.FindIndex(w => w.Settings is null) is >= 0 and var worstCase ? worstCase : cases.Count;
         cases.InsertRange(insertAt, ReadListedCases(map, axes, baseValues));
         CheckMedianCases(map, cases, baseValues);
-        return new StressCaseSet(axes, baseValues, cases, share);
+        return new StressCaseSet(axes, baseValues, cases);
     }
 
     /// <summary>Creates axes for uncertainties that only listed cases use. Their only level is the base.</summary>

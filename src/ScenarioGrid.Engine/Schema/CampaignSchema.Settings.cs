@@ -28,9 +28,7 @@ public sealed partial class CampaignSchema
             ("design", Choice(["one-by-one", "product"])),
             ("sample",
                 Sample(SweepBinder.SpaceFillingDesigns, UncertaintyBinder.MaxStressCases, "Number of stress cases.")),
-            ("cases", List(listed)),
-            ("minPassShare", Quantity(
-                Fraction.Info, "Share of the stress cases in which the limits must be met. The default is 100 %.")));
+            ("cases", List(listed)));
         schema["patternProperties"]![$@"^correlation\.{Name}\.{Name}$"] = List(
             new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 });
         schema["patternProperties"]![$"^{Name}$"] = List(Identifier());

@@ -34,7 +34,7 @@ public sealed class StressCaseSequence
     private float[][] _baseResiduals = [];
     private CellResult? _baseResult;
     private int _pathsDone;
-    private int _failedCases;
+    private bool _hasFailedCase;
 
     /// <summary>Creates the sequence, positioned at the base case.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -87,7 +87,7 @@ public sealed class StressCaseSequence
     private bool IsInterim => Paths < RequiredPaths;
 
     /// <summary>True if a raced cell fails whatever its remaining stress cases show.</summary>
-    private bool HasFailedStressCases => _isRaced && _failedCases > StressCases.MaxFailures;
+    private bool HasFailedStressCases => _isRaced && _hasFailedCase;
 
     /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
@@ -113,7 +113,7 @@ public sealed class StressCaseSequence
 
         // The current configuration and the proposal are compared in every stress case, even if they fail.
         Record(estimates, residuals);
-        _failedCases += fails && !isBaseCase ? 1 : 0;
+        _hasFailedCase |= fails && !isBaseCase;
         if (isBaseCase ? fails && !IsCompared : HasFailedStressCases)
         {
             _isStopped = isInterim || (!isBaseCase && _stressResults.Count < StressCases.All.Count);
@@ -262,7 +262,7 @@ public sealed class StressCaseSequence
         _cachedCases.AddRange(_pathsToCache);
         _pathsToCache.Clear();
         _stressResults.Clear();
-        _failedCases = 0;
+        _hasFailedCase = false;
         _baseResult = null;
         _isPilot = false;
         BeginCase(_cellSettings);
@@ -304,11 +304,9 @@ public sealed class StressCaseSequence
     [MemberNotNull(nameof(_estimator))]
     private void BeginCase(double[] settings)
     {
-        // A case is only tested early if its failure would end the sequence, or in the pilot run.
-        var decidesFailure = _baseResult is null || _isPilot || _failedCases >= StressCases.MaxFailures;
         _estimator = new CaseEstimator(_plan, settings, _values);
         Settings = settings;
-        Paths = _isRaced && decidesFailure ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
+        Paths = _isRaced ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
         _pathsDone = _plan.ValuesFrom ?? 0;
         if (_cachedCases.Where(c => c.Settings.AsSpan().SequenceEqual(settings)).MaxBy(c => c.Count) is { } cached)
         {

@@ -106,9 +106,8 @@ internal static class MethodBlock
         var stress = set switch
         {
             { All.Count: 0 } => "There are no stress cases.",
-            { MaxFailures: 0, All.Count: 1 } => "It must also pass in the file's stress case.",
-            { MaxFailures: 0 } => $"It must also pass in the file's {cases}.",
-            _ => $"Of the file's {cases}, {set.MaxFailures} may fail.",
+            { All.Count: 1 } => "It must also pass in the file's stress case.",
+            _ => $"It must also pass in the file's {cases}.",
         };
         return campaign.Limits.Count == 0
             ? "No limits are set."

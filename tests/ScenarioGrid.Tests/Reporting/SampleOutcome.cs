@@ -61,8 +61,7 @@ internal static class SampleOutcome
             },
             Campaign = outcome.Campaign with
             {
-                StressCases = new StressCaseSet(
-                    [], [], [.. cases.Select(c => new StressCase(c.Name, []))], MinPassShare: 0),
+                StressCases = new StressCaseSet([], [], [.. cases.Select(c => new StressCase(c.Name, []))]),
             },
         };
         return outcome.Reassess();

@@ -10,7 +10,6 @@ public sealed class GateTests
 {
     private static readonly LimitVerdict[] Met = [new("limit", Verdict.Pass, 0, 1)];
     private static readonly CaseId Thin = new("thin");
-    private static readonly CaseId ThinUnderAttack = new("thin", Tactic: 0);
     private static readonly CaseId Deep = new("deep");
 
     private static readonly EvaluatedCell Sound = AssumedChecks.Complete(new EvaluatedCell(0, [], [], Met)
@@ -45,17 +44,6 @@ public sealed class GateTests
         Assert.Equal(RunStatus.Pass, GetStatus(Replace(Cover(Deep, Thin))));
         Assert.Equal(RunStatus.NotTested, GetStatus(Replace(Cover(Deep, Thin), Cover(Thin, Deep))));
         Assert.Equal(RunStatus.NotTested, GetStatus(Replace(Cover(Deep, new CaseId("unknown")))));
-    }
-
-    [Fact]
-    public void All_checks_share_the_allowed_failures_and_a_stress_case_counts_once()
-    {
-        static CaseCheck Lose(CaseId id, PassCheck check = PassCheck.Horizon) => new(id, check, CaseOutcome.NotTested);
-        static RunStatus AllowOne(params CaseCheck[] rows) => GetStatus(Replace(rows) with { MaxFailures = 1 });
-
-        Assert.Equal(RunStatus.Pass, AllowOne(Lose(Thin), Lose(ThinUnderAttack), Lose(Thin, PassCheck.Buffers)));
-        Assert.Equal(RunStatus.NotTested, AllowOne(Lose(Thin), Lose(Deep, PassCheck.Buffers)));
-        Assert.Equal(RunStatus.NotTested, AllowOne(Lose(CaseId.Base)));
     }
 
     [Fact]

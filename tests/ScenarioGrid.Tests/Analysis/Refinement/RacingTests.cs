@@ -25,7 +25,7 @@ public sealed class RacingTests
     [InlineData(Uncertain, "512")]
     [InlineData(Uncertain, "100")]
     [InlineData(Uncertain, "32")]
-    [InlineData("uncertainties: {book.multiple: [3, 4, 1.2], minPassShare: 50 %}", "256")]
+    [InlineData("uncertainties: {book.multiple: [3, 4, 1.2]}", "256")]
     public void A_cell_is_either_stopped_with_a_failure_or_has_its_exhaustive_result(string rest, string paths)
     {
         var campaign = Create(rest, paths);

@@ -85,7 +85,7 @@ public class DecisionRuleTests
     }
 
     [Fact]
-    public void Surviving_a_case_that_may_fail_outranks_the_goal_once_a_change_is_required()
+    public void A_configuration_that_fails_a_stress_case_is_neither_recommended_nor_an_option()
     {
         var cells = CreateGrid((x, _) => 100 + 10 * x, (x, _) => x < 1 ? Failing : Passing)
             .Select(cell => AddCase(cell, cell.Settings[0] < 3 ? Failing : Passing));
@@ -93,7 +93,7 @@ public class DecisionRuleTests
         var advice = Decide([0, 2], [.. cells]);
 
         Assert.Equal([3, 2], advice.Cell.Settings);
-        Assert.Contains(advice.Options, option => option is { Kind: OptionKind.BetterGoal, Cell.Index: 7 });
+        Assert.DoesNotContain(advice.Options, option => option.Cell.BrokenCases.Any());
     }
 
     [Fact]
@@ -137,11 +137,8 @@ public class DecisionRuleTests
         var unbounded = LimitVerdict.Evaluate("tail < 10", Estimate.Unbounded(1, 8), Comparison.Less, 10);
         EvaluatedCell[] cells = [.. CreateGrid((x, y) => 100 + x + y, (x, y) => x == 4 && y > 2 ? Passing : Failing)
             .Select(cell => cell with { Limits = [.. cell.Limits, unbounded] })];
-        cells[23] = AddCase(cells[23], Failing) with { FailsRequiredCases = true };
-        cells[24] = AddCase(cells[24], 2 * stressRisk - 5) with
-        {
-            FailsRequiredCases = stressRisk == Failing,
-        };
+        cells[23] = AddCase(cells[23], Failing);
+        cells[24] = AddCase(cells[24], 2 * stressRisk - 5);
 
         Assert.Equal(closest, Decide([0, 0], cells).Cell.Index);
     }
@@ -247,8 +244,7 @@ public class DecisionRuleTests
             Assert.Equal(advice.Cell.Index, Decide(current, cells).Cell.Index);
             Assert.True(advice.Action == RecommendedAction.None || advice.Passes, $"seed {seed}");
             Assert.All(advice.Changes.Select(change => change.Reverted!), reverted => Assert.True(
-                !reverted.Passes || reverted.PassedCaseCount == 0
-                    || reverted.Objectives[0].Value > 1.02 * advice.Cell.Objectives[0].Value,
+                !reverted.Passes || reverted.Objectives[0].Value > 1.02 * advice.Cell.Objectives[0].Value,
                 $"seed {seed}"));
         }
     }

@@ -184,17 +184,6 @@ public class DecisionMemoTests
     }
 
     [Fact]
-    public void An_undecided_configuration_does_not_hide_the_stress_cases_that_it_fails()
-    {
-        const string Optional = "uncertainties: {minPassShare: 0 %, pool.liquidity: [10M USD]}";
-        var memo = CreateMemo(Create([1e6, 2e6, 7.99e6], stressFactor: 3, uncertainties: Optional));
-
-        Assert.Equal(RunStatus.Undecided, memo.Status);
-        Assert.Contains("and fails", memo.Verdict[0].Text, StringComparison.Ordinal);
-        Assert.Contains("|open (fails stress)", GetRow(memo.Impact), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void An_undecided_alternative_to_a_failing_configuration_is_shown_with_its_interval()
     {
         var memo = CreateMemo(Create([7.99e6, 9e6, 10e6]));
