@@ -40,7 +40,7 @@ class Run:
 
     @property
     def configurations(self) -> pd.DataFrame:
-        """One row per configuration: its name, its settings and objectives in base units, and its verdict."""
+        """One row per configuration: its name, settings and objectives in base units, verdict and reason."""
         names = [objective["axis"] for objective in self.report["objectives"]]
         rows = [
             {
@@ -49,6 +49,7 @@ class Run:
                 **cell["parameters"],
                 **{name: estimate["value"] for name, estimate in zip(names, cell["objectives"])},
                 "verdict": cell["verdict"],
+                "reason": cell["reason"],
             }
             for cell in self.report["cells"]
         ]

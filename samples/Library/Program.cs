@@ -16,8 +16,9 @@ for (var cell = 0; cell < result.Results.Count; cell++)
     Console.WriteLine($"{threshold,21:P0}   {badDebt.Value:N0} ({badDebt.Low:N0} to {badDebt.High:N0})");
 }
 
-// If no configuration meets the limits, the recommendation is only the one that comes closest.
-if (result.Frontier.Recommendation is { Passes: true } recommendation)
+// If no configuration passes, the recommendation is only the one that comes closest.
+if (result.Frontier.Recommendation is { } recommendation
+    && result.Assessment.GetVerdict(recommendation.Cell).Status == RunStatus.Pass)
 {
     var threshold = result.GetSettings(recommendation.Cell.Index)["loans.liquidationThreshold"];
     Console.WriteLine($"Recommended threshold: {threshold:P0}");

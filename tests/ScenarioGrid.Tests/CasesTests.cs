@@ -21,7 +21,7 @@ public class CasesTests
     public void The_smaller_loss_breaks_a_tie_between_equally_failing_configurations()
     {
         var choice = Run("nothing-passes", paths: 256).Frontier.Recommendation!;
-        Assert.False(choice.Passes);
+        Assert.False(choice.Cell.MeetsLimits);
         Assert.Equal(1, choice.Cell.Index);
     }
 

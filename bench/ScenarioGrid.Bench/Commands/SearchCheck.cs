@@ -80,7 +80,7 @@ internal static class SearchCheck
     {
         Direction[] directions = [.. all.Objectives.Select(o => o.Direction)];
         double[][] Points(Frontier frontier) =>
-            [.. frontier.Cells.Where(c => c.Passes).Select(c => c.Objectives.Select(m => m.Value).ToArray())];
+            [.. frontier.Cells.Where(c => c.MeetsLimits).Select(c => c.Objectives.Select(m => m.Value).ToArray())];
         var points = Points(all);
         var searchPoints = Points(search);
         double[] worst = [.. directions.Select((d, o) =>

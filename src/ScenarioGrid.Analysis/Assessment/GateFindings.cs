@@ -62,7 +62,7 @@ internal static class GateFindings
             }
         }
 
-        if (context.Reported is { Passes: true } && context.Frontier.HasOpenCircumstance(context.Campaign))
+        if (context.Reported is { MeetsLimits: true } && context.Frontier.HasOpenCircumstance(context.Campaign))
         {
             yield return new Finding(FindingCode.HoldsOnlyWhile, severity);
         }
@@ -82,8 +82,7 @@ internal static class GateFindings
             : finding;
 
     private static bool IsAdoptedDespiteBreach(EvaluatedCell proposal) =>
-        proposal.WithoutInherited is { } byOtherLimits && Gate.Review(byOtherLimits).Open.Count == 0
-        && byOtherLimits is { Passes: true, IsTested: true };
+        Gate.Judge(proposal, isProposal: true).Reason == CellReason.InheritedBreach;
 
     private static Finding Describe(AssessmentContext context, AssumptionCheck check, FindingSeverity severity)
     {

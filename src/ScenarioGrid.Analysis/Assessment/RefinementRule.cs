@@ -50,7 +50,7 @@ internal sealed class RefinementRule : IFindingRule
         }
 
         var weights = new Goal(frontier.Objectives).Weights;
-        var passing = frontier.Cells.Where(cell => cell.Passes).ToList();
+        var passing = frontier.Cells.Where(cell => cell.MeetsLimits).ToList();
         bool IsUnsupported(int term) => passing.TrueForAll(cell => !cell.Objectives[term].HasInterval)
             && passing.DistinctBy(cell => cell.Objectives[term].Value).Count() > 1;
         return frontier.Objectives.Where((_, term) => weights[term] != 0 && IsUnsupported(term));

@@ -1,17 +1,19 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The verdict of a run and the reasons for it.</summary>
 /// <param name="Status">The verdict.</param>
-/// <param name="Current">Whether the current configuration meets its limits; null if the campaign names no current
+/// <param name="Current">The status of the current configuration; null if the campaign names no current
 /// configuration, sets no limits, or has no result for it.</param>
 /// <param name="Counts">The cells, counted by outcome.</param>
 /// <param name="Findings">The reasons for the status, followed by any caveats.</param>
 public sealed record RunAssessment(
-    RunStatus Status, Verdict? Current, CellCounts Counts, IReadOnlyList<Finding> Findings)
+    RunStatus Status, RunStatus? Current, CellCounts Counts, IReadOnlyList<Finding> Findings)
 {
     /// <summary>True if the status describes the proposal, so that a pass means "adopt".</summary>
     public bool JudgesProposal { get; init; }
@@ -21,13 +23,29 @@ public sealed record RunAssessment(
 
     /// <summary>The <see cref="PathForecast"/> for a status that is undecided for lack of paths, or null.</summary>
     public int? PathsNeeded { get; init; }
+
+    /// <summary>The reason why only failures may be shown, or null if the run is finished and undisputed.</summary>
+    public CellReason? ProvisionalReason => Scope.ProvisionalReason;
+
+    internal RunScope Scope { get; init; }
+
+    /// <summary>The verdicts of the cells among which the decision was made, by cell number.</summary>
+    internal Dictionary<long, CellVerdict> Verdicts { get; init; } = [];
+
+    /// <summary>Returns the status of a configuration and its reason. Every output takes them from here.</summary>
+    /// <remarks>A very large sweep keeps only the verdicts of its shortlist. Other cells are judged on demand.
+    /// </remarks>
+    public CellVerdict GetVerdict(EvaluatedCell cell) =>
+        Verdicts.GetValueOrDefault(cell.Index) ?? Gate.Restrict(Gate.Judge(cell, isProposal: false), Scope);
 }
 
 /// <summary>The cells of a run, counted by outcome.</summary>
 /// <param name="Total">All cells of the campaign.</param>
 /// <param name="Done">Cells with a result, including those whose result is an error.</param>
 /// <param name="Errors">Cells that could not be computed.</param>
-/// <param name="Passing">Cells that meet every limit; all computed cells if there are no limits.</param>
-/// <param name="Undecided">Cells that neither pass every limit nor fail one at 95 % confidence.</param>
+/// <param name="Passing">Cells with the status <see cref="RunStatus.Pass"/>.</param>
+/// <param name="NotChecked">Cells that hold so far, with the reason <see cref="CellReason.NotChecked"/>.</param>
+/// <param name="Undecided">Cells with the status <see cref="RunStatus.Undecided"/>.</param>
 /// <param name="Disputed">Cells on which silos disagree.</param>
-public sealed record CellCounts(long Total, long Done, long Errors, long Passing, long Undecided, long Disputed);
+public sealed record CellCounts(
+    long Total, long Done, long Errors, long Passing, long NotChecked, long Undecided, long Disputed);

@@ -18,9 +18,10 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="evaluate">Compares a result with the limits; null if the campaign sets no limits.</param>
 public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResult, EvaluatedCell>? evaluate)
 {
+    private Dictionary<CellVerdict, long> _cellsByVerdict = [];
     private long _done;
     private long _errors;
-    private long _passing;
+    private long _meetingLimits;
     private long _undecided;
     private EvaluatedCell? _current;
     private EvaluatedCell? _judged;
@@ -56,7 +57,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         if (omitted is not null)
         {
             // Omitted cells faced no check after the sweep. They cannot supply a pass that the others have lost.
-            var isRefuted = !context.Frontier.Cells.Any(cell => cell is { Passes: true, HiddenLoss: null });
+            var isRefuted = !context.Frontier.Cells.Any(cell => cell is { MeetsLimits: true, HiddenLoss: null });
             assessor.CopyCounts(omitted, passesAreUndecided: isRefuted);
         }
 
@@ -82,7 +83,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         else if (evaluate is null)
         {
             _done++;
-            _passing++;
+            _meetingLimits++;
         }
         else
         {
@@ -90,8 +91,16 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
     }
 
-    /// <summary>Adds one cell that has already been compared with the limits.</summary>
-    public void Add(EvaluatedCell cell)
+    /// <summary>Returns the assessment of the results added so far. Without checks, it is never a pass.</summary>
+    /// <param name="isFinished">
+    /// True if the run has completed, including a cluster's recomputation of some cells as a check.
+    /// </param>
+    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
+    public RunAssessment Assess(bool isFinished, long disputedCells) =>
+        Assess(GetFacts(_best), isFinished, disputedCells);
+
+    /// <summary>Adds one cell that has already been compared with the limits, and returns its verdict.</summary>
+    private CellVerdict Add(EvaluatedCell cell)
     {
         _done++;
         if (cell.Index == currentCell && HasLimits)
@@ -109,30 +118,29 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             _undecided++;
         }
 
-        if (cell.Passes)
+        if (cell.MeetsLimits)
         {
-            _passing++;
+            _meetingLimits++;
         }
 
         if (_best is null || (Frontier.Rank(cell), cell.Index).CompareTo((Frontier.Rank(_best), _best.Index)) < 0)
         {
             _best = cell;
         }
+
+        var verdict = Judge(cell);
+        _cellsByVerdict[verdict] = _cellsByVerdict.GetValueOrDefault(verdict) + 1;
+        return verdict;
     }
 
-    /// <summary>Returns the assessment of the results added so far. Without checks, it is never a pass.</summary>
-    /// <param name="isFinished">
-    /// True if the run has completed, including a cluster's recomputation of some cells as a check.
-    /// </param>
-    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public RunAssessment Assess(bool isFinished, long disputedCells) =>
-        Assess(GetFacts(_best), isFinished, disputedCells);
+    private CellVerdict Judge(EvaluatedCell cell) => Gate.Judge(cell, isProposal: cell.Index == ProposalCell);
 
     private RunAssessment Assess(AssessmentContext context, bool isFinished, long disputedCells)
     {
+        var verdicts = new Dictionary<long, CellVerdict>();
         foreach (var cell in context.Frontier.Cells)
         {
-            Add(cell);
+            verdicts[cell.Index] = Add(cell);
         }
 
         foreach (var failed in context.Frontier.Failed)
@@ -146,7 +154,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             IsDraft = context.Campaign.IsDraft,
             HasOpenCircumstance = context.Frontier.HasOpenCircumstance(context.Campaign),
         };
-        return Explain(Assess(facts, isFinished, disputedCells), context);
+        var assessment = Assess(facts, isFinished, disputedCells);
+        var restricted = verdicts.ToDictionary(pair => pair.Key, pair => Gate.Restrict(pair.Value, assessment.Scope));
+        return Explain(assessment with { Verdicts = restricted }, context);
     }
 
     private RunFacts GetFacts(EvaluatedCell? best)
@@ -163,15 +173,27 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     {
         var hasEnded = isFinished && _done == cellCount;
         var status = Gate.GetStatus(facts).GivenProgress(hasEnded, disputedCells);
-        var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
+        var scope = new RunScope(HasLimits, facts.IsDraft, hasEnded, IsDisputed: disputedCells > 0);
         var judged = facts.Judged?.WithoutInherited ?? facts.Judged;
         var gaps = status == RunStatus.NotTested && judged is not null ? GateFindings.FindGaps(judged) : [];
         Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status), .. gaps];
-        var isCurrentInDoubt = _current?.Objections.Any(result => result.Outcome == CaseOutcome.Undecided) == true;
-        return new RunAssessment(status, isCurrentInDoubt ? Verdict.Undecided : _current?.Verdict, counts, findings)
+        var current = _current is null ? null : Gate.Restrict(Judge(_current), scope);
+        return new RunAssessment(status, current?.Status, CountCells(scope, disputedCells), findings)
         {
             JudgesProposal = facts.JudgesProposal,
+            Scope = scope,
         };
+    }
+
+    private CellCounts CountCells(RunScope scope, long disputedCells)
+    {
+        long Count(Func<CellVerdict, bool> matches) =>
+            _cellsByVerdict.Where(pair => matches(Gate.Restrict(pair.Key, scope))).Sum(pair => pair.Value);
+
+        var passing = Count(verdict => verdict.Status == RunStatus.Pass);
+        var notChecked = Count(verdict => verdict.Reason == CellReason.NotChecked);
+        var undecided = Count(verdict => verdict.Status == RunStatus.Undecided);
+        return new CellCounts(cellCount, _done, _errors, passing, notChecked, undecided, disputedCells);
     }
 
     /// <summary>Adds the findings and figures that need the evidence. The status stays as it is.</summary>
@@ -206,13 +228,14 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     {
         _done = other._done;
         _errors = other._errors;
+        _cellsByVerdict = new(other._cellsByVerdict);
         if (passesAreUndecided)
         {
-            _undecided = other._undecided + other._passing;
+            _undecided = other._undecided + other._meetingLimits;
             return;
         }
 
-        _passing = other._passing;
+        _meetingLimits = other._meetingLimits;
         _undecided = other._undecided;
     }
 
@@ -236,13 +259,13 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
 
     private IEnumerable<Finding> GetLimitFindings(RunStatus status)
     {
-        if (_current is { Passes: false })
+        if (_current is { MeetsLimits: false })
         {
             var code = _current.Verdict == Verdict.Fail ? FindingCode.CurrentFails : FindingCode.CurrentUndecided;
             yield return Error(code) with { Cell = _current.Index };
         }
 
-        if (_passing == 0 && status is RunStatus.Fail or RunStatus.Undecided)
+        if (_meetingLimits == 0 && status is RunStatus.Fail or RunStatus.Undecided)
         {
             yield return Error(FindingCode.NoConfigurationPasses).With("undecided", _undecided);
         }

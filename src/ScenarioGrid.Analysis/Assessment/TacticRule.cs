@@ -57,7 +57,7 @@ internal sealed class TacticRule : IFindingRule
                     .With("griefingFactor", griefing.VictimLoss / -griefing.Profit.Value);
             }
 
-            if (search.IsReduced && cell.Passes)
+            if (search.IsReduced && cell.MeetsLimits)
             {
                 var reduced = new Finding(FindingCode.TacticSearchReduced, FindingSeverity.Warning);
                 yield return (reduced with { Subject = search.Attack, Cell = cell.Index })

@@ -44,7 +44,7 @@ internal sealed class AssumptionStep : IDecisionStep
         return state.Evidence.WithCheck(rows) with { AssumptionChecks = [.. others, check] };
     }
 
-    private static bool LacksCheck(EvaluatedCell cell) => cell is { Passes: true, IsTested: true }
+    private static bool LacksCheck(EvaluatedCell cell) => cell is { MeetsLimits: true, IsTested: true }
         && (cell.Assumptions is null || RequiredCase.LacksResult(cell, PassCheck.Assumptions));
 
     private static EvaluatedCell? FindNext(DecisionState state)

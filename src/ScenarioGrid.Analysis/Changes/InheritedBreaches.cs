@@ -36,7 +36,7 @@ internal static class InheritedBreaches
     public static int[] FindCandidates(DecisionState state, ICaseRunner runner)
     {
         if (state.Frontier.Recommendation is not { IsProposal: true, Current: { } current, Cell: var proposal }
-            || proposal is not { Passes: false, Change: { LowersRisk: false, HasNoEffect: false } })
+            || proposal is not { MeetsLimits: false, Change: { LowersRisk: false, HasNoEffect: false } })
         {
             return [];
         }

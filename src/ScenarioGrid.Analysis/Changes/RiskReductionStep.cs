@@ -44,7 +44,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         var lowersRisk = IsEligible(state, current, proposal, changes)
             && !FigureShift.ListForProposal(cases, changes[0]).Any(shift => shift.RaisesAnnualLoss())
             && LowersRisk(state, proposal, changes, cases);
-        var onlyExisting = lowersRisk && !proposal.Passes && changes.TrueForAll(change => change.IsOfLender)
+        var onlyExisting = lowersRisk && !proposal.MeetsLimits && changes.TrueForAll(change => change.IsOfLender)
             && !HasNewLoans(cases.Campaign, proposal, cases);
         return state.Evidence with
         {
@@ -61,7 +61,8 @@ internal sealed class RiskReductionStep : IDecisionStep
     {
         var onlyTightens = changes.Count > 0
             && changes.TrueForAll(change => change.Tightens && change.Axis.IsDecision(state.Campaign.Instances));
-        if (!onlyTightens || LiquidatesAtOnce(state, proposal) || (current.Passes && proposal.Verdict == Verdict.Fail))
+        if (!onlyTightens || LiquidatesAtOnce(state, proposal)
+            || (current.MeetsLimits && proposal.Verdict == Verdict.Fail))
         {
             return false;
         }

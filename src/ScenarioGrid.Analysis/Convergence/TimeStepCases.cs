@@ -23,7 +23,7 @@ internal sealed class TimeStepCases
         Stated = [_cases[0], .. worstFirst.Take(1)];
 
         var carriedOut = _cases.Where(c => c.Tactic is { Origin: AttackCaseOrigin.Search, AttemptProbability: > 0 });
-        Tactic = cell.Passes ? carriedOut.MinBy(c => (c.Margin, -c.Tactic!.Profit.Value)) : null;
+        Tactic = cell.MeetsLimits ? carriedOut.MinBy(c => (c.Margin, -c.Tactic!.Profit.Value)) : null;
     }
 
     public EvaluatedCell Cell { get; }

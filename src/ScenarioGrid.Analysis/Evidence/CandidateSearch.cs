@@ -65,6 +65,6 @@ internal sealed class CandidateSearch
     private bool IsOnlyPresumed(EvaluatedCell cell)
     {
         var others = cell.Objections.Where(objection => objection.Check != Presumption?.Check);
-        return Presumes(cell.Index) && cell with { Objections = [.. others] } is { Passes: true, IsTested: true };
+        return Presumes(cell.Index) && cell with { Objections = [.. others] } is { MeetsLimits: true, IsTested: true };
     }
 }

@@ -75,8 +75,8 @@ public sealed record DecisionEvidence : ICellEvidence
         CaseCheck[] FindRows(EvaluatedCell cell)
         {
             // A cell that has since lost its pass keeps only the check that also applies to a failure.
-            var own = recorded[cell.Index].Where(check => cell.Passes || check.Step == PassCheck.TimeStep);
-            var isCandidate = cell.Passes && cell.Index != campaign.Current;
+            var own = recorded[cell.Index].Where(check => cell.MeetsLimits || check.Step == PassCheck.TimeStep);
+            var isCandidate = cell.MeetsLimits && cell.Index != campaign.Current;
             var presumed = searches.Where(s => isCandidate && s.Presumes(cell.Index)).Select(s => s.Presumption);
             return [.. own.SelectMany(check => check.Results), .. presumed.OfType<CaseCheck>()];
         }
@@ -107,7 +107,7 @@ public sealed record DecisionEvidence : ICellEvidence
             limits, limit => limit.Verdict == Verdict.Pass ? limit with { Verdict = Verdict.Undecided } : limit);
 
         var cases = cell.StressCases.Select(c => c with { Limits = Withhold(c.Limits), IsAccepted = false });
-        return cell with { AwaitsChecks = true, Limits = Withhold(cell.Limits), StressCases = [.. cases] };
+        return cell with { Limits = Withhold(cell.Limits), StressCases = [.. cases] };
     }
 
     private EvaluatedCell ApplyInheritance(Campaign campaign, EvaluatedCell cell)
@@ -125,7 +125,7 @@ public sealed record DecisionEvidence : ICellEvidence
     {
         if (IsPending)
         {
-            return cell.Limits.Length == 0 ? cell with { AwaitsChecks = true } : WithholdPasses(cell);
+            return cell.Limits.Length == 0 ? cell : WithholdPasses(cell);
         }
 
         if (ChangeChecks.FirstOrDefault(check => check.Cell == cell.Index) is { } change)
@@ -141,7 +141,7 @@ public sealed record DecisionEvidence : ICellEvidence
         cell = cell with
         {
             Checks = rows,
-            Assumptions = cell.Passes ? AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index) : null,
+            Assumptions = cell.MeetsLimits ? AssumptionChecks.FirstOrDefault(check => check.Cell == cell.Index) : null,
         };
         return cell with { Objections = [.. Gate.Review(cell).Objections] };
     }

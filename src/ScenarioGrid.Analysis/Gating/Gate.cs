@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Gating;
 
-/// <summary>The only source of a run's status. It is a pure function of the limits, changes and checks.</summary>
+/// <summary>The only source of a status. It is a pure function of the limits, changes and checks.</summary>
 /// <remarks>
 /// A cell passes in one of two ways. Either it meets the limits and every <see cref="PassCheck"/> holds in every
 /// required case, or it is a proposal that is shown to lower the risk. A result that is missing is open. A proposal
@@ -30,10 +30,10 @@ internal static class Gate
             return RunStatus.Incomplete;
         }
 
-        var status = run.JudgesProposal ? GetProposalStatus(judged) : GetStatus(judged);
+        var status = Judge(judged, run.JudgesProposal).Status;
         if (status == RunStatus.Pass && run.Recommended is { } recommended && recommended.Index != judged.Index)
         {
-            status = GetStatus(recommended);
+            status = FindReason(recommended).GetStatus();
         }
 
         return status switch
@@ -43,6 +43,17 @@ internal static class Gate
             _ => status,
         };
     }
+
+    /// <summary>Returns the verdict that a configuration has before the scope of its run restricts it.</summary>
+    public static CellVerdict Judge(EvaluatedCell cell, bool isProposal)
+    {
+        var basis = FindReason(isProposal ? cell.WithoutInherited ?? cell : cell);
+        return new CellVerdict(isProposal ? FindProposalReason(cell, basis) : basis, basis);
+    }
+
+    /// <summary>Returns the verdict that outputs show. Nothing passes in a draft or a provisional run.</summary>
+    public static CellVerdict Restrict(CellVerdict verdict, RunScope run) =>
+        new(Restrict(verdict.Reason, run), Restrict(verdict.Basis, run));
 
     /// <summary>Looks up every check in the base case and in the stress cases that meet their limits.</summary>
     public static GateReview Review(EvaluatedCell cell)
@@ -64,46 +75,61 @@ internal static class Gate
     public static bool WithholdsPass(CaseCheck result) =>
         result.Outcome is not (CaseOutcome.Holds or CaseOutcome.Covered);
 
-    private static RunStatus GetProposalStatus(EvaluatedCell proposal) => proposal.Change switch
+    private static CellReason Restrict(CellReason reason, RunScope run) => reason.GetStatus() switch
     {
-        null => proposal.Passes ? RunStatus.NotTested : GetStatus(proposal),
-        { HasNoEffect: true } => RunStatus.NotTested,
-        { LowersRisk: true } change => change.Untested.Count == 0 ? RunStatus.Pass : RunStatus.NotTested,
-        _ when proposal.WithoutInherited is { } byOtherLimits => GetStatus(byOtherLimits),
-        _ => GetStatus(proposal),
+        RunStatus.Fail => reason,
+        _ when run.ProvisionalReason is { } provisional => provisional,
+        _ when !run.HasLimits => CellReason.NoLimits,
+        RunStatus.Pass when run.IsDraft => CellReason.Draft,
+        _ => reason,
     };
 
-    private static RunStatus GetStatus(EvaluatedCell cell)
+    private static CellReason FindProposalReason(EvaluatedCell proposal, CellReason basis) => proposal.Change switch
     {
-        var open = Review(cell).Open;
+        null => proposal.MeetsLimits ? CellReason.NotChecked : FindReason(proposal),
+        { HasNoEffect: true } or { LowersRisk: true, Untested.Count: > 0 } => CellReason.ChangeNotTested,
+        { LowersRisk: true } when basis != CellReason.Checked => CellReason.LowersRisk,
+        _ when basis == CellReason.Checked && proposal.WithoutInherited is not null => CellReason.InheritedBreach,
+        _ => basis,
+    };
+
+    private static CellReason FindReason(EvaluatedCell cell)
+    {
+        // Most cells of a large sweep have no rows, and need no review.
+        var open = cell.Checks.Count == 0
+            ? CaseOutcome.NotChecked
+            : Review(cell).Open.Max(result => (CaseOutcome?)result.Outcome);
         if (cell.Verdict == Verdict.Fail)
         {
-            var isOverturned = open.Any(result => result.Outcome == CaseOutcome.Undecided);
-            return isOverturned ? RunStatus.Undecided : RunStatus.Fail;
+            return open == CaseOutcome.Undecided ? CellReason.TimeStep : FindFailure(cell);
         }
 
         if (cell.Change is { Untested.Count: > 0 })
         {
-            return RunStatus.NotTested;
+            return CellReason.ChangeNotTested;
         }
 
         if (cell.Verdict == Verdict.Undecided)
         {
-            return RunStatus.Undecided;
+            return cell.LacksConfirmation ? CellReason.NotConfirmed : CellReason.Inconclusive;
         }
 
-        if (open.Count > 0)
+        return open switch
         {
-            return GetOpenStatus(open.Max(result => result.Outcome));
-        }
-
-        return cell.IsTested ? RunStatus.Pass : RunStatus.NotTested;
+            CaseOutcome.Undecided => CellReason.TimeStep,
+            CaseOutcome.NotTested => CellReason.HiddenLoss,
+            CaseOutcome.Conditional => CellReason.Condition,
+            _ when !cell.IsTested => CellReason.AttackBlocked,
+            null => CellReason.Checked,
+            _ => CellReason.NotChecked,
+        };
     }
 
-    private static RunStatus GetOpenStatus(CaseOutcome outcome) => outcome switch
+    private static CellReason FindFailure(EvaluatedCell cell) => cell switch
     {
-        CaseOutcome.Undecided => RunStatus.Undecided,
-        CaseOutcome.Conditional => RunStatus.Conditional,
-        _ => RunStatus.NotTested,
+        _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => CellReason.Breach,
+        { AttackVerdict: Verdict.Fail } => CellReason.Attack,
+        _ when cell.Limits.Any(limit => limit.Margin < 0) => CellReason.Breach,
+        _ => CellReason.StressCase,
     };
 }

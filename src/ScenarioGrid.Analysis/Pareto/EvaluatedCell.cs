@@ -7,6 +7,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// <summary>
 /// A cell with its objective estimates and limit verdicts, which are the inputs to the recommendation.
 /// </summary>
+/// <remarks>The assessment of the run has its verdict. The flags from which that follows are internal.</remarks>
 /// <param name="Index">Number of the cell in the sweep.</param>
 /// <param name="Settings">
 /// Value of each swept parameter, in the order of the sweep. Values are in base units, such as seconds, dollars and
@@ -24,19 +25,19 @@ public sealed record EvaluatedCell(
     public AssumptionCheck? Assumptions { get; init; }
 
     /// <summary>The cell's rows in the table of check results.</summary>
-    public IReadOnlyList<CaseCheck> Checks { get; init; } = [];
+    internal IReadOnlyList<CaseCheck> Checks { get; init; } = [];
 
     /// <summary>The rows in which a check has found something against the cell.</summary>
-    public IReadOnlyList<CaseCheck> Objections { get; init; } = [];
+    internal IReadOnlyList<CaseCheck> Objections { get; init; } = [];
 
     /// <summary>True if the cell meets the limits, but a check has found a condition on which that rests.</summary>
-    public bool IsConditional => HasObjection(CaseOutcome.Conditional) && Passes && IsTested;
+    internal bool IsConditional => HasObjection(CaseOutcome.Conditional) && MeetsLimits && IsTested;
 
     /// <summary>True if the cell passes at the stated values, and is shown to when the assumed inputs vary.</summary>
-    public bool HoldsAcrossRanges => Assumptions is { Holds: true } && Passes && IsTested && !IsConditional;
+    internal bool HoldsAcrossRanges => Assumptions is { Holds: true } && MeetsLimits && IsTested && !IsConditional;
 
     /// <summary>True if the cell meets its limits, but its assumed inputs have not been varied.</summary>
-    public bool PassesOnlyAtStatedValues => Assumptions is null && Limits.Length > 0 && Passes && IsTested;
+    internal bool PassesOnlyAtStatedValues => Assumptions is null && Limits.Length > 0 && MeetsLimits && IsTested;
 
     /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
     public string Title => string.Create(
@@ -67,15 +68,15 @@ public sealed record EvaluatedCell(
     public bool LacksTacticSearch { get; init; }
 
     /// <summary>The verdict of the tactics in the base case. More paths of the sweep cannot change it.</summary>
-    public Verdict AttackVerdict => AttackConstraints.FindWorst(AttackCases, stressCase: null)?.Verdict
+    internal Verdict AttackVerdict => AttackConstraints.FindWorst(AttackCases, stressCase: null)?.Verdict
         ?? (LacksTacticSearch ? Verdict.Undecided : Verdict.Pass);
 
     /// <summary>
     /// True if every limit is met at 95 % confidence in the base case and in every stress case, whichever known tactic
     /// an attacker uses. It is also true if there are no limits. A pass needs the checks too.
     /// </summary>
-    public bool Passes => !IsStopped && !LacksConfirmation && PassesRequiredCases && AttackVerdict == Verdict.Pass
-        && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
+    internal bool MeetsLimits => !IsStopped && !LacksConfirmation && PassesRequiredCases
+        && AttackVerdict == Verdict.Pass && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
     /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
@@ -98,29 +99,26 @@ public sealed record EvaluatedCell(
     public EvaluatedCell? WithoutInherited { get; init; }
 
     /// <summary>True if the scenario lets every attack and change take effect, and hides no loss.</summary>
-    public bool IsTested =>
+    internal bool IsTested =>
         InfeasibleAttacks.Count == 0 && !HasObjection(CaseOutcome.NotTested) && Change?.Untested is null or [];
 
     /// <summary>True if fresh paths did not confirm the pass in the sweep. The cell is then undecided.</summary>
-    public bool LacksConfirmation => Objections.Any(result => result.Check == PassCheck.Confirmation);
-
-    /// <summary>True if the run is unfinished, so that the checks which can overturn a pass have not run.</summary>
-    public bool AwaitsChecks { get; init; }
+    internal bool LacksConfirmation => Objections.Any(result => result.Check == PassCheck.Confirmation);
 
     /// <summary>True if the limits are met in every stress case that was run.</summary>
-    public bool PassesRequiredCases => StressCases.All(result => result.IsAccepted);
+    internal bool PassesRequiredCases => StressCases.All(result => result.IsAccepted);
 
     /// <summary>True if a stress case fails at 95 % confidence.</summary>
-    public bool FailsRequiredCases => StressCases.Any(result => result.Fails);
+    internal bool FailsRequiredCases => StressCases.Any(result => result.Fails);
 
     /// <summary>
     /// Overall verdict of all limits. It is undecided if the cell neither passes nor fails at 95 % confidence.
     /// </summary>
-    public Verdict Verdict
+    internal Verdict Verdict
     {
         get
         {
-            if (Passes)
+            if (MeetsLimits)
             {
                 return Verdict.Pass;
             }

@@ -63,7 +63,7 @@ internal sealed class PassCheckStep : IDecisionStep
         return cells.OfType<EvaluatedCell>();
     }
 
-    private bool NeedsCheck(EvaluatedCell cell) => cell is { Passes: true, IsTested: true }
+    private bool NeedsCheck(EvaluatedCell cell) => cell is { MeetsLimits: true, IsTested: true }
         && _checks.Any(check => RequiredCase.LacksResult(cell, check.Check));
 
     private EvaluatedCell? FindNext(DecisionState state)

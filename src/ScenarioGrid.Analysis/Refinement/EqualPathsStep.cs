@@ -40,9 +40,10 @@ internal sealed class EqualPathsStep(MorePathsStep sampling) : IDecisionStep
             return [];
         }
 
-        var best = state.Frontier.Cells.Where(cell => cell.Passes && recommendation.Action == RecommendedAction.Change)
+        var best = state.Frontier.Cells
+            .Where(cell => cell.MeetsLimits && recommendation.Action == RecommendedAction.Change)
             .OrderBy(new Goal(state.Frontier.Objectives).GetCost).Take(2);
         return recommendation.Options.Select(option => option.Cell).Concat(best)
-            .Where(cell => cell.Passes && cell.Objectives.Any(estimate => estimate.StandardError > 0));
+            .Where(cell => cell.MeetsLimits && cell.Objectives.Any(estimate => estimate.StandardError > 0));
     }
 }

@@ -151,7 +151,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     {
         var unchallenged = Frontier.Recommend(campaign, _grid, _full.Values).Recommendation?.Cell;
         if (state.Frontier.Recommendation is not { Cell: var choice } recommendation
-            || (choice.Index == unchallenged?.Index && choice.Passes == unchallenged.Passes
+            || (choice.Index == unchallenged?.Index && choice.MeetsLimits == unchallenged.MeetsLimits
                 && choice.BrokenCases.Count() == unchallenged.BrokenCases.Count()))
         {
             return false;
@@ -171,7 +171,8 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         var screened = Frontier.Recommend(campaign, _grid, _screened.Values).Cells;
         var failed = screened.Where(cell => cell.Verdict == Verdict.Fail && excluded.Count == 0);
         var coarse = GetCoarseCells(levels).Except(failed.Select(cell => cell.Index));
-        return !recommendation.Passes && await RunMissingAsync(coarse, isScreening: false, SearchPhase.Alternatives);
+        return !recommendation.Cell.MeetsLimits
+            && await RunMissingAsync(coarse, isScreening: false, SearchPhase.Alternatives);
     }
 
     /// <summary>Returns the cells in which one parameter is moved by 1, 2, 4 or more levels, up to its ends.</summary>
@@ -217,7 +218,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         }
 
         int[] strides = [.. _grid.Axes.Select(_ => 1)];
-        return FindLeaders(frontier, cell => cell.Passes).Append(recommendation.Cell)
+        return FindLeaders(frontier, cell => cell.MeetsLimits).Append(recommendation.Cell)
             .SelectMany(cell => GetNeighbours(cell.Index, strides).Concat(GetReversions(cell.Index)));
     }
 
@@ -258,7 +259,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         // With few paths most cells are undecided, and an undecided cell must stay in the search.
         EvaluatedCell[] viable = [.. frontier.Cells.Where(cell => cell.Verdict != Verdict.Fail)];
         EvaluatedCell[] leaders =
-            [.. FindLeaders(frontier, c => c.Verdict != Verdict.Fail), .. FindLeaders(frontier, c => c.Passes)];
+            [.. FindLeaders(frontier, c => c.Verdict != Verdict.Fail), .. FindLeaders(frontier, c => c.MeetsLimits)];
         EvaluatedCell[] promising =
         [
             recommendation.Cell, .. leaders, .. recommendation.Options.Select(option => option.Cell),

@@ -84,7 +84,7 @@ public sealed class ReverseStressTest
         Campaign campaign, CellResult result, ICaseRunner runner, CancellationToken stop)
     {
         var state = new DecisionState(campaign with { Current = result.Cell }, [result], DecisionEvidence.None);
-        if (state.Frontier.Cells is [{ Passes: true }])
+        if (state.Frontier.Cells is [{ MeetsLimits: true }])
         {
             IDecisionStep[] steps = [new TacticStep(), .. DecisionProcess.CreateCheckSteps()];
             state = DecisionProcess.Apply(steps, state, runner, stop);

@@ -68,7 +68,7 @@ public static class RobustSearch
     public static async Task<ReverseStressResult?> TestDecisionAsync(
         RobustSearchResult found, DecisionState decision, RoundRunner runRound)
     {
-        if (decision.Frontier.Recommendation is not { Passes: true, Cell: var cell })
+        if (decision.Frontier.Recommendation is not { Cell: { MeetsLimits: true } cell })
         {
             return null;
         }
@@ -140,7 +140,7 @@ public static class RobustSearch
         var results = await search.RunAsync();
 
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        if (Frontier.Recommend(campaign, grid, results).Recommendation is not { Passes: true, Cell: var cell })
+        if (Frontier.Recommend(campaign, grid, results).Recommendation is not { Cell: { MeetsLimits: true } cell })
         {
             return new RobustSearchResult(campaign, results, ReverseStress: null);
         }

@@ -9,7 +9,8 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
     /// <summary>The maximum number of undecided cells that are followed up (assumed).</summary>
     private const int MaxContenders = 3;
 
-    private readonly List<EvaluatedCell> _passing = [.. cells.Where(cell => cell is { Passes: true, IsTested: true })];
+    private readonly List<EvaluatedCell> _passing =
+        [.. cells.Where(cell => cell is { MeetsLimits: true, IsTested: true })];
 
     /// <summary>Returns the recommendation with its options and undecided results.</summary>
     public Recommendation AddTo(Recommendation recommendation)
@@ -59,7 +60,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
             yield return (holding.MinBy(ranking.GetChangeSize), OptionKind.Unconditional);
         }
 
-        if (recommendation.Action != RecommendedAction.Change || !choice.Passes)
+        if (recommendation.Action != RecommendedAction.Change || !choice.MeetsLimits)
         {
             yield return (ranking.Choose(_passing), OptionKind.BestPassing);
         }
@@ -68,7 +69,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         yield return (better.Count > 0 ? ranking.ChooseByGoal(better) : null, OptionKind.BetterGoal);
         if (rule.CurrentSettings is not null)
         {
-            var worthwhile = recommendation.Current is { Passes: true } current
+            var worthwhile = recommendation.Current is { MeetsLimits: true } current
                 ? _passing.Where(cell => rule.Goal.IsClearlyBetter(cell, current))
                 : _passing;
             var closest = worthwhile.OrderBy(ranking.GetChangeSize);
@@ -107,7 +108,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
 
         var candidates = cells.Where(cell => cell.Verdict != Verdict.Fail).ToList();
         var contenders = new List<EvaluatedCell>();
-        while (contenders.Count < MaxContenders && ranking.Choose(candidates) is { Passes: false } contender)
+        while (contenders.Count < MaxContenders && ranking.Choose(candidates) is { MeetsLimits: false } contender)
         {
             contenders.Add(contender);
             candidates.Remove(contender);

@@ -22,8 +22,8 @@ public sealed class CapLadder
     public IReadOnlyList<EvaluatedCell> Steps { get; }
 
     /// <summary>The end of the first run of caps that hold, or null if none holds.</summary>
-    public EvaluatedCell? LargestSafe => Steps.SkipWhile(cell => !cell.Passes)
-        .TakeWhile(cell => cell is { Passes: true, IsConditional: false, HiddenLoss: null })
+    public EvaluatedCell? LargestSafe => Steps.SkipWhile(cell => !cell.MeetsLimits)
+        .TakeWhile(cell => cell is { MeetsLimits: true, IsConditional: false, HiddenLoss: null })
         .LastOrDefault(cell => cell.IsTested);
 
     /// <summary>The smallest cap from which every tested one breaches a limit, or null.</summary>

@@ -37,8 +37,4 @@ public enum OptionKind
 /// </param>
 /// <param name="Changes">The change of each objective from the recommended configuration to the alternative.</param>
 public sealed record ConfigurationOption(
-    EvaluatedCell Cell, OptionKind Kind, Estimate? Gain, IReadOnlyList<ObjectiveChange> Changes)
-{
-    /// <summary>The verdict of the alternative's limits.</summary>
-    public Verdict Verdict => Cell.Verdict;
-}
+    EvaluatedCell Cell, OptionKind Kind, Estimate? Gain, IReadOnlyList<ObjectiveChange> Changes);

@@ -7,10 +7,9 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The rule that turns evaluated cells into a recommendation. It simulates nothing.</summary>
 /// <remarks>
 /// <para>
-/// The current configuration is kept if it meets every limit in the cases that it must pass. Otherwise
-/// the rule chooses among the passing cells: first those that the fewest stress cases break, then those that are best
-/// on the <see cref="Goal"/> within noise, then the one with the fewest and smallest changes. Each change is then
-/// reverted in turn, and is dropped unless it is needed.
+/// The current configuration is kept if it meets every limit in every case. Otherwise the rule chooses among the cells
+/// that do: first those that are best on the <see cref="Goal"/> within noise, then the one with the fewest and smallest
+/// changes. Each change is then reverted in turn, and is dropped unless it is needed.
 /// </para>
 /// <para>
 /// An undecided result never forces a change, and is never called a pass. See docs/method/decision-rule.md.
@@ -85,7 +84,7 @@ public sealed class DecisionRule(
         var current = CurrentCell is null && CurrentSettings is { } settings
             ? ranking.Find(settings)
             : Array.Find(ordered, cell => cell.Index == CurrentCell);
-        List<EvaluatedCell> passing = [.. ordered.Where(cell => cell.Passes)];
+        List<EvaluatedCell> passing = [.. ordered.Where(cell => cell.MeetsLimits)];
         var decision = JudgeProposal(ordered) ?? ChooseCap(ordered, current) ?? Decide(ranking, passing, current);
         var steps =
             from axis in axes.Index()
@@ -97,8 +96,6 @@ public sealed class DecisionRule(
             Current = current,
             PrimaryObjective = Goal.PrimaryObjective,
             Steps = [.. steps],
-            Passing = passing.Count,
-            CellCount = ordered.Length,
         };
         recommendation = new ChangePlanner(this, ranking).Plan(recommendation);
         return new AlternativeFinder(this, ranking, ordered).AddTo(recommendation);
@@ -108,9 +105,9 @@ public sealed class DecisionRule(
         Array.Find(cells, cell => cell.Index == ProposalCell) switch
         {
             null => null,
-            { Passes: true, IsTested: true } proposal => new(proposal, DecisionReason.ProposalPasses),
+            { MeetsLimits: true, IsTested: true } proposal => new(proposal, DecisionReason.ProposalPasses),
             { IsRiskReduction: true } proposal => new(proposal, DecisionReason.ProposalLowersRisk),
-            { WithoutInherited: { Passes: true, IsTested: true } } proposal =>
+            { WithoutInherited: { MeetsLimits: true, IsTested: true } } proposal =>
                 new(proposal, DecisionReason.ProposalInheritsBreach),
             var proposal => new(proposal, DecisionReason.ProposalNotSupported),
         };
@@ -119,7 +116,7 @@ public sealed class DecisionRule(
     private Recommendation? ChooseCap(EvaluatedCell[] cells, EvaluatedCell? current)
     {
         var isDecided = CurrentSettings is null
-            || current is { Verdict: Verdict.Fail } or { Passes: true, IsTested: true };
+            || current is { Verdict: Verdict.Fail } or { MeetsLimits: true, IsTested: true };
         var largest = isDecided && SweptCap is { } axis ? new CapLadder(cells, axis).LargestSafe : null;
         return largest is null || largest.Index == current?.Index ? null : new(largest, DecisionReason.LargestSafeCap);
     }
@@ -159,7 +156,7 @@ public sealed class DecisionRule(
 
         var reason = current switch
         {
-            { Passes: false } => DecisionReason.CurrentUndecided,
+            { MeetsLimits: false } => DecisionReason.CurrentUndecided,
             { IsTested: false } => DecisionReason.Untested,
             _ => DecisionReason.CurrentPasses,
         };

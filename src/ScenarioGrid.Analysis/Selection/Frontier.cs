@@ -162,8 +162,8 @@ public sealed record Frontier(
     /// <summary>Returns a number that is smaller for a cell with a better verdict.</summary>
     internal static int Rank(EvaluatedCell cell) => cell switch
     {
-        { Passes: true, IsTested: true } => 0,
-        { Passes: true } => 1,
+        { MeetsLimits: true, IsTested: true } => 0,
+        { MeetsLimits: true } => 1,
         { Verdict: Verdict.Undecided } => 2,
         _ => 3,
     };

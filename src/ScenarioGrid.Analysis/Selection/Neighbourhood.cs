@@ -47,7 +47,7 @@ internal sealed class Neighbourhood
     /// count as passing.
     /// </summary>
     public int CountPassingNeighbours(EvaluatedCell cell, IEnumerable<int> parameters) =>
-        parameters.Sum(p => GetNeighbours(cell, p).Count(c => c.Passes));
+        parameters.Sum(p => GetNeighbours(cell, p).Count(c => c.MeetsLimits));
 
     private static Comparer<EvaluatedCell> CreateComparer(int parameter) => Comparer<EvaluatedCell>.Create((a, b) =>
     {

@@ -27,9 +27,6 @@ public sealed record Recommendation(EvaluatedCell Cell, DecisionReason Reason)
     public bool IsProposal => Reason is DecisionReason.ProposalPasses or DecisionReason.ProposalLowersRisk
         or DecisionReason.ProposalInheritsBreach or DecisionReason.ProposalNotSupported;
 
-    /// <summary>True if <see cref="Cell"/> passes every limit.</summary>
-    public bool Passes => Cell.Passes;
-
     /// <summary>
     /// The current configuration, or null if there is none or it has no result. In a campaign that varies nothing, the
     /// only configuration is the current one.
@@ -68,10 +65,4 @@ public sealed record Recommendation(EvaluatedCell Cell, DecisionReason Reason)
 
     /// <summary>The effect of moving each parameter of <see cref="Cell"/> to an adjacent level.</summary>
     public IReadOnlyList<ParameterStep> Steps { get; init; } = [];
-
-    /// <summary>The number of cells that pass every limit.</summary>
-    public int Passing { get; init; }
-
-    /// <summary>The number of cells that were evaluated.</summary>
-    public int CellCount { get; init; }
 }

@@ -24,7 +24,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     public DecisionEvidence? Search(EvaluatedCell cell) => SearchBaseCase(cell)
         ?? TryStressTacticsInBaseCase(cell)
         ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell))
-        ?? (cell.Passes ? SearchRequiredCases(cell) : null);
+        ?? (cell.MeetsLimits ? SearchRequiredCases(cell) : null);
 
     /// <summary>Searches every attack in the base case.</summary>
     public DecisionEvidence? SearchBaseCase(EvaluatedCell cell)
@@ -53,7 +53,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var extraCells = _evidence.AttackCases.DistinctBy(result => result.Cell).Count() / CellsTriedPerExtraCell;
         double GetDistance(EvaluatedCell other) =>
             Math.Abs(other.Objectives.FirstOrDefault().Value - cell.Objectives.FirstOrDefault().Value);
-        var transfers = state.Frontier.Cells.Where(other => other.Passes)
+        var transfers = state.Frontier.Cells.Where(other => other.MeetsLimits)
             .OrderBy(other => other.Index != cell.Index)
             .ThenBy(GetDistance)
             .Select(other => GetTransfers(other, tactics))
@@ -281,7 +281,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     {
         var transfers = new List<TacticTransfer>();
         var known = cell.AttackCases.ToList();
-        foreach (var tactic in tactics.Where(tactic => cell.Passes && tactic.Cell != cell.Index))
+        foreach (var tactic in tactics.Where(tactic => cell.MeetsLimits && tactic.Cell != cell.Index))
         {
             var attack = FindAttack(tactic.Attack);
             var isSuperseded = tactic is { Verdict: Verdict.Pass } && HasSearchedBaseCase(cell, attack);

@@ -38,7 +38,7 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
         if (frontier.Recommendation is { IsProposal: true, Cell: var proposal })
         {
             // The other configurations are only shown beside the proposal, so they face its tactics without a search.
-            var shown = frontier.Recommendation.Options.Select(option => option.Cell).Where(cell => cell.Passes);
+            var shown = frontier.Recommendation.Options.Select(option => option.Cell).Where(cell => cell.MeetsLimits);
             return challenge.Search(proposal)
                 ?? challenge.TryAllTactics([.. shown.Append(current).OfType<EvaluatedCell>()])
                 ?? ChallengeExclusions(frontier, challenge, [proposal]);
@@ -54,7 +54,7 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
         foreach (var cell in advised.OfType<EvaluatedCell>())
         {
             // If nothing passes, one search still shows what attackers can do.
-            var deservesSearch = cell.Passes || state.Evidence.TacticSearches.Count == 0;
+            var deservesSearch = cell.MeetsLimits || state.Evidence.TacticSearches.Count == 0;
             var added = challenge.TryBreakingTactics(cell) ?? (deservesSearch ? Search(state, challenge, cell) : null);
             if (added is not null)
             {
@@ -64,8 +64,8 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
 
         // Without a recommendation there are no options, but the result is the set of cells that pass.
         var others = recommendation?.Options.Select(option => option.Cell)
-            ?? frontier.Cells.Where(cell => cell.Passes).Reverse().OrderBy(cell => cell.Margin).Take(MaxCircumstances);
-        var options = others.Where(cell => cell.Passes).ToArray();
+            ?? frontier.Cells.Where(c => c.MeetsLimits).Reverse().OrderBy(c => c.Margin).Take(MaxCircumstances);
+        var options = others.Where(cell => cell.MeetsLimits).ToArray();
         var mayAffordSearch = new TacticBudget(state).AllowsOptionalSearch;
         var againstOptions = options.Select(challenge.TryBreakingTactics).FirstOrDefault(e => e is not null)
             ?? challenge.TryAllTactics([.. options.Append(current).OfType<EvaluatedCell>()])
@@ -83,9 +83,9 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
         Frontier frontier, TacticChallenge challenge, EvaluatedCell?[] reported)
     {
         var presets = frontier.Cells.Where(cell => cell.Name is not null);
-        var searched = reported.OfType<EvaluatedCell>().Concat(presets).Where(cell => cell.Passes);
+        var searched = reported.OfType<EvaluatedCell>().Concat(presets).Where(cell => cell.MeetsLimits);
         return searched.Select(challenge.SearchExcludedCase).FirstOrDefault(evidence => evidence is not null)
-            ?? challenge.TryTacticsInExcludedCases(frontier.Cells.Where(cell => cell.Passes));
+            ?? challenge.TryTacticsInExcludedCases(frontier.Cells.Where(cell => cell.MeetsLimits));
     }
 
     private DecisionEvidence? Search(DecisionState state, TacticChallenge challenge, EvaluatedCell cell)

@@ -66,7 +66,7 @@ internal sealed class ClusterProgress(Terminal terminal)
         var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } text } ? $": {text}" : "";
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
-        var passing = status.Passing is { } count ? Invariant($", {count} within the limits as simulated") : "";
+        var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
         return Invariant($"{status.Campaign} {FormatState(status.State)}{duration}: ")
             + Invariant($"{status.Done}/{status.Cells} cells, ")

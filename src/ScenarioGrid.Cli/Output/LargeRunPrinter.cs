@@ -24,6 +24,7 @@ internal static class LargeRunPrinter
                 json.WriteNumber("done", counts.Done);
                 json.WriteNumber("failed", counts.Errors);
                 json.WriteNumber("passing", counts.Passing);
+                json.WriteNumber("notChecked", counts.NotChecked);
                 json.WriteNumber("undecided", counts.Undecided);
                 json.WriteString("resultHash", summary.ResultHash);
                 json.WriteStartObject("best");
@@ -70,7 +71,8 @@ internal static class LargeRunPrinter
         }
 
         Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"{counts.Passing} cells meet every limit, {counts.Undecided} are undecided, {counts.Errors} failed"));
+            $"{counts.Passing} cells pass, {counts.NotChecked} hold so far, "
+            + $"{counts.Undecided} are undecided, {counts.Errors} failed"));
         for (var o = 0; o < summary.Best.Count; o++)
         {
             if (summary.Best[o] is not { } cell)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -166,9 +167,12 @@ internal static class OutcomePrinter
                 WriteNumber(json, outcome.Frontier.Objectives[o].Measure + "_ciHi", cell.Objectives[o].High);
             }
 
-            json.WriteBoolean("passes", cell.Passes);
+            var verdict = data.GetVerdict(cell);
+            json.WriteString("verdict", verdict.Status.ToCode());
+            json.WriteString("reason", verdict.Reason.ToCode());
             json.WriteNumber("stressCases", cell.StressCases.Count);
-            var failedCases = cell.StressCases.Where(result => cell.AwaitsChecks ? result.Fails : !result.IsAccepted);
+            var isFinal = data.Assessment.ProvisionalReason is null;
+            var failedCases = cell.StressCases.Where(result => isFinal ? !result.IsAccepted : result.Fails);
             json.WriteStrings("failsIn", failedCases.Select(stressCase => stressCase.Name));
             json.WriteBoolean("stoppedEarly", cell.IsStopped);
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// <param name="Engine">Version of the engine that computes the campaign.</param>
 /// <param name="Priority">low, normal or high.</param>
 /// <param name="Passing">
-/// Number of cells that pass every limit. Null until the campaign completes, or if it has no limits.
+/// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
 /// </param>
 /// <param name="Undecided">
 /// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is

@@ -38,7 +38,7 @@ public enum CampaignState
 /// <param name="Engine">Version of the engine that computes the campaign.</param>
 /// <param name="Priority">The campaign's share of the workers.</param>
 /// <param name="Passing">
-/// Number of cells that pass every limit. Null until the campaign completes, or if it has no limits.
+/// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
 /// </param>
 /// <param name="Undecided">
 /// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is

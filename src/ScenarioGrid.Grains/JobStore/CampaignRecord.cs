@@ -46,7 +46,7 @@ public sealed record CampaignRecord(
     public RunStatus AuditedStatus { get; init; }
 
     /// <summary>
-    /// Number of cells that pass every limit. Null until the campaign completes, or if it has no limits.
+    /// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
     /// </summary>
     public long? Passing { get; init; }
 

@@ -101,9 +101,10 @@ internal sealed class CampaignRuns(
 
         var decision = SweepDecision.Create(folder.Campaign, folder.Read());
         var state = decision.GetState(evidence);
+        var assessment = decision.Assess(evidence, isFinished: true, status.DisputedCells);
         return run.IsSweep
-            ? new RunProgress.Completed(status.Status, RunSummaries.DescribeRecommendation(state), [])
-            : RunSummaries.DescribeEvaluation(decision.Assess(evidence, isFinished: true, status.DisputedCells), state);
+            ? new RunProgress.Completed(status.Status, RunSummaries.DescribeRecommendation(assessment, state), [])
+            : RunSummaries.DescribeEvaluation(assessment, state);
     }
 
     private static bool IsPermanent(Exception exception) => exception is GridException

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Client.Monitoring;
@@ -34,7 +35,7 @@ internal static class RunSummaries
         var summary = status switch
         {
             RunStatus.Pass => "the current configuration meets every limit",
-            RunStatus.Conditional when cell.IsConditional =>
+            RunStatus.Conditional when assessment.GetVerdict(cell).Reason == CellReason.Condition =>
                 $"the limits hold {ConditionText.Describe(campaign, cell)}",
             RunStatus.Conditional when campaign.IsDraft => "the limits hold, but the campaign is a draft",
             RunStatus.NotTested when HiddenLossText.FindReason(assessment) is { } reason =>
@@ -56,7 +57,7 @@ internal static class RunSummaries
     }
 
     /// <summary>Describes the recommendation of a sweep.</summary>
-    public static string DescribeRecommendation(DecisionState state)
+    public static string DescribeRecommendation(RunAssessment assessment, DecisionState state)
     {
         var recommendation = state.Frontier.Recommendation;
         if (recommendation is not { Action: RecommendedAction.Change })
@@ -78,13 +79,18 @@ internal static class RunSummaries
             return $"{axis.Name} from {axis.FormatValue(change.Current)} to {axis.FormatValue(change.Recommended)}";
         });
         var caveat = recommendation.IsProvisional ? "; a wider range could contain a better configuration" : "";
-        var condition = recommendation.Cell is { IsConditional: true } conditional
-            ? $"; the limits then hold {ConditionText.Describe(state.Campaign, conditional)}"
-            : "";
+        var verdict = assessment.GetVerdict(recommendation.Cell);
+        var condition = verdict switch
+        {
+            { Reason: CellReason.Condition } =>
+                $"; the limits then hold {ConditionText.Describe(state.Campaign, recommendation.Cell)}",
+            { Status: RunStatus.Pass or RunStatus.NoLimits } => "",
+            _ => $"; the status is then {verdict.Status.ToCode()}",
+        };
         return $"change {string.Join(" and ", changes)}{condition}{caveat}";
     }
 
-    /// <summary>Lists the base case, followed by the stress cases and tactics that prevent a pass.</summary>
+    /// <summary>Lists the base case, followed by the stress cases and by the tactics that prevent a pass.</summary>
     private static List<Case> ListCases(Campaign campaign, EvaluatedCell cell, CellResult result)
     {
         Estimate[] criteria = [.. campaign.CriterionStatistics()
@@ -95,8 +101,7 @@ internal static class RunSummaries
             cases.Add(new Case($"a tactic of {tactic.Attack}", tactic.Criteria));
         }
 
-        var required = cell.PassesRequiredCases ? [] : campaign.StressCases.All;
-        foreach (var (stressCase, estimates) in required.Zip(result.StressCases))
+        foreach (var (stressCase, estimates) in campaign.StressCases.All.Zip(result.StressCases))
         {
             cases.Add(new Case($"stress case {stressCase.Name}", estimates));
             if (AttackConstraints.FindWorst(cell.AttackCases, stressCase.Name) is { } attack)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -69,7 +70,7 @@ public sealed record ChartData(
     [
         cell.Index,
         GetStanding(data, cell),
-        cell.Passes ? 1 : 0,
+        data.GetVerdict(cell).Status == RunStatus.Pass ? 1 : 0,
         .. columns.Select((c, i) => c.Place(cell.Settings[i])),
         .. cell.Objectives.SelectMany(
             (e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Convert)),

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
@@ -44,8 +45,8 @@ internal static class CapChart
         foreach (var (row, cell) in cells.Index().OrderBy(entry => CapSweep.GetRole(context, entry.Item).Length == 0))
         {
             var cap = context.FormatSetting(sweep.Axis, cell.Settings[sweep.Axis]);
-            var verdict = CapSweep.FormatVerdict(context, cell);
-            var paint = new VerdictLabel(verdict.Verdict ?? cell.Verdict).TextPaint;
+            var verdict = context.FormatVerdict(cell);
+            var paint = new VerdictLabel(verdict.Verdict ?? Verdict.Undecided).TextPaint;
             var word = context.IsPartlyChecked(cell) ? "holds*" : verdict.Text;
             chart.AddTick(
                 GetPosition(row), (BookFigures.RemoveSymbol(cap, unit), Paint.Ink), (word, paint),
@@ -56,7 +57,7 @@ internal static class CapChart
         chart.AddAxisTitle($"Tested caps in {unit.Symbol}, evenly spaced");
         if (picture.Shapes.Any(shape => shape is Caption { Text: "holds*" }))
         {
-            picture.AddNote("* Other assumed inputs or tactics were not tried.");
+            picture.AddNote("* Not every check was made.");
         }
 
         return picture;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -9,12 +10,6 @@ namespace ScenarioGrid.Reporting.DecisionCharts;
 /// <summary>The figure and the configurations that a <see cref="DecisionChart"/> shows.</summary>
 internal sealed class ChartContext
 {
-    private static readonly VerdictLabel FailsStress = new(Verdict.Undecided)
-    {
-        Word = "fails stress",
-        Footnote = "* Breaches a limit in a stress case that it is not required to pass.",
-    };
-
     private readonly MemoContext _memo;
 
     public ChartContext(ReportData data, bool prefersLimit = false)
@@ -132,7 +127,7 @@ internal sealed class ChartContext
     public VerdictLabel? GetVerdict(EvaluatedCell cell)
     {
         var label = GetVerdictOfFigures(cell);
-        return label is null ? null : label.For(cell) with { IsStopped = cell.IsStopped };
+        return label is null ? null : label with { IsStopped = cell.IsStopped };
     }
 
     private CaseFigure FindWorstCase(EvaluatedCell cell) =>
@@ -153,11 +148,10 @@ internal sealed class ChartContext
         var verdicts = ListCases(cell).Select(result => result.Limits[limit].Verdict);
         var label = AddFootnote(cell, verdicts.MinBy(MemoContext.Rank));
         var isUnstressed = cell.StressCases.Count == 0 && Data.Campaign.StressCases.All.Count > 0;
-        return cell.Verdict switch
+        return label.Verdict switch
         {
             Verdict.Fail when isUnstressed => label with { Word = "fail (base)" },
             _ when isUnstressed => label with { Footnote = label.Footnote ?? "# Base case only." },
-            Verdict.Undecided when cell.BrokenCases.Any() => FailsStress,
             _ => label,
         };
     }
@@ -183,48 +177,29 @@ internal sealed class ChartContext
 
     private VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
     {
-        if (cell.IsConditional)
-        {
-            return VerdictLabel.Conditional;
-        }
-
-        var label = new VerdictLabel(cell.Verdict);
-        if (cell is { Passes: true, IsTested: false })
-        {
-            return VerdictLabel.NotTested;
-        }
-
-        if (cell.Passes)
+        var reason = Data.GetVerdict(cell).Reason;
+        var label = VerdictLabel.FromReason(reason);
+        if (reason == CellReason.NotChecked)
         {
             const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
-            const string Unvaried = "# It holds so far. The assumed inputs were not varied.";
-            if (cell.PassesOnlyAtStatedValues)
-            {
-                // Green would look safer than a conditional neighbour, although it is only less tested.
-                var checks = Data.Outcome.Evidence.AssumptionChecks;
-                var isDoubtful = checks.Count == 0 || checks.Any(check => !check.Holds);
-                label = label with { Verdict = isDoubtful ? Verdict.Undecided : Verdict.Pass, Footnote = Unvaried };
-            }
-
-            var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : label.Footnote;
-            label = footnote is null ? label : label with { Word = "open" };
-            label = Data.Campaign.IsDraft ? label with { Verdict = Verdict.Undecided, Word = "draft" } : label;
-            return cell.BrokenCases.Any() ? FailsStress : label with { Footnote = footnote };
+            const string Unchecked = "# It holds so far. Not every check was made.";
+            return label with { Footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : Unchecked };
         }
 
-        if (cell.Verdict == ofFigure)
+        var isDecidedByLimits = label.Verdict == Verdict.Fail || reason == CellReason.Inconclusive;
+        if (!isDecidedByLimits || label.Verdict == ofFigure)
         {
             return label;
         }
 
         var limits = ShowsWorstCase ? ListCases(cell).SelectMany(result => result.Limits) : cell.Limits;
-        if (limits.Any(limit => limit.Verdict == cell.Verdict))
+        if (limits.Any(limit => limit.Verdict == label.Verdict))
         {
             return label with { Footnote = VerdictLabel.OtherLimit };
         }
 
-        var isAttack = AttackConstraints.FindWorst(cell.AttackCases, null)?.Verdict == cell.Verdict;
-        return isAttack || (cell.LacksTacticSearch && cell.Verdict == Verdict.Undecided)
+        var isAttack = AttackConstraints.FindWorst(cell.AttackCases, null)?.Verdict == label.Verdict;
+        return isAttack || (cell.LacksTacticSearch && label.Verdict == Verdict.Undecided)
             ? label with { Footnote = "\u00a7 Because of the search of attackers' tactics." }
             : label with { Footnote = "\u2021 Because of the stress cases." };
     }
@@ -255,10 +230,9 @@ internal sealed class ChartContext
 
     private bool IsDecidedOutsideBaseCase(EvaluatedCell cell)
     {
-        bool Explains(LimitVerdict[] limits) => Array.Exists(limits, limit => limit.Verdict == cell.Verdict);
-        return cell.Passes
-            ? cell.BrokenCases.Any()
-            : !Explains(cell.Limits) && ListCases(cell).Any(result => Explains(result.Limits));
+        var verdict = Data.HasBreach(cell) || cell.InheritedLimits.Count > 0 ? Verdict.Fail : Verdict.Undecided;
+        bool Explains(LimitVerdict[] limits) => Array.Exists(limits, limit => limit.Verdict == verdict);
+        return !Explains(cell.Limits) && ListCases(cell).Any(result => Explains(result.Limits));
     }
 
     private bool IsInSlice(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)

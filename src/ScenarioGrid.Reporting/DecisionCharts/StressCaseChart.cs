@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -62,9 +63,14 @@ internal static class StressCaseChart
 
     private static Bar CreateBaseBar(ChartContext context, EvaluatedCell cell)
     {
-        var label = cell.IsConditional ? VerdictLabel.Conditional : Judge(context, cell.Limits);
-        var isUntested = !cell.IsTested && label?.Verdict == Verdict.Pass;
-        return new Bar("", context.Figure.GetEstimate(cell), isUntested ? VerdictLabel.NotTested : label?.For(cell));
+        var basis = context.Data.GetVerdict(cell).Basis;
+        var label = Judge(context, cell.Limits)?.For(context.Data.Assessment);
+        if (label?.Verdict == Verdict.Pass && basis.GetStatus() is RunStatus.Conditional or RunStatus.NotTested)
+        {
+            label = VerdictLabel.FromReason(basis);
+        }
+
+        return new Bar("", context.Figure.GetEstimate(cell), label);
     }
 
     /// <summary>Returns the tactic that decides the base case, otherwise the most profitable one, or null.</summary>
@@ -127,7 +133,7 @@ internal static class StressCaseChart
             label = new VerdictLabel(Verdict.Undecided);
         }
 
-        return new Bar("", context.GetEstimate(cell, result), label?.For(cell));
+        return new Bar("", context.GetEstimate(cell, result), label?.For(context.Data.Assessment));
     }
 
     private static VerdictLabel? Judge(ChartContext context, LimitVerdict[] limits)

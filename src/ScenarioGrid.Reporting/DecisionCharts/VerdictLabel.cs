@@ -1,6 +1,8 @@
-using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Drawing;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.DecisionCharts;
 
@@ -10,12 +12,6 @@ internal sealed record VerdictLabel(Verdict Verdict)
     public const string OtherLimit = "\u2020 Because of a limit on another measure or statistic.";
 
     private const string Stopped = "\u00b0 Stopped at its first clear failure, so the figure may be too favourable.";
-
-    /// <summary>The label of a pass in a configuration in which an attack cannot take effect.</summary>
-    public static VerdictLabel NotTested { get; } = new(Verdict.Undecided) { Word = "not tested" };
-
-    /// <summary>The label of a pass that does not hold when the assumed inputs vary.</summary>
-    public static VerdictLabel Conditional { get; } = new(Verdict.Undecided) { Word = "conditional" };
 
     public string Word { get; init; } = Verdict.ToString().ToLowerInvariant();
 
@@ -36,9 +32,16 @@ internal sealed record VerdictLabel(Verdict Verdict)
         labels.SelectMany(label => new[] { label?.Footnote, label?.IsStopped == true ? Stopped : null })
             .OfType<string>().Distinct().Order(StringComparer.Ordinal);
 
-    /// <summary>Returns the label for a configuration, which is not called undecided before its checks.</summary>
-    public VerdictLabel For(EvaluatedCell cell) =>
-        cell.AwaitsChecks && Verdict != Verdict.Fail ? new(Verdict.Undecided) { Word = "unchecked" } : this;
+    /// <summary>Returns the label for the reason of a configuration.</summary>
+    public static VerdictLabel FromReason(CellReason reason)
+    {
+        var words = VerdictWords.FromReason(reason);
+        return new VerdictLabel(words.Style) { Word = words.ShortText ?? words.Text };
+    }
+
+    /// <summary>Returns the label of one case in a run. In a provisional run, only a failure is shown.</summary>
+    public VerdictLabel For(RunAssessment run) =>
+        run.ProvisionalReason is { } reason && Verdict != Verdict.Fail ? FromReason(reason) : this;
 
     private Paint Select(Paint pass, Paint fail, Paint undecided) => Verdict switch
     {

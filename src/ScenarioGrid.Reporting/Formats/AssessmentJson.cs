@@ -20,7 +20,7 @@ public static class AssessmentJson
     public static void WriteProperties(Utf8JsonWriter writer, RunAssessment assessment)
     {
         writer.WriteString("status", assessment.Status.ToCode());
-        writer.WriteString("current", assessment.Current is { } verdict ? ToCode(verdict) : null);
+        writer.WriteString("current", assessment.Current?.ToCode());
         writer.WriteStartArray("findings");
         foreach (var finding in assessment.Findings)
         {

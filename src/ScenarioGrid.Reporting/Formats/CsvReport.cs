@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -42,13 +43,16 @@ public sealed class CsvReport : ReportFormat
         "frontierProbability",
         "name",
         .. data.Campaign.Limits.Select(limit => limit.Text),
+        "verdict",
+        "reason",
         "runStatus",
     ];
 
     private static object?[] GetAssessment(ReportData data, CellResult result)
     {
         var cell = data.FindCell(result.Cell);
-        var verdicts = cell?.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant())
+        var verdict = data.GetVerdict(result);
+        var limits = cell?.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant())
             ?? Enumerable.Repeat("", data.Campaign.Limits.Count);
         return
         [
@@ -56,7 +60,9 @@ public sealed class CsvReport : ReportFormat
             data.IsOnFrontier(result.Cell) ? 1 : 0,
             cell is null ? null : data.GetFrontierProbability(result.Cell),
             data.Campaign.GetCellName(result.Cell),
-            .. verdicts,
+            .. limits,
+            verdict.Status.ToCode(),
+            verdict.Reason.ToCode(),
             data.Assessment.Status.ToCode(),
         ];
     }

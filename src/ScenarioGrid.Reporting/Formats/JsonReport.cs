@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -160,11 +161,14 @@ internal sealed class JsonReport : ReportFormat
     private static JsonObject Cell(ReportData data, CellResult result)
     {
         var settings = data.Outcome.Grid.Settings(result.Cell);
+        var verdict = data.GetVerdict(result);
         var node = new JsonObject
         {
             ["cell"] = result.Cell,
             ["name"] = data.Campaign.GetCellName(result.Cell),
             ["parameters"] = ConvertSettings(data, settings),
+            ["verdict"] = verdict.Status.ToCode(),
+            ["reason"] = verdict.Reason.ToCode(),
         };
         if (data.FindCell(result.Cell) is not { } cell)
         {
@@ -174,8 +178,6 @@ internal sealed class JsonReport : ReportFormat
 
         node["objectives"] = ToArray(cell.Objectives.Select(ConvertEstimate));
         node["limits"] = ToArray(cell.Limits.Select(limit => ToCode(limit.Verdict)));
-        node["passes"] = cell.Passes;
-        node["verdict"] = cell.IsConditional ? RunStatus.Conditional.ToCode() : ToCode(cell.Verdict);
         node["stoppedEarly"] = cell.IsStopped;
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
         node["frontierProbability"] = ToNumber(data.GetFrontierProbability(result.Cell));

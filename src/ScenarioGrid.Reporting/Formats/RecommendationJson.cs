@@ -28,9 +28,9 @@ internal static class RecommendationJson
             ["cell"] = choice?.Cell.Index,
             ["name"] = choice is null ? null : data.Campaign.GetCellName(choice.Cell.Index),
             ["settings"] = choice is null ? null : data.FormatSettings(choice.Cell.Settings),
-            ["passes"] = choice?.Cell is { Passes: true, IsTested: true },
-            ["isConditional"] = choice?.Cell.IsConditional ?? false,
-            ["cellsPassing"] = data.Cells.Count(cell => cell.Passes),
+            ["verdict"] = ConvertStatus(data, choice?.Cell),
+            ["cellsPassing"] = data.Assessment.Counts.Passing,
+            ["cellsNotChecked"] = data.Assessment.Counts.NotChecked,
             ["primaryObjective"] = choice?.PrimaryObjective,
             ["isProvisional"] = choice?.IsProvisional ?? false,
             ["changes"] = ToArray((choice?.Changes ?? []).Select(change => ConvertChange(data, choice!, change))),
@@ -59,7 +59,7 @@ internal static class RecommendationJson
     {
         ["parameters"] = ConvertSettings(data, choice.NextStepSettings!),
         ["cell"] = choice.NextStep?.Index,
-        ["verdict"] = choice.NextStep is { } cell ? ToCode(cell.Verdict) : null,
+        ["verdict"] = ConvertStatus(data, choice.NextStep),
         ["steps"] = choice.StepCount,
         ["changeCosts"] = ConvertCosts(data, choice.NextStep),
     };
@@ -70,11 +70,14 @@ internal static class RecommendationJson
         ["parameters"] = ConvertSettings(data, option.Cell.Settings),
         ["cell"] = option.Cell.Index,
         ["name"] = data.Campaign.GetCellName(option.Cell.Index),
-        ["verdict"] = option.Cell.IsConditional ? RunStatus.Conditional.ToCode() : ToCode(option.Verdict),
+        ["verdict"] = ConvertStatus(data, option.Cell),
         ["failedStressCases"] = ToArray(option.Cell.StressCases.Where(result => result.Fails).Select(r => r.Name)),
         ["gain"] = option.Gain is { } gain ? ConvertEstimate(gain) : null,
         ["changeCosts"] = ConvertCosts(data, option.Cell),
     };
+
+    private static string? ConvertStatus(ReportData data, EvaluatedCell? cell) =>
+        cell is null ? null : data.GetVerdict(cell).Status.ToCode();
 
     private static JsonArray ConvertCosts(ReportData data, EvaluatedCell? cell) => ToArray(
         data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell?.Index).Select(cost => new JsonObject

@@ -17,7 +17,7 @@ internal static partial class AssumptionsBlock
     {
         var campaign = context.Campaign;
         var inputs = new CampaignInputs(campaign);
-        var cells = ProposalSummary.AppendToCells(context).Where(cell => cell.Passes && cell.Assumptions is not null);
+        var cells = ProposalSummary.AppendToCells(context).Where(cell => cell.Assumptions is not null);
         var check = cells.Select(cell => cell.Assumptions).OrderByDescending(check => check!.Holds).LastOrDefault();
         var drivers = (check?.Drivers ?? []).Where(driver => driver.IsSignificant).ToList();
         AssumedRange?[] leaders = [check?.Condition?.Input, check?.Condition?.Partner?.Input];

@@ -83,7 +83,7 @@ internal sealed class AttackSummary
     /// <summary>Returns a caveat if a pass holds only against attackers who seek profit.</summary>
     public IEnumerable<string> DescribeBreachAtLoss()
     {
-        var passing = Reported.Where(response => response.Cell.Passes);
+        var passing = Reported.Where(response => _context.Data.IsCandidate(response.Cell));
         var griefing = passing.Select(response => response.CheapestGriefing).OfType<AttackCaseResult>();
         if (griefing.MaxBy(t => (t.StressCase is null, t.Profit.Value)) is { } tactic)
         {
@@ -95,7 +95,7 @@ internal sealed class AttackSummary
     /// <summary>Returns a caveat if a pass lacks a search of tactics.</summary>
     public IEnumerable<string> DescribeMissingSearch()
     {
-        var scripted = Reported.Where(response => response.Cell.Passes && response.TacticsTried == 0).ToList();
+        var scripted = Reported.Where(r => _context.Data.IsCandidate(r.Cell) && r.TacticsTried == 0).ToList();
         if (scripted.Count > 0 && _context.Limits.Count > 0)
         {
             var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Name)));
@@ -197,7 +197,7 @@ internal sealed class AttackSummary
     {
         if (tactic.Verdict != Verdict.Pass)
         {
-            return MemoContext.FormatVerdict(tactic.Verdict);
+            return _context.FormatVerdict(tactic.Verdict);
         }
 
         var limits = StressCaseVerdict.Evaluate(_context.Campaign, tactic.Criteria);

@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -51,15 +51,6 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
             ? context.GetRole(cell).ToLowerInvariant()
             : "";
 
-    /// <summary>Returns a verdict. All passes have one colour, so that a smaller cap does not look riskier.</summary>
-    public static MemoValue FormatVerdict(MemoContext context, EvaluatedCell cell)
-    {
-        // The condition of the reported cap may apply to those that were not checked too.
-        var mayPass = !context.Campaign.IsDraft && context.Data.Reported is not { IsConditional: true };
-        var verdict = context.FormatQualifiedVerdict(cell);
-        return mayPass && context.IsPartlyChecked(cell) ? verdict with { Verdict = Verdict.Pass } : verdict;
-    }
-
     /// <summary>Returns the first criterion in the worst stress case, or NaN if there is none.</summary>
     public double GetStressedValue(EvaluatedCell cell) =>
         Criteria[0] is { IsExact: false } first && first.FindWorstCase(cell) is { } worst && first.IsComparable(worst)
@@ -67,10 +58,11 @@ internal sealed record CapSweep(int Axis, IReadOnlyList<EvaluatedCell> Cells, IR
             : double.NaN;
 
     /// <summary>Returns the configurations, starting with those between which the verdict changes.</summary>
-    public IEnumerable<EvaluatedCell> Rank()
+    public IEnumerable<EvaluatedCell> Rank(ReportData data)
     {
+        (bool, bool) Classify(EvaluatedCell cell) => (data.IsCandidate(cell), data.HasBreach(cell));
         bool Differs(int row, int other) =>
-            (Cells.ElementAtOrDefault(other) ?? Cells[row]).Verdict != Cells[row].Verdict;
+            Classify(Cells.ElementAtOrDefault(other) ?? Cells[row]) != Classify(Cells[row]);
         var rows = Enumerable.Range(0, Cells.Count);
         return rows.OrderByDescending(row => Differs(row, row - 1) || Differs(row, row + 1)).Select(row => Cells[row]);
     }

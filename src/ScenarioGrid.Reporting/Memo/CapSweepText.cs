@@ -32,7 +32,7 @@ internal sealed class CapSweepText(MemoContext context, int axis)
         return bounds is null || open.Count == 0 ? bounds : $"{bounds} Sampling error leaves {caps} undecided.";
     }
 
-    private static bool IsWithinSamplingError(EvaluatedCell cell) => cell.Verdict == Verdict.Undecided
+    private bool IsWithinSamplingError(EvaluatedCell cell) => context.Data.IsInconclusive(cell)
         && cell.StressCases.SelectMany(result => result.Limits).Concat(cell.Limits)
             .Any(limit => limit.Verdict == Verdict.Undecided);
 
@@ -50,7 +50,7 @@ internal sealed class CapSweepText(MemoContext context, int axis)
         var scope = _ladder.Steps.Any(cell => cell.Index == proposal.Index)
             ? "So far"
             : "Without the other changes";
-        var holds = _ladder.LargestSafe is { } safe && !proposal.IsConditional
+        var holds = _ladder.LargestSafe is { } safe && !context.Data.HasCondition(proposal)
             ? $"the largest tested cap that holds is {Format(safe)}"
             : null;
         var parts = string.Join(", and ", new[] { holds, breach }.OfType<string>());

@@ -96,22 +96,23 @@ internal sealed class ConditionalVerdict(MemoContext context)
 
     private IEnumerable<string> DescribeWorstCircumstance()
     {
-        var worst = context.Data.Cells.Where(cell => !cell.Passes || !cell.IsTested || cell.IsConditional)
-            .MinBy(cell => (MemoContext.Rank(cell.Verdict), cell.Margin))!;
+        var data = context.Data;
+        var open = data.Cells.Where(cell => !data.HoldsEveryCheck(cell) && !context.IsPartlyChecked(cell));
+        var worst = open.MinBy(cell => (!data.HasBreach(cell), data.IsCandidate(cell), cell.Margin))!;
         var settings = MemoContext.Shorten(context.DescribeDifferences(worst, context.Cells[0]), maxWords: 16);
-        yield return $"{settings}: {MemoContext.FormatVerdict(worst).Text}.";
+        yield return $"{settings}: {context.FormatVerdict(worst).Text}.";
         yield return worst switch
         {
             { HiddenLoss: { } hidden } => $"{Prose.Capitalise(HiddenLossText.Summarise(hidden))}.",
-            { IsConditional: true, Assumptions: { Holds: false } check } => DescribeResult(context, check),
-            { IsConditional: true } => $"{Subject} {ConditionText.Describe(context.Campaign, worst)}.",
+            { Assumptions: { Holds: false } check } when data.HasCondition(worst) => DescribeResult(context, check),
+            _ when data.HasCondition(worst) => $"{Subject} {ConditionText.Describe(context.Campaign, worst)}.",
             _ => $"{context.DescribeTightestLimit(worst.Limits)}.",
         };
     }
 
     private Note DescribeRemedy()
     {
-        if (context.Cells.FirstOrDefault(cell => cell.HoldsAcrossRanges) is { } other)
+        if (context.Cells.FirstOrDefault(context.Data.HoldsEveryCheck) is { } other)
         {
             return $"{Prose.Capitalise(context.Name(other))} holds throughout.";
         }

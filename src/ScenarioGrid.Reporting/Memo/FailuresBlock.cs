@@ -67,7 +67,7 @@ internal sealed class FailuresBlock(MemoContext context)
         return context.Limits.MinBy(limit => result.Limits[limit.Position].Margin - baseCase[limit.Position].Margin)!;
     }
 
-    private static MemoValue FormatResult(EvaluatedCell cell, string stressCase, Criterion limit)
+    private MemoValue FormatResult(EvaluatedCell cell, string stressCase, Criterion limit)
     {
         if (cell.StressCases.FirstOrDefault(result => result.Name == stressCase) is not { } result)
         {
@@ -78,18 +78,18 @@ internal sealed class FailuresBlock(MemoContext context)
         var verdict = result switch
         {
             { Fails: true } when ofLimit.Verdict != Verdict.Fail => new MemoValue("fails another limit", Verdict.Fail),
-            { Fails: true } => MemoContext.FormatVerdict(Verdict.Fail),
-            { IsInconclusive: true } => MemoContext.FormatVerdict(cell, Verdict.Undecided),
+            { Fails: true } => context.FormatVerdict(Verdict.Fail),
+            { IsInconclusive: true } => context.FormatVerdict(Verdict.Undecided),
             _ => FormatPass(cell, stressCase),
         };
         var cause = result.Attack is null ? "" : " (attack)";
         return verdict with { Text = $"{limit.Format(limit.GetValue(result))}, {verdict.Text}{cause}" };
     }
 
-    private static MemoValue FormatPass(EvaluatedCell cell, string stressCase) =>
+    private MemoValue FormatPass(EvaluatedCell cell, string stressCase) =>
         HiddenLossText.FindLabel(cell, stressCase) is { } label
             ? new MemoValue(label, Verdict.Undecided)
-            : MemoContext.FormatVerdict(Verdict.Pass);
+            : context.FormatVerdict(Verdict.Pass);
 
     private MemoNote? DescribeError()
     {

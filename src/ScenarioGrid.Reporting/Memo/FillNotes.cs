@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
@@ -62,7 +61,8 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         var text = $"New {largest.Name}{place} is simulated as borrowing like today's. It could instead borrow "
             + $"{Figures.FormatDollars(amount)} in dollars at an LTV of {Figures.Format(ltv, Fraction.Info)}. "
             + $"That exceeds its collateral after a fall of {Figures.Format(1 - ltv, Fraction.Info)}.";
-        var rank = change.Proposal.Verdict == Verdict.Fail ? CaveatRank.Scope : CaveatRank.Contradiction;
+        var hasBreach = context.Data.HasBreach(change.Proposal) || change.Proposal.InheritedLimits.Count > 0;
+        var rank = hasBreach ? CaveatRank.Scope : CaveatRank.Contradiction;
         return [new MemoNote("Riskier loans", text + others) { Rank = rank }];
     }
 

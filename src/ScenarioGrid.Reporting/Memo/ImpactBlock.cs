@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -71,7 +72,7 @@ internal sealed class ImpactBlock(MemoContext context)
     {
         string Count(EvaluatedCell cell) => Prose.List(context.Limits.CountBy(limit => GetWorstVerdict(cell, limit))
             .OrderBy(count => MemoContext.Rank(count.Key))
-            .Select(count => $"{count.Value} {MemoContext.FormatVerdict(cell, count.Key).Text}"));
+            .Select(count => $"{count.Value} {context.FormatVerdict(count.Key).Text}"));
 
         if (context.Limits.Count > MaxLimits)
         {
@@ -136,11 +137,11 @@ internal sealed class ImpactBlock(MemoContext context)
         }
     }
 
-    private static bool IsCondition(EvaluatedCell cell, Criterion limit)
+    private bool IsCondition(EvaluatedCell cell, Criterion limit)
     {
         var failsAssumptions = cell.Assumptions is { Holds: false } check && check.Limit == limit.Position;
         var failsAtPeak = cell.FindReason(CaseOutcome.Conditional) is { } peak && peak.Subject == limit.Limit?.Text;
-        return cell.IsConditional && (failsAssumptions || failsAtPeak);
+        return context.Data.HasCondition(cell) && (failsAssumptions || failsAtPeak);
     }
 
     /// <summary>Notes the peak of each limited bad debt, unless it equals the final value as shown.</summary>
@@ -313,45 +314,52 @@ internal sealed class ImpactBlock(MemoContext context)
         if (cell.WithoutInherited is { } byOtherLimits)
         {
             var isInherited = cell.InheritedLimits.Contains(limit.Position);
-            return isInherited ? MemoContext.InheritedBreach : GetVerdict(byOtherLimits, row);
+            return isInherited ? MemoContext.Open("inherited breach") : GetVerdict(byOtherLimits, row);
         }
 
         if (IsCondition(cell, limit))
         {
-            return MemoContext.FormatVerdict(cell);
+            return Format(CellReason.Condition);
         }
 
         if (row.IsUnderAttack)
         {
             return FindAttack(cell, limit) switch
             {
-                { Verdict: not Verdict.Pass } attack => MemoContext.FormatVerdict(Evaluate(attack, limit).Verdict),
-                _ when context.HasTacticSearch(cell) => MemoContext.FormatVerdict(cell.Limits[limit.Position].Verdict),
+                { Verdict: not Verdict.Pass } attack => context.FormatVerdict(Evaluate(attack, limit).Verdict),
+                _ when context.HasTacticSearch(cell) => context.FormatVerdict(cell.Limits[limit.Position].Verdict),
                 _ => MemoContext.Open("not tested"),
             };
         }
 
-        var verdict = cell.Limits[limit.Position].Verdict;
+        return GetStatedVerdict(cell, limit);
+    }
+
+    /// <summary>Returns the verdict of one limit, apart from the searched tactics in the base case.</summary>
+    private MemoValue GetStatedVerdict(EvaluatedCell cell, Criterion limit)
+    {
+        var baseCase = cell.Limits[limit.Position];
         var stressVerdicts = cell.StressCases.Select(result => result.Limits[limit.Position].Verdict).ToList();
-        var failsUnderStress = stressVerdicts.Contains(Verdict.Fail);
-        return verdict switch
+        if (baseCase.Verdict != Verdict.Fail && stressVerdicts.Contains(Verdict.Fail))
         {
-            Verdict.Fail => MemoContext.FormatVerdict(verdict),
-            _ when failsUnderStress && cell.FailsRequiredCases =>
-                MemoContext.FormatStressFailure(cell.Limits[limit.Position]),
-            _ when cell.AwaitsChecks && failsUnderStress => MemoContext.Open("fails stress"),
-            _ when cell.AwaitsChecks => MemoContext.FormatVerdict(cell, verdict),
-            Verdict.Undecided when failsUnderStress => MemoContext.Open("fails stress"),
-            _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
-                MemoContext.Open(verdict == Verdict.Pass ? "stress" : "undecided"),
-            Verdict.Pass when failsUnderStress => new MemoValue("pass (fails stress)", Verdict.Undecided),
-            Verdict.Pass when stressVerdicts.Count == 0 && context.Campaign.StressCases.All.Count > 0 && !cell.Passes =>
-                MemoContext.Open("stress"),
-            Verdict.Pass when cell is { Passes: true, IsTested: false } => MemoContext.FormatVerdict(cell),
-            Verdict.Pass when cell.IsConditional => new MemoValue(MemoContext.PartlyChecked, Verdict.Undecided),
-            _ => MemoContext.FormatVerdict(verdict),
+            return Format(baseCase.Margin < 0 ? CellReason.Breach : CellReason.StressCase);
+        }
+
+        var asStated = context.FormatVerdict(baseCase.Verdict);
+        var skipsStress = stressVerdicts.Count == 0 && context.Campaign.StressCases.All.Count > 0;
+        var basis = context.Data.GetVerdict(cell).Basis;
+        return basis switch
+        {
+            _ when asStated.Verdict != Verdict.Pass => asStated,
+            _ when stressVerdicts.Contains(Verdict.Undecided) => MemoContext.Open("stress"),
+            _ when skipsStress && !context.Data.IsCandidate(cell) => MemoContext.Open("stress"),
+            CellReason.HiddenLoss or CellReason.AttackBlocked or CellReason.ChangeNotTested => Format(basis),
+            CellReason.Condition => Format(CellReason.NotChecked),
+            _ => asStated,
         };
     }
+
+    private static MemoValue Format(CellReason reason) => VerdictWords.FromReason(reason).ToMemoValue();
 
     /// <param name="Criterion">The objective or limit.</param>
     /// <param name="IsUnderAttack">True for the result of the best tactic instead of the one in the file.</param>

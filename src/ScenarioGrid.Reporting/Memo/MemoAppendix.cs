@@ -46,7 +46,7 @@ public static class MemoAppendix
     {
         var data = context.Data;
         var members = data.Cells.Where(cell => data.IsOnFrontier(cell.Index)).ToList();
-        var shown = context.Cells.Concat(data.NamedCells).Concat(members.OrderByDescending(cell => cell.Passes))
+        var shown = context.Cells.Concat(data.NamedCells).Concat(members.OrderByDescending(data.IsCandidate))
             .DistinctBy(cell => cell.Index).Take(MaxFrontierRows).ToList();
         var hidden = members.Count - shown.Count(cell => data.IsOnFrontier(cell.Index));
         var caption = $"Pareto frontier (base case, ignoring limits): {members.Count} of "
@@ -66,7 +66,7 @@ public static class MemoAppendix
                 string.Join(", ", names.OfType<string>()) + standing,
                 .. cell.Settings.Select((value, axis) => context.FormatSetting(axis, value)),
                 .. context.Objectives.Select(goal => goal.FormatEstimate(cell.Objectives[goal.Position])),
-                context.FormatQualifiedVerdict(cell).Text,
+                context.FormatVerdict(cell).Text,
             ];
         }
 

@@ -23,7 +23,7 @@ internal static class MemoCaveats
     {
         var campaign = context.Campaign;
         var assessment = context.Data.Assessment;
-        var hasPass = ProposalSummary.AppendToCells(context).Any(cell => cell.Passes);
+        var hasPass = ProposalSummary.AppendToCells(context).Any(context.Data.IsCandidate);
         List<(CaveatRank Rank, Note Note)> caveats = [];
         void Add(CaveatRank rank, params IEnumerable<Note> added) => caveats.AddRange(
             added.Select(note => (rank == CaveatRank.Unchecked && !hasPass ? CaveatRank.Scope : rank, note)));
@@ -134,7 +134,8 @@ internal static class MemoCaveats
     private static IEnumerable<string> DescribeWorstCircumstance(MemoContext context)
     {
         var failed = context.Data.Cells.Where(cell => cell.Limits.Any(limit => limit.Verdict == Verdict.Fail));
-        if (context is { Data.Recommendation: null, Current: not null, Cells: [{ Passes: true } shown, ..] }
+        if (context is { Data.Recommendation: null, Current: not null, Cells: [var shown, ..] }
+            && context.Data.IsCandidate(shown)
             && failed.MinBy(cell => cell.Limits.Min(limit => limit.Margin)) is { } worst)
         {
             var settings = MemoContext.Shorten(context.DescribeDifferences(worst, shown), maxWords: 16);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -15,9 +16,6 @@ internal sealed class MemoContext
     /// <summary>The length to which a name from the campaign file is shortened within a sentence.</summary>
     private const int MaxNameWords = 7;
 
-    /// <summary>The verdict on a configuration that meets its limits, but has not faced every check.</summary>
-    public const string PartlyChecked = "open (holds so far)";
-
     public MemoContext(ReportData data, string? runFolder)
     {
         Data = data;
@@ -27,9 +25,6 @@ internal sealed class MemoContext
         Current = Campaign.Current is { } current ? data.FindCell(current) : null;
         Cells = [.. new[] { Current, data.Reported }.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index)];
     }
-
-    /// <summary>The verdict on a breach that exists today, and to which a proposal adds little.</summary>
-    public static MemoValue InheritedBreach { get; } = Open("inherited breach");
 
     public ReportData Data { get; }
 
@@ -182,46 +177,15 @@ internal sealed class MemoContext
         return ShellCommand.Format(["run", file.Replace(Path.DirectorySeparatorChar, '/'), .. arguments]);
     }
 
-    /// <summary>Returns the verdict. A pass is qualified if the checks after the sweep left the cell out.</summary>
-    public MemoValue FormatQualifiedVerdict(EvaluatedCell cell) => IsPartlyChecked(cell)
-        ? new MemoValue(PartlyChecked, Verdict.Undecided)
-        : FormatVerdict(cell, Campaign.IsDraft);
+    /// <summary>Returns the verdict of a configuration. It is empty if the campaign has no limits.</summary>
+    public MemoValue FormatVerdict(EvaluatedCell cell) =>
+        Limits.Count == 0 ? new MemoValue("") : Data.GetWords(cell).ToMemoValue();
 
     /// <summary>Returns true if a configuration meets its limits, but the checks after the sweep left it out.</summary>
-    public bool IsPartlyChecked(EvaluatedCell cell) =>
-        FormatVerdict(cell).Verdict == Verdict.Pass && (IsLeftOutOfSearch(cell) || cell.Assumptions is null);
+    public bool IsPartlyChecked(EvaluatedCell cell) => Data.GetVerdict(cell).Reason == CellReason.NotChecked;
 
-    /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>
-    public static MemoValue FormatVerdict(EvaluatedCell cell, bool isDraft = false) => cell switch
-    {
-        { Limits.Length: 0 } => new MemoValue(""),
-        { AwaitsChecks: true, Verdict: not Verdict.Fail } => FormatVerdict(cell, cell.Verdict),
-        { WithoutInherited: { Passes: true, IsTested: true, IsConditional: false } } => InheritedBreach,
-        { IsConditional: true } => Open("conditional"),
-        _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
-        { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
-        { FailsRequiredCases: true } => FormatStressFailure(cell.Limits),
-        { Passes: false } => FormatVerdict(cell.Verdict),
-        { IsTested: false } => Open("not tested"),
-        _ when isDraft => Open("draft"),
-        _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
-            new MemoValue($"pass (fails {Prose.Count(failed, "stress case")})", Verdict.Undecided),
-        _ => FormatVerdict(Verdict.Pass),
-    };
-
-    /// <summary>Returns a failure, and blames the stress cases unless the base case is beyond a limit too.</summary>
-    public static MemoValue FormatStressFailure(params LimitVerdict[] baseCase) =>
-        new(Array.Exists(baseCase, limit => limit.Margin < 0) ? "fail" : "fail (stress)", Verdict.Fail);
-
-    /// <summary>Returns one verdict of a configuration. Before the run's checks, only a failure is known.</summary>
-    public static MemoValue FormatVerdict(EvaluatedCell cell, Verdict verdict) =>
-        cell.AwaitsChecks && verdict != Verdict.Fail
-            ? Open("not yet checked")
-            : FormatVerdict(verdict);
-
-    /// <summary>Returns "pass", "fail" or "open (undecided)".</summary>
-    public static MemoValue FormatVerdict(Verdict verdict) =>
-        verdict == Verdict.Undecided ? Open("undecided") : new(verdict.ToString().ToLowerInvariant(), verdict);
+    /// <summary>Returns the verdict of one limit or case, such as "pass", "fail" or "open (undecided)".</summary>
+    public MemoValue FormatVerdict(Verdict verdict) => VerdictWords.FromLimit(Data.Assessment, verdict).ToMemoValue();
 
     /// <summary>Returns the verdict of a result that neither passes nor fails, with the reason.</summary>
     public static MemoValue Open(string reason) => new($"open ({reason})", Verdict.Undecided);

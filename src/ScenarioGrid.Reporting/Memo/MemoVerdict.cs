@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -52,7 +53,8 @@ internal sealed class MemoVerdict(MemoContext context)
             Prose.Capitalise(HiddenLossText.DescribeRemedy(reason)),
         RunStatus.NotTested => "An attack cannot work in this scenario",
         RunStatus.Fail when Counts.Total == 1 => "The scenario breaches a limit",
-        RunStatus.Fail when context.Proposed?.Verdict == Verdict.Undecided => "No configuration is shown to pass yet",
+        RunStatus.Fail when context.Proposed is { } closest && context.Data.IsInconclusive(closest) =>
+            "No configuration is shown to pass yet",
         RunStatus.Fail => "No tested configuration can be recommended",
         RunStatus.Pass when Counts.Total == 1 => "The scenario meets its limits",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
@@ -85,7 +87,7 @@ internal sealed class MemoVerdict(MemoContext context)
             return [.. new[] { range, DescribeStatus(first), DescribeDecisiveFigure(first) }.OfType<string>()];
         }
 
-        if (context is { Status: RunStatus.Fail, Proposed: { IsConditional: true } proposed })
+        if (context is { Status: RunStatus.Fail, Proposed: { } proposed } && context.Data.HasCondition(proposed))
         {
             // The condition comes early, so that it fits into the headline.
             var failure = $"{Prose.Capitalise(context.Name(first))} fails.";
@@ -95,7 +97,7 @@ internal sealed class MemoVerdict(MemoContext context)
         Note?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
             : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
-        var stated = first.Passes ? new StatedFigures(context, first).DescribePass() : [];
+        var stated = context.Data.IsCandidate(first) ? new StatedFigures(context, first).DescribePass() : [];
         return [.. sentences.OfType<Note>(), .. stated];
     }
 
@@ -171,19 +173,19 @@ internal sealed class MemoVerdict(MemoContext context)
         var remedy = proposal.HiddenLoss is { } hidden
             ? Note.FromAdvice($"{Prose.Capitalise(HiddenLossText.DescribeRemedy(hidden))}.")
             : null;
-        var also = proposal.Verdict == Verdict.Fail ? "also " : "";
+        var also = context.Data.HasBreach(proposal) ? "also " : "";
         var filled = context.Data.Axes.Any(context.Campaign.IsFilledCap) ? " when its caps are full" : "";
-        var baseline = context.Current?.Verdict == Verdict.Fail
+        var baseline = context.Current is { } current && context.Data.HasBreach(current)
             ? $"The current configuration {also}breaches a limit{filled}."
             : null;
-        Note?[] reasons = proposal.IsRiskReduction && !proposal.HoldsAcrossRanges
+        Note?[] reasons = proposal.IsRiskReduction && !context.Data.HoldsEveryCheck(proposal)
             ? [Proposal!.DescribeReduction(), figure]
             : [DescribeStatus(proposal), figure, remedy, baseline, .. untested.Take(1)];
         switch (context.Status)
         {
             case RunStatus.NotTested when untested.Length > 0:
                 var breach = baseline is null ? "A limit is breached." : "A limit is breached, as it is today.";
-                return proposal.Verdict == Verdict.Fail ? [.. untested, breach, figure] : untested;
+                return context.Data.HasBreach(proposal) ? [.. untested, breach, figure] : untested;
             case RunStatus.Undecided:
                 return [.. reasons, FindObstacle(proposal)];
             case RunStatus.Conditional when ConditionalVerdict.FindReason(context)!.Code == FindingCode.Draft:
@@ -273,33 +275,35 @@ internal sealed class MemoVerdict(MemoContext context)
         var breached = cell.Limits.Count(limit => limit.Verdict == Verdict.Fail);
         var failedCases = cell.StressCases.Count(result => result.Fails);
         var failures = CountCases(failedCases, cell);
-        return cell switch
+        var meets = $"{subject} meets {AllLimits}";
+        return context.Data.GetVerdict(cell).Basis switch
         {
-            { IsConditional: true } =>
-                $"{subject} holds {ConditionText.Describe(context.Campaign, cell)}.",
-            _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} {Tested}.",
-            _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits {Tested}.",
-            { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} {Tested}.",
-            { FailsRequiredCases: true } when PassesBaseCase(cell) =>
-                $"{subject} meets {AllLimits} {Tested}, but fails {failures}.",
-            { FailsRequiredCases: true } => $"{subject} fails {failures}.",
-            { LacksConfirmation: true } => $"{subject} passed in the sweep, but is not confirmed on fresh paths.",
-            { Passes: false } when failedCases > 0 => $"{subject} is undecided overall, and fails {failures}.",
-            { Passes: false } when PassesBaseCase(cell) && cell.StressCases.Any(result => result.IsInconclusive) =>
-                $"{subject} meets {AllLimits} {Tested}{DescribeSurvival(cell)}.",
-            { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
-            { HiddenLoss: { } hidden } => $"{subject} meets {AllLimits}, but {HiddenLossText.DescribeProblem(hidden)}.",
-            { Change.Untested.Count: > 0 } => ProposalText.DescribeUntested(context, cell).First().Text,
-            { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
-            _ when failedCases > 0 =>
-                $"{subject} meets {AllLimits} {Tested}, but fails {failures}.",
-            { StressCases.Count: 0 } => $"{subject} meets {AllLimits} {Tested}.",
-            _ => $"{subject} meets {AllLimits} {Tested}{DescribeSurvival(cell)}.",
+            CellReason.Condition => $"{subject} holds {ConditionText.Describe(context.Campaign, cell)}.",
+            CellReason.Breach when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} {Tested}.",
+            CellReason.Breach when breached > 0 =>
+                $"{subject} breaches {breached} of {cell.Limits.Length} limits {Tested}.",
+            CellReason.Attack => $"An attack breaks {context.Name(cell)} {Tested}.",
+            CellReason.StressCase when MeetsBaseCase(cell) => $"{meets} {Tested}, but fails {failures}.",
+            CellReason.Breach or CellReason.StressCase => $"{subject} fails {failures}.",
+            CellReason.NotConfirmed => $"{subject} passed in the sweep, but is not confirmed on fresh paths.",
+            CellReason.TimeStep => $"{subject} has a result that a shorter time step does not confirm.",
+            CellReason.Inconclusive when MeetsBaseCase(cell) && cell.StressCases.Any(result => result.IsInconclusive) =>
+                $"{meets} {Tested}{DescribeSurvival(cell)}.",
+            CellReason.Inconclusive => $"{subject} neither passes nor fails at 95 % confidence.",
+            CellReason.HiddenLoss when cell.HiddenLoss is { } hidden =>
+                $"{meets}, but {HiddenLossText.DescribeProblem(hidden)}.",
+            CellReason.ChangeNotTested => ProposalText.DescribeUntested(context, cell).First().Text,
+            CellReason.AttackBlocked => $"{meets}, but {ListAttacks(cell)} cannot take effect.",
+            CellReason.Checked or CellReason.Draft or CellReason.NotChecked =>
+                $"{meets} {Tested}{(cell.StressCases.Count == 0 ? "" : DescribeSurvival(cell))}.",
+            var other => $"{subject}: {VerdictWords.FromReason(other).Text}.",
         };
     }
 
-    private static bool PassesBaseCase(EvaluatedCell cell) =>
-        cell.AttackVerdict == Verdict.Pass && cell.IsTested && cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
+    private static bool MeetsBaseCase(EvaluatedCell cell) =>
+        cell is { LacksTacticSearch: false, InfeasibleAttacks: [], Change: null or { Untested: [] } }
+        && AttackConstraints.FindWorst(cell.AttackCases, stressCase: null) is null
+        && cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>Describes stress cases of which none fails.</summary>
     private static string DescribeSurvival(EvaluatedCell cell)
@@ -339,27 +343,24 @@ internal sealed class MemoVerdict(MemoContext context)
     {
         if (context.Cells is [_, var proposed])
         {
-            return proposed.Verdict == Verdict.Undecided && FindObstacle(proposed) is null
+            return context.Data.IsInconclusive(proposed) && FindObstacle(proposed) is null
                 ? $"{Prose.Capitalise(context.Name(proposed))} is undecided at 95 % confidence and needs more paths."
                 : Describe(proposed);
         }
 
-        if (context.Cells[0] is { Verdict: Verdict.Undecided } or { HiddenLoss: not null })
+        if (context.Data.IsInconclusive(context.Cells[0]) || context.Cells[0].HiddenLoss is not null)
         {
             var showsNoLoss = context.Cells[0].Limits.Any(limit => limit is { Verdict: Verdict.Undecided, Margin: 1 });
             return FindObstacle(context.Cells[0]) ?? (showsNoLoss ? "The paths cannot rule out a rare loss." : null);
         }
 
-        var verb = Counts.Passing == 1 ? "passes" : "pass";
-        var unsearched = context.Data.Cells.Count(cell => cell.Passes && context.IsLeftOutOfSearch(cell));
-        var caveat = unsearched > 0 ? $", {unsearched} of them without a search of attackers' tactics" : "";
         var open = Counts.Undecided switch
         {
             0 => "",
             1 => "; 1 is undecided",
             var count => $"; {count} are undecided",
         };
-        var passing = $"{Counts.Passing} of {Counts.Total} configurations {verb}{caveat}";
+        var passing = VerdictText.DescribeCounts(Counts, "configurations");
         return Counts.Total == 1 ? null : $"{passing}{open}.";
     }
 
@@ -367,7 +368,8 @@ internal sealed class MemoVerdict(MemoContext context)
     private Note? FindObstacle(EvaluatedCell cell) => cell switch
     {
         _ when cell.Limits.Any(limit => !limit.HasData) => "The measured event did not occur on any path.",
-        { LacksConfirmation: true } => "One of many alternatives can pass by chance.",
+        _ when context.Data.GetVerdict(cell).Basis == CellReason.NotConfirmed =>
+            "One of many alternatives can pass by chance.",
         _ when cell.Limits.Zip(context.Campaign.Limits).Any(
             limit => limit.First.Verdict == Verdict.Undecided && limit.Second.CoversEveryPath()) =>
             new Note("No number of paths can confirm a maximum or a minimum.", "Limit a percentile instead."),

@@ -45,11 +45,11 @@ public static class MorePathsNote
     {
         if (context.Data.Recommendation is { IsProposal: true, Cell: var proposal })
         {
-            var isOpen = context.Status == RunStatus.Undecided && proposal.Verdict == Verdict.Undecided;
+            var isOpen = context.Status == RunStatus.Undecided && context.Data.IsInconclusive(proposal);
             return isOpen ? Find(context, [proposal], _ => "the proposal") : null;
         }
 
-        return Find(context, context.Cells.Where(cell => cell.Verdict == Verdict.Undecided), context.Name)
+        return Find(context, context.Cells.Where(context.Data.IsInconclusive), context.Name)
             ?? Find(context, [MemoCaveats.FindBetterUndecidedOption(context)?.Cell], _ => "the better option");
     }
 

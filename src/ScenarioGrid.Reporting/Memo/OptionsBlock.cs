@@ -32,7 +32,7 @@ internal static class OptionsBlock
         table.AddFigures(hasPrices ? "Net gain" : "Gain", option => FormatGain(context, option));
         var basis = DataNotes.HasMergedAccounts(context.Campaign) ? " (merged)" : "";
         table.AddFigures($"Liquidatable at once{basis}", option => context.FormatChangeCost(option.Cell) ?? "");
-        table.Add(new MemoColumn("Verdict"), option => context.FormatQualifiedVerdict(option.Cell));
+        table.Add(new MemoColumn("Verdict"), option => context.FormatVerdict(option.Cell));
         var tables = table.Build(option => option.Cell.Index);
         return new MemoBlock("options", "Options", tables, tables.Count > 0 && hasPrices ? [DefineGain(context)] : []);
     }

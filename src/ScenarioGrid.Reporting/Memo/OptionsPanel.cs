@@ -55,12 +55,12 @@ public sealed class OptionsPanel
         var shown = cells.Count < total ? $" ({cells.Count} of {total} options)" : "";
         Caption = limit.Label + basis + (hasCases ? " in the worst required case" : "") + shown;
 
-        const string Unchecked = "Holds so far: other assumed inputs or tactics were not tried. ";
+        const string Unchecked = "Holds so far: not every check was made. ";
         var open = cells.Exists(context.IsPartlyChecked) ? Unchecked : "";
 
         // The headline explains a reported configuration that is conditional.
-        var safestConditional = cells.Where(cell => cell.IsConditional).MaxBy(cell => cell.Margin);
-        if (safestConditional is not null && !context.Data.Reported!.IsConditional)
+        var safestConditional = cells.Where(context.Data.HasCondition).MaxBy(cell => cell.Margin);
+        if (safestConditional is not null && !context.Data.HasCondition(context.Data.Reported!))
         {
             open += $"The safest conditional option {ConditionText.Summarise(context.Campaign, safestConditional)}. ";
         }
@@ -142,10 +142,10 @@ public sealed class OptionsPanel
         var options = recommendation?.Options.Select(option => option.Cell) ?? [];
         var neighbours = recommendation?.Steps.Select(step => step.Neighbour) ?? [];
         var nearest = context.Data.Cells.OrderBy(cell => MemoContext.GetDifferences(cell, marked[^1]).Count());
-        var ladder = context.Data.Outcome.Grid.SweptAxes.Count < 2 ? CapSweep.Find(context)?.Rank() : null;
+        var ladder = context.Data.Outcome.Grid.SweptAxes.Count < 2 ? CapSweep.Find(context)?.Rank(context.Data) : null;
 
         // The safest conditional option shows why the recommendation goes as far as it does.
-        var rejected = context.Data.Cells.Where(cell => cell.IsConditional).OrderBy(cell => -cell.Margin).Take(1);
+        var rejected = context.Data.Cells.Where(context.Data.HasCondition).OrderBy(cell => -cell.Margin).Take(1);
         var others = ladder ?? options.Take(2).Concat(rejected).Concat(neighbours).Concat(nearest);
         var chosen = marked.Concat(others).DistinctBy(cell => cell.Index).Take(MaxRows).ToList();
         chosen.Sort((first, second) => first.Settings.AsSpan().SequenceCompareTo(second.Settings));
@@ -175,7 +175,7 @@ public sealed class OptionsPanel
     /// <summary>Returns the verdict, which names the limit that fails if that is not the one in the panel.</summary>
     private MemoValue Judge(EvaluatedCell cell, LimitResult shown)
     {
-        var verdict = CapSweep.FormatVerdict(_context, cell);
+        var verdict = _context.FormatVerdict(cell);
         if (verdict.Verdict != Verdict.Fail || shown.Verdict == Verdict.Fail
             || _context.FindWorst(cell) is not { Verdict: Verdict.Fail } other)
         {

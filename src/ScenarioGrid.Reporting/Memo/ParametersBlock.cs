@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -119,19 +118,18 @@ internal static class ParametersBlock
         return change switch
         {
             { Reverted: null } => "not tested",
-            { Reverted.Passes: false } or { Reason: ChangeReason.Assumptions } =>
-                MemoContext.FormatVerdict(change.Reverted, context.Campaign.IsDraft).Text,
-            { StressCase: { } name } => $"fails \"{StressCaseText.GetPhrase(context.Campaign, name)}\"",
+            _ when !context.Data.IsCandidate(change.Reverted) || change.Reason == ChangeReason.Assumptions =>
+                context.FormatVerdict(change.Reverted).Text,
             { Reason: ChangeReason.Undecided } => "undecided",
             _ when context.Primary is { } primary =>
                 $"{primary.Label}: {primary.Format(context.GetEstimate(change.Reverted, primary).Value)}",
-            _ => MemoContext.FormatVerdict(change.Reverted, context.Campaign.IsDraft).Text,
+            _ => context.FormatVerdict(change.Reverted).Text,
         };
     }
 
     private static IEnumerable<MemoNote> GetNotes(MemoContext context, Recommendation? recommendation)
     {
-        var allFail = context.Data.Cells.All(cell => cell.Verdict == Verdict.Fail);
+        var allFail = context.Data.Cells.All(context.Data.HasBreach);
         if (allFail && context is { Status: RunStatus.Fail, Data.Recommendation: not null, Data.Cells.Count: > 1 })
         {
             yield return new MemoNote("Next", AdviseOnSweep(context));
@@ -192,7 +190,7 @@ internal static class ParametersBlock
             return "The first was not simulated.";
         }
 
-        var verdict = context.FormatQualifiedVerdict(step) switch
+        var verdict = context.FormatVerdict(step) switch
         {
             { Text: "" } => "",
             { Verdict: Verdict.Fail } => "A limit is still breached after the first.",

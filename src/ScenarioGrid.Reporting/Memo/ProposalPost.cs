@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -27,8 +26,8 @@ internal sealed class ProposalPost
     }
 
     /// <summary>True if the simulation says little about the proposal and does not stand in its way.</summary>
-    public bool FoldsSimulation => _change is { ChangesOnlyRates: true, Proposal.Verdict: Verdict.Pass }
-        && !_change.Proposal.IsConditional && !_context.Limits.Any(limit => limit.IsExact);
+    public bool FoldsSimulation => _change.ChangesOnlyRates && _context.Data.IsCandidate(_change.Proposal)
+        && !_context.Data.HasCondition(_change.Proposal) && !_context.Limits.Any(limit => limit.IsExact);
 
     /// <summary>Returns the caveats that follow from the type of change.</summary>
     public IEnumerable<MemoNote> GetCaveats()

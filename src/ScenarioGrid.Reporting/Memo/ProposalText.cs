@@ -95,10 +95,10 @@ internal sealed class ProposalText
             .All(measure => measure is { Figure: null, Port.HasExposure: true });
         var rest = Cell switch
         {
-            { Verdict: Verdict.Fail, Change.HasOnlyExistingLoans: true } when areLosses =>
+            { Change.HasOnlyExistingLoans: true } when areLosses && _context.Data.HasBreach(Cell) =>
                 $"existing loans still breach {limit}",
-            { Verdict: Verdict.Fail } => $"still breaches {limit}",
-            { IsConditional: true } => $"{limit} holds {ConditionText.Describe(campaign, Cell)}",
+            _ when _context.Data.HasBreach(Cell) => $"still breaches {limit}",
+            _ when _context.Data.HasCondition(Cell) => $"{limit} holds {ConditionText.Describe(campaign, Cell)}",
             { HiddenLoss: { } hidden } => HiddenLossText.DescribeProblem(hidden),
             _ => $"may still breach {limit}",
         };

@@ -43,7 +43,7 @@ internal static class BlockedAttackText
         _ when finding.Cell != data.Reported?.Index => "current",
         _ when finding.Cell == data.Campaign.Proposal => "proposed",
         { } current when current != finding.Cell && data.Recommendation is { } choice =>
-            choice.Passes ? "recommended" : "closest",
+            data.IsCandidate(choice.Cell) ? "recommended" : "closest",
         _ => null,
     };
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -61,7 +62,7 @@ public sealed class ReportData : ResultLookup
     /// <summary>The cells whose limits are tabulated: the current configuration and the proposal if they do not pass,
     /// because they then decide the status, and the reported configuration.</summary>
     public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
-        Frontier.FindAssessed(Campaign).Where(cell => !cell.Passes || cell.Index == Reported!.Index);
+        Frontier.FindAssessed(Campaign).Where(cell => !IsCandidate(cell) || cell.Index == Reported!.Index);
 
     /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
     public IReadOnlyList<UncoveredLoss> UncoveredLosses =>
@@ -81,6 +82,36 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment => Outcome.Assessment;
+
+    /// <summary>Returns the status of a configuration and its reason.</summary>
+    public CellVerdict GetVerdict(EvaluatedCell cell) => Assessment.GetVerdict(cell);
+
+    /// <summary>Returns the verdict for a result, which may be an error.</summary>
+    internal CellVerdict GetVerdict(CellResult result) =>
+        FindCell(result.Cell) is { } cell ? GetVerdict(cell) : CellVerdict.Error;
+
+    /// <summary>Returns the words for the verdict of a configuration.</summary>
+    internal VerdictWords GetWords(EvaluatedCell cell) => VerdictWords.FromReason(GetVerdict(cell).Reason);
+
+    /// <summary>Returns true if a configuration breaches a limit, even if it is adopted as a proposal.</summary>
+    internal bool HasBreach(EvaluatedCell cell) => GetVerdict(cell).Basis.GetStatus() == RunStatus.Fail;
+
+    /// <summary>Returns true if the limits of a configuration hold only under a condition.</summary>
+    internal bool HasCondition(EvaluatedCell cell) => GetVerdict(cell).Basis == CellReason.Condition;
+
+    /// <summary>Returns true if the limits of a configuration and all their checks hold, even in a draft.</summary>
+    internal bool HoldsEveryCheck(EvaluatedCell cell) =>
+        GetVerdict(cell).Basis is CellReason.Checked or CellReason.Draft;
+
+    /// <summary>Returns true if the paths of a configuration do not decide its limits.</summary>
+    internal bool IsInconclusive(EvaluatedCell cell) =>
+        GetVerdict(cell).Basis is CellReason.Inconclusive or CellReason.NotConfirmed;
+
+    /// <summary>Returns true unless a limit is breached or in doubt. It selects rows and caveats, and is no pass.
+    /// </summary>
+    internal bool IsCandidate(EvaluatedCell cell) => cell.InheritedLimits.Count == 0
+        && GetVerdict(cell).Basis.GetStatus()
+            is RunStatus.Pass or RunStatus.Conditional or RunStatus.NotTested or RunStatus.NoLimits;
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
@@ -127,20 +158,20 @@ public sealed class ReportData : ResultLookup
         _ when Campaign.Current == cell => "the current configuration",
         _ when Campaign.Proposal == cell => "the proposed configuration",
         _ when Outcome.Grid.Count == 1 => "the scenario",
-        _ when Recommendation is { Passes: true, Cell.AwaitsChecks: false } => "the recommended configuration",
+        _ when Recommendation is { } choice && IsCandidate(choice.Cell) => "the recommended configuration",
         _ => "the reported configuration",
     };
 
     /// <summary>The label of the chosen cell, such as "recommended" or "nearest to passing".</summary>
-    public string ChoiceName => GetChoiceName(Recommendation);
+    public string ChoiceName => GetChoiceName(Recommendation, Assessment.ProvisionalReason);
 
-    /// <summary>Returns the label of the cell that a recommendation chose.</summary>
-    public static string GetChoiceName(Recommendation? choice) => choice switch
+    /// <summary>Returns the label of the cell that a recommendation chose, or else why it is provisional.</summary>
+    public static string GetChoiceName(Recommendation? choice, CellReason? provisionalReason) => choice switch
     {
-        { Cell.AwaitsChecks: true } => "not yet checked",
+        not null when provisionalReason is { } reason => VerdictWords.FromReason(reason).Text,
         { Reason: DecisionReason.ProposalNotSupported } => "not recommended",
-        { Reason: DecisionReason.ProposalLowersRisk or DecisionReason.ProposalInheritsBreach } => "recommended",
-        { Passes: false } or { Reason: DecisionReason.Untested } => "nearest to passing",
+        { Reason: DecisionReason.NonePasses or DecisionReason.CurrentUndecided or DecisionReason.Untested } =>
+            "nearest to passing",
         _ => "recommended",
     };
 
@@ -217,12 +248,4 @@ public sealed class ReportData : ResultLookup
         estimate.HasData && estimate.Paths < result.Paths
         ? FormattableString.Invariant($"on {estimate.Paths} of {result.Paths} paths")
         : null;
-
-    /// <summary>Formats a verdict with a symbol, so that it can be read without colour.</summary>
-    public static string FormatVerdict(Verdict verdict) => verdict switch
-    {
-        Verdict.Pass => "\u2713 pass",
-        Verdict.Fail => "\u2717 fail",
-        _ => "? undecided",
-    };
 }

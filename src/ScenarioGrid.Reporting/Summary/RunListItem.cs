@@ -167,7 +167,7 @@ public sealed record RunListItem(
                 return $"{symbol} {report.RootElement.GetProperty("memo").GetProperty("title")}";
             }
 
-            var name = recommendation.GetProperty("passes").GetBoolean() ? "recommended" : "nearest to passing";
+            var name = recommendation.GetProperty("action").ValueEquals("none") ? "nearest to passing" : "recommended";
             return $"{status}; {name}: {recommendation.GetProperty("settings").GetString()}";
         }
         catch (Exception e)

@@ -86,29 +86,42 @@ public static class VerdictText
             : null;
     }
 
+    /// <summary>Returns, for example, "1 of 3 configurations passes; 2 hold so far".</summary>
+    internal static string DescribeCounts(CellCounts counts, string noun)
+    {
+        var verb = counts.Passing == 1 ? "passes" : "pass";
+        var notChecked = counts.NotChecked switch
+        {
+            0 => "",
+            1 => "; 1 holds so far",
+            var count => Invariant($"; {count} hold so far"),
+        };
+        return Invariant($"{counts.Passing} of {counts.Total} {noun} {verb}{notChecked}");
+    }
+
     private static string GetReason(RunAssessment assessment, int limitCount)
     {
         var counts = assessment.Counts;
         var limits = DescribeAllLimits(limitCount);
-        var verb = counts.Passing == 1 ? "meets" : "meet";
-        var tally = Invariant($"{counts.Passing} of {counts.Total} cells {verb} {limits}");
+        var tally = DescribeCounts(counts, "cells");
+        var open = counts.Undecided + counts.NotChecked;
         return (assessment.Status, assessment.Current) switch
         {
             (RunStatus.Disputed, _) => DescribeDispute(counts.Disputed),
             (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
-            (RunStatus.Conditional, _) => $"{tally} at the stated values, but the pass rests on assumed inputs",
+            (RunStatus.Conditional, _) => "the limits are met at the stated values, but that rests on assumed inputs",
             (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
             (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
             (RunStatus.NotTested, _) when assessment.Findings is [{ Code: FindingCode.ChangeNotTested } change, ..] =>
                 $"the run does not test the change of {change.Subject ?? "any setting"}",
             (RunStatus.NotTested, _) when HiddenLossText.FindReason(assessment) is { } reason =>
-                $"{tally}, but {HiddenLossText.Summarise(reason)}",
+                $"the limits are met, but {HiddenLossText.Summarise(reason)}",
             _ when assessment.JudgesProposal => $"the proposal {DescribeProposal(assessment, limits)}; {tally}",
-            (_, Verdict.Pass) => $"the current configuration passes; {tally}",
-            (_, Verdict.Fail) => $"the current configuration fails; {tally}",
-            (_, Verdict.Undecided) => $"the current configuration may fail; {tally}; {GetRemedy(assessment)}",
-            (RunStatus.Pass, _) => tally,
-            (RunStatus.Undecided, _) => Invariant($"{counts.Undecided} of {counts.Total} cells may meet {limits}, ")
+            (_, RunStatus.Pass) => $"the current configuration passes; {tally}",
+            (_, RunStatus.Fail) => $"the current configuration fails; {tally}",
+            (_, RunStatus.Undecided) => $"the current configuration may fail; {tally}; {GetRemedy(assessment)}",
+            (RunStatus.Pass or RunStatus.NotTested, _) => tally,
+            (RunStatus.Undecided, _) => Invariant($"{open} of {counts.Total} cells may meet {limits}, ")
                 + $"but not at 95 % confidence; {GetRemedy(assessment)}",
             _ => Invariant($"no cell of {counts.Total} meets {limits}") + DescribeStressCases(assessment),
         };

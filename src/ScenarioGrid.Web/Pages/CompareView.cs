@@ -86,7 +86,7 @@ public sealed class CompareView : IPageView
             let limit = entry.Item
             where Applies(limit)
             let text = $"{limit.Symbol} {Figures.FormatExact(limit.Limit, measure.Unit)}"
-            select (text, BadgeView.FromLimit(run.Evaluation!, run.Evaluation!.Limits[entry.Index].Verdict));
+            select (text, run.Limits[entry.Index]);
         double[] bounds = [.. run.Campaign.Limits.Where(Applies).Select(limit => limit.Limit)];
         var value = Figures.FormatPrecise(estimate.Value, measure.Unit, bounds);
         return new Outcome(value, Figures.FormatInterval(estimate, measure.Unit, bounds), limits);

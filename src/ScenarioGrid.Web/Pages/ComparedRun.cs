@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
@@ -12,9 +12,9 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Campaign">The campaign of the run.</param>
 /// <param name="Headline">The first sentence of the report.</param>
 /// <param name="Cell">The recommended cell, or else the only cell of the run, or null if neither has a result.</param>
-/// <param name="Evaluation">The verdicts of that cell.</param>
+/// <param name="Limits">The verdict of each limit in that cell.</param>
 internal sealed record ComparedRun(
-    string Id, Campaign Campaign, string Headline, ComparedCell? Cell, EvaluatedCell? Evaluation)
+    string Id, Campaign Campaign, string Headline, ComparedCell? Cell, IReadOnlyList<BadgeView> Limits)
 {
     /// <summary>Reads a run.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
@@ -29,6 +29,7 @@ internal sealed record ComparedRun(
         var headline = data.Outcome.HasLostEvidence
             ? $"Incomplete: {VerdictText.LostEvidence}. Compute it with: scenariogrid resume {folder.Id}"
             : DecisionMemo.Create(data).Title;
-        return new ComparedRun(folder.Id, folder.Campaign, headline, cell, evaluation);
+        var limits = (evaluation?.Limits ?? []).Select(limit => BadgeView.FromLimit(data.Assessment, limit.Verdict));
+        return new ComparedRun(folder.Id, folder.Campaign, headline, cell, [.. limits]);
     }
 }

@@ -1,6 +1,5 @@
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Web.Pages;
@@ -63,7 +62,7 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
         {
             if (configurations.Recommendation is { } recommendation)
             {
-                yield return CreateLink(ReportData.GetChoiceName(recommendation), recommendation.Cell.Index, path);
+                yield return CreateLink(configurations.ChoiceName, recommendation.Cell.Index, path);
             }
 
             if (configurations.Campaign.Current is { } current)
@@ -103,7 +102,7 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     internal string CreateTitle(PathSeries series)
     {
         var recommendation = configurations.Recommendation;
-        var choice = recommendation?.Cell.Index == cell ? ReportData.GetChoiceName(recommendation) : null;
+        var choice = recommendation?.Cell.Index == cell ? configurations.ChoiceName : null;
         var name = configurations.Campaign.GetCellName(cell) ?? choice;
         var subject = name is null ? $"Configuration {cell}" : Prose.Capitalise(name);
         var inCase = Case > 0 ? $" with {CaseNames[(int)Case]}" : "";

@@ -1,6 +1,8 @@
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
 
@@ -24,6 +26,11 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     /// <summary>The path that is shown by default.</summary>
     public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
 
+    /// <summary>The label of the recommendation's cell.</summary>
+    public string ChoiceName => ReportData.GetChoiceName(Recommendation, IsPending ? CellReason.Unfinished : null);
+
+    private bool IsPending { get; init; }
+
     private EvaluatedCell? Judged =>
         Recommendation is { IsProposal: false, Current: { } current } ? current : Recommendation?.Cell;
 
@@ -37,7 +44,10 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
         }
 
         var state = StoredDecision.GetState(folder);
-        var cells = new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation);
+        var cells = new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation)
+        {
+            IsPending = state.Evidence.IsPending,
+        };
         if (cells.Judged is not { } cell)
         {
             return cells;

@@ -37,9 +37,9 @@ public sealed class CampaignServiceTests : IAsyncLifetime
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData(">= 0 USD", 600)]
+    [InlineData(">= 0 USD", 1)]
     [InlineData("> 1e15 USD", 0)]
-    public async Task A_completed_campaign_reports_how_many_cells_pass_every_limit(string limit, int passing)
+    public async Task A_completed_campaign_reports_how_many_cells_pass_every_check(string limit, int passing)
     {
         var (status, _) = await Run("judged", Text + $"limits:\n  - vaults.badDebt.mean {limit}\n");
         Assert.Equal(passing, status.Passing);

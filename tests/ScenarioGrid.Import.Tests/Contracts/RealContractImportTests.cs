@@ -145,7 +145,7 @@ public sealed class RealContractImportTests(RealContractImportTests.Chain chain)
         var result = await CampaignRunner.RunAsync(campaign);
 
         Assert.Equal(0, result.Assessment.Counts.Errors);
-        Assert.True(result.Assessment.Counts.Passing > 0);
+        Assert.Contains(result.Frontier.Cells, cell => cell.MeetsLimits);
     }
 
     private static Address Parse(JsonNode? text) => Address.Parse((string)text!);

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 
 namespace ScenarioGrid.Tests.Analysis;
 
@@ -14,9 +15,11 @@ internal static class AssumedChecks
     {
         var frontier = state.Frontier;
         var choice = frontier.Recommendation is { } made ? made with { Cell = Complete(made.Cell) } : null;
+        var deciding = frontier.FindDeciding(state.Campaign).Select(cell => cell.Index).ToHashSet();
+        var cells = frontier.Cells.Select(cell => deciding.Contains(cell.Index) ? Complete(cell) : cell);
         var completed = new DecisionState(state.Campaign, state.Results, state.Evidence with { ExtraCells = [] })
         {
-            Frontier = frontier with { Cells = [.. frontier.Cells.Select(Complete)], Recommendation = choice },
+            Frontier = frontier with { Cells = [.. cells], Recommendation = choice },
         };
         return RunAssessor.Assess(completed, isFinished, disputedCells, omitted);
     }

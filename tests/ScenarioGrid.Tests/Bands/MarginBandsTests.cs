@@ -19,7 +19,7 @@ public class MarginBandsTests
         Assert.All(data.Cells, cell =>
         {
             Assert.InRange(Mean(cell.Index, "perp.insuranceDraw"), 9e6 / 3, 9e6 * 3);
-            Assert.False(cell.Passes);
+            Assert.False(cell.MeetsLimits);
         });
         Assert.True(Mean(0, "perp.insuranceDraw") >= Mean(1, "perp.insuranceDraw"));
     }

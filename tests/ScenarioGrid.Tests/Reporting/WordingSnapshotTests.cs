@@ -14,7 +14,7 @@ public class WordingSnapshotTests
     public Task The_markdown_report_matches_the_snapshot()
     {
         var outcome = SampleOutcome.AddStressCases(
-            SampleOutcome.WithPresets(), ("thinner pools", Margin: 0.2), ("a larger budget", Margin: -0.4));
+            SampleOutcome.WithPresets(), ("thinner pools", Margin: 0.2), ("a larger budget", Margin: 0.1));
         return VerifyText(Write("md", AddFeedback(outcome)), "markdown-report");
     }
 

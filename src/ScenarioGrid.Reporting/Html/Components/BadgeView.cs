@@ -1,4 +1,5 @@
-using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 
@@ -10,23 +11,27 @@ namespace ScenarioGrid.Reporting.Html.Components;
 public sealed record BadgeView(string Text, string Style = "plain")
 {
     /// <summary>Returns the badge of a verdict.</summary>
-    public static BadgeView FromVerdict(Verdict verdict) =>
-        new(ReportData.FormatVerdict(verdict), verdict.ToString().ToLowerInvariant());
+    public static BadgeView FromVerdict(Verdict verdict) => Create(verdict.ToString().ToLowerInvariant(), verdict);
 
-    /// <summary>Returns the badge of a limit in a configuration. It shows no pass before the run's checks.</summary>
-    public static BadgeView FromLimit(EvaluatedCell cell, Verdict verdict) =>
-        cell.AwaitsChecks && verdict != Verdict.Fail ? new("? not yet checked", "undecided") : FromVerdict(verdict);
+    /// <summary>Returns the badge of a limit. It shows no pass in an unfinished or disputed run.</summary>
+    public static BadgeView FromLimit(RunAssessment run, Verdict verdict) =>
+        Create(VerdictWords.FromLimit(run, verdict));
 
-    /// <summary>Returns the badge of a configuration, including the checks that can withhold its pass.</summary>
-    public static BadgeView FromCell(EvaluatedCell cell) => cell switch
-    {
-        { IsConditional: true } => new("? conditional", "undecided"),
-        { Passes: true, IsTested: false } => new("? not tested", "undecided"),
-        _ => FromLimit(cell, cell.Verdict),
-    };
+    /// <summary>Returns the badge for the reason of a configuration.</summary>
+    public static BadgeView FromReason(CellReason reason) => Create(VerdictWords.FromReason(reason));
 
     /// <summary>Returns the badge that marks a configuration as recommended, on the frontier or dominated.</summary>
     public static BadgeView FromStatus(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell
         ? new BadgeView($"\u25c6 {data.GetStanding(cell)}", "choice")
         : new BadgeView(data.GetStanding(cell));
+
+    private static BadgeView Create(VerdictWords words) => Create(words.Text, words.Style);
+
+    /// <summary>Creates a badge with a symbol, so that it can be read without colour.</summary>
+    private static BadgeView Create(string text, Verdict style) => style switch
+    {
+        Verdict.Pass => new($"\u2713 {text}", "pass"),
+        Verdict.Fail => new($"\u2717 {text}", "fail"),
+        _ => new($"? {text}", "undecided"),
+    };
 }

@@ -25,7 +25,7 @@ public sealed record ConfigurationRow(
     internal static ConfigurationRow Create(ReportData data, EvaluatedCell cell)
     {
         var objectives = cell.Objectives.Select((estimate, i) => (data.ObjectiveLabels[i], Format(data, i, estimate)));
-        var limits = data.Campaign.Limits.Count == 0 ? null : CreateVerdict(cell);
+        var limits = data.Campaign.Limits.Count == 0 ? null : BadgeView.FromReason(data.GetVerdict(cell).Reason);
         var probability = data.Campaign.Objectives.Count == 0
             ? null
             : Figures.Format(data.GetFrontierProbability(cell.Index), Fraction.Info);
@@ -44,19 +44,5 @@ public sealed record ConfigurationRow(
         var value = data.ObjectiveText(objective, estimate.Value);
         var limits = Figures.GetLimits(data.Campaign, spec.Measure, spec.Statistic);
         return new EstimateView(value, Figures.FormatInterval(estimate, unit, limits));
-    }
-
-    private static BadgeView CreateVerdict(EvaluatedCell cell)
-    {
-        var badge = BadgeView.FromCell(cell);
-        if (cell.Passes || cell.AwaitsChecks)
-        {
-            return cell.PassesOnlyAtStatedValues ? new BadgeView("holds so far") : badge;
-        }
-
-        var passed = cell.Limits.Count(limit => limit.Verdict == Verdict.Pass);
-        var detail = passed == cell.Limits.Length ? "in stress cases" : $"{passed} of {cell.Limits.Length} pass";
-        var symbol = badge.Text[0];
-        return badge with { Text = $"{symbol} {detail}" };
     }
 }

@@ -19,8 +19,9 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
 
     private Table CreateTable(EvaluatedCell cell)
     {
-        BadgeView GetBadge(LimitRow line) =>
-            cell.Passes ? BadgeView.FromCell(cell) : BadgeView.FromLimit(cell, line.Verdict);
+        BadgeView GetBadge(LimitRow line) => line.Verdict == Verdict.Pass && data.IsCandidate(cell)
+            ? BadgeView.FromReason(data.GetVerdict(cell).Basis)
+            : BadgeView.FromLimit(data.Assessment, line.Verdict);
         var limitRows = VerdictText.GetLimitRows(data, cell);
         var total = data.Cells.Count;
         var rows = limitRows.Zip(data.Campaign.Limits, (line, limit) => new Row(

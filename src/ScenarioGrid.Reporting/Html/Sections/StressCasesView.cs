@@ -36,7 +36,7 @@ public sealed class StressCasesView(ReportData data)
             var recommended = data.Recommendation is { } recommendation
                 ? recommendation.Options.Select(other => other.Cell).Prepend(recommendation.Cell)
                 : [];
-            var ranked = _evaluated.OrderByDescending(cell => cell.Passes)
+            var ranked = _evaluated.OrderByDescending(data.IsCandidate)
                 .ThenByDescending(cell => cell.PassedCaseCount).ThenBy(cell => cell.Index);
             return recommended.Concat(data.NamedCells).Concat(ranked).Where(cell => cell.StressCases.Count > 0)
                 .DistinctBy(cell => cell.Index).Take(MaxConfigurations).Select(CreateRow);
@@ -51,6 +51,9 @@ public sealed class StressCasesView(ReportData data)
         ? $"Showing the {MaxCases} of {AllCases.Count} stress cases with the most failures."
         : null;
 
+    private string? ProvisionalText =>
+        data.Assessment.ProvisionalReason is { } reason ? VerdictWords.FromReason(reason).Text : null;
+
     private List<string> AllCases =>
         field ??= [.. data.Campaign.StressCases.All.Select(stressCase => stressCase.Name).Where(WasEvaluated)];
 
@@ -60,15 +63,15 @@ public sealed class StressCasesView(ReportData data)
             .OrderBy(entry => entry.Index).Select(entry => entry.Item),
     ];
 
-    private static Mark CreateMark(EvaluatedCell cell, string name) =>
+    private Mark CreateMark(EvaluatedCell cell, string name) =>
         HiddenLossText.FindLabel(cell, name) is { } label
             ? new Mark("?", "unknown", $"{label}: {name}")
             : CreateMarkOfLimits(cell, name);
 
-    private static Mark CreateMarkOfLimits(EvaluatedCell cell, string name) =>
+    private Mark CreateMarkOfLimits(EvaluatedCell cell, string name) =>
         cell.StressCases.FirstOrDefault(result => result.Name == name) switch
         {
-            { Fails: false } when cell.AwaitsChecks => new Mark("?", "unknown", $"not yet checked: {name}"),
+            { Fails: false } when ProvisionalText is { } text => new Mark("?", "unknown", $"{text}: {name}"),
             { IsInconclusive: true } => new Mark("?", "unknown", $"undecided, needs more paths: {name}"),
             { IsAccepted: true } => new Mark("\u2713", "passes", $"passes: {name}"),
             { } => new Mark("\u2717", "fails", $"fails: {name}"),
@@ -101,7 +104,7 @@ public sealed class StressCasesView(ReportData data)
             return failures.Count == 1 ? $"fails with {example}" : $"fails {failures.Count} cases, including {example}";
         }
 
-        var doubt = cell.AwaitsChecks ? "not yet checked" : "undecided in some cases";
+        var doubt = ProvisionalText ?? "undecided in some cases";
         return cell.StressCases.Any(result => result.IsInconclusive) ? doubt : "no failures";
     }
 

@@ -24,8 +24,8 @@ public sealed class WorstResultsView(ReportData data)
 
             if (data.Campaign.Limits.Count > 0)
             {
-                return data.Cells.All(cell => cell.Passes)
-                    ? "\u2713 Every configuration passes its limits."
+                return data.Cells.All(data.IsCandidate)
+                    ? VerdictText.DescribeCounts(data.Assessment.Counts, "configurations") + "."
                     : "The configurations with the largest relative violation of the limits.";
             }
 
@@ -54,7 +54,7 @@ public sealed class WorstResultsView(ReportData data)
     {
         if (data.Campaign.Limits.Count > 0)
         {
-            return data.Cells.Where(cell => !cell.Passes)
+            return data.Cells.Where(cell => !data.IsCandidate(cell))
                 .OrderByDescending(cell => cell.Limits.Sum(limit => limit.EstimateViolation))
                 .ThenByDescending(cell => cell.Limits.Sum(limit => limit.BoundViolation));
         }

@@ -86,7 +86,7 @@ public class RemoteCommandTests(SmallRun run)
         {
             var ended = (await RunOnAsync(cluster, command, "small-01")).Expect(exit);
             Assert.Contains(
-                $"0 failed, {passing} within the limits as simulated, ", ended.Out, StringComparison.Ordinal);
+                $"0 failed, {passing} checked and passing, ", ended.Out, StringComparison.Ordinal);
         }
 
         Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Service.Calls);

@@ -49,17 +49,14 @@ public sealed class PreliminaryTests : IDisposable
         Assert.Matches("(?s)Preliminary.*current.*50 %.*proposal", await site.Client.GetStringAsync("/runs/early"));
         const string Pass = "(?im)(\u2713|,|>| ) ?(pass|adopt)(:|<|$)";
         Assert.Contains("phase: tactics", await site.Client.GetStringAsync("/runs/early"), StringComparison.Ordinal);
-        foreach (var page in new[] { "report", $"configurations/{campaign.Proposal}" })
-        {
-            var html = await site.Client.GetStringAsync($"/runs/early/{page}");
-            Assert.Contains("not yet checked", html, StringComparison.Ordinal);
-            Assert.Empty(Regex.Matches(html, ".{40}(>|, |\\? )undecided.{20}").Select(match => match.Value));
-            Assert.Empty(Regex.Matches(html, $".{{20}}{Pass}").Select(match => match.Value));
-        }
+        var html = await site.Client.GetStringAsync("/runs/early/report");
+        Assert.Contains("not yet checked", html, StringComparison.Ordinal);
+        Assert.Empty(Regex.Matches(html, ".{40}(>|, |\\? )undecided.{20}").Select(match => match.Value));
+        Assert.Empty(Regex.Matches(html, $".{{20}}{Pass}").Select(match => match.Value));
 
         Assert.DoesNotMatch(Pass, (await ConsoleRun.RunAsync("show", run.FullPath)).Out);
         var json = (await ConsoleRun.RunAsync("show", run.FullPath, "-o", "json")).Out;
-        Assert.DoesNotMatch("\"pass\"|\"passes\": ?true", json);
+        Assert.DoesNotMatch("\"pass\"", json);
     }
 
     [Fact]

@@ -16,10 +16,10 @@ public class BlockedAttackTests
     public void An_attack_that_arbitrage_hides_is_reported_with_a_remedy()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-venue")));
-        Assert.Equal((0, true), (data.Reported!.Index, data.Reported.Passes));
+        Assert.Equal((0, true), (data.Reported!.Index, data.Reported.MeetsLimits));
         Assert.Matches("pump. never started.*pool.arbitrageTiming: next-tick", Assert.Single(GetSentences(data)));
         Assert.Equal(1, Mean(data, cell: 1, "pump.success"));
-        Assert.False(data.Cells[1].Passes);
+        Assert.False(data.Cells[1].MeetsLimits);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public class BlockedAttackTests
         // The expected cost is that of the first round, while the cost covers all rounds.
         var campaign = CampaignRuns.Read("infeasible-attack-plan", "pump.repeat=false");
         var data = new ReportData(CampaignRuns.RunAllCells(campaign));
-        Assert.False(data.Reported!.Passes);
+        Assert.False(data.Reported!.MeetsLimits);
         Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));
         Assert.Equal(Mean(data, cell: 0, "pump.cost"), Mean(data, cell: 0, "pump.expectedCost"), tolerance: 5000.0);

@@ -53,7 +53,7 @@ public class RunAssessorTests
         var data = new ReportData(CampaignRuns.RunAllCells(campaign));
 
         Assert.Equal([true, false], data.Cells.Select(cell => cell.IsTested));
-        Assert.All(data.Cells, cell => Assert.True(cell.Passes));
+        Assert.All(data.Cells, cell => Assert.True(cell.MeetsLimits));
         Assert.True(data.Cells[1].Objectives[0].Value > data.Cells[0].Objectives[0].Value);
         Assert.Equal(0, data.Recommendation!.Cell.Index);
         Assert.Equal(RunStatus.Pass, data.Assessment.Status);

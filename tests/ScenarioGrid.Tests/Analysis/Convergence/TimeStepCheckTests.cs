@@ -55,7 +55,7 @@ public class TimeStepCheckTests
             """);
 
         Assert.Equal([0, 0], assessment.TimeStep!.Cases.Select(result => result.Cell));
-        Assert.Equal((RunStatus.Undecided, Verdict.Undecided), (assessment.Status, assessment.Current));
+        Assert.Equal((RunStatus.Undecided, RunStatus.Undecided), (assessment.Status, assessment.Current));
         Assert.All(assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepChangesVerdict),
             finding => Assert.Contains("200", finding.Parent, StringComparison.Ordinal));
     }

@@ -58,6 +58,72 @@ public sealed class GateTests
     }
 
     [Theory]
+    [InlineData(PassCheck.Horizon, CaseOutcome.Holds, CellReason.Checked)]
+    [InlineData(PassCheck.Horizon, CaseOutcome.NotChecked, CellReason.NotChecked)]
+    [InlineData(PassCheck.Horizon, CaseOutcome.NotTested, CellReason.HiddenLoss)]
+    [InlineData(PassCheck.Peak, CaseOutcome.Conditional, CellReason.Condition)]
+    [InlineData(PassCheck.Confirmation, CaseOutcome.Undecided, CellReason.NotConfirmed)]
+    [InlineData(PassCheck.TimeStep, CaseOutcome.Undecided, CellReason.TimeStep)]
+    public void The_open_check_gives_the_reason(PassCheck check, CaseOutcome outcome, CellReason expected)
+    {
+        var cell = Replace(new CaseCheck(Thin, check, outcome));
+        cell = cell with { Objections = [.. Gate.Review(cell).Objections] };
+
+        Assert.Equal(expected, Gate.Judge(cell, isProposal: false).Reason);
+    }
+
+    [Fact]
+    public void The_reason_names_the_kind_of_case_that_prevents_a_pass()
+    {
+        static CellReason Judge(EvaluatedCell cell) => Gate.Judge(cell, isProposal: false).Reason;
+        LimitVerdict[] breached = [Met[0] with { Verdict = Verdict.Fail }];
+        var attack = Sound.AttackCases[0] with { StressCase = null, Verdict = Verdict.Fail };
+
+        Assert.Equal(CellReason.Breach, Judge(Sound with { Limits = breached }));
+        Assert.Equal(CellReason.Attack, Judge(Sound with { AttackCases = [attack] }));
+        Assert.Equal(CellReason.StressCase, Judge(Sound with { StressCases = [new("thin", [], breached, false)] }));
+        Assert.Equal(CellReason.Inconclusive, Judge(Sound with { IsStopped = true }));
+        Assert.Equal(CellReason.AttackBlocked, Judge(Sound with { InfeasibleAttacks = ["push"], Checks = [] }));
+    }
+
+    [Fact]
+    public void Only_a_proposal_passes_despite_a_breach_and_its_reason_states_why()
+    {
+        var breaching = Sound with { Limits = [Met[0] with { Verdict = Verdict.Fail }] };
+        var safer = breaching with { Change = new ChangeCheck(0, []) { LowersRisk = true } };
+        var inheriting = breaching with { WithoutInherited = Sound };
+
+        Assert.Equal(new CellVerdict(CellReason.LowersRisk, CellReason.Breach), Gate.Judge(safer, isProposal: true));
+        Assert.Equal(CellReason.InheritedBreach, Gate.Judge(inheriting, isProposal: true).Reason);
+        Assert.Equal(RunStatus.Fail, Gate.Judge(safer, isProposal: false).Status);
+        Assert.Equal(RunStatus.Fail, Gate.Judge(inheriting, isProposal: false).Status);
+    }
+
+    [Theory]
+    [InlineData(true, true, false, CellReason.Draft)]
+    [InlineData(false, false, false, CellReason.Unfinished)]
+    [InlineData(false, true, true, CellReason.Disputed)]
+    public void Nothing_passes_in_a_draft_or_a_provisional_run(
+        bool isDraft, bool isFinished, bool isDisputed, CellReason expected)
+    {
+        var run = new RunScope(HasLimits: true, isDraft, isFinished, isDisputed);
+        var passes = Enum.GetValues<CellReason>().Where(reason => reason.GetStatus() == RunStatus.Pass);
+
+        Assert.All(passes, reason => Assert.Equal(new(expected, expected), Gate.Restrict(new(reason, reason), run)));
+    }
+
+    [Fact]
+    public void A_cell_has_no_public_flag_that_an_output_could_take_for_its_verdict()
+    {
+        Type[] flagTypes = [typeof(bool), typeof(Verdict), typeof(IReadOnlyList<CaseCheck>)];
+        var flags = typeof(EvaluatedCell).GetProperties().Where(property => flagTypes.Contains(property.PropertyType));
+
+        Assert.Equal(
+            ["IsRiskReduction", "IsStopped", "IsSwept", "LacksTacticSearch"],
+            flags.Select(flag => flag.Name).Order(StringComparer.Ordinal));
+    }
+
+    [Theory]
     [InlineData(5)]
     [InlineData(53)]
     [InlineData(99)]

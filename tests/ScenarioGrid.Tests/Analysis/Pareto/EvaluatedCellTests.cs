@@ -25,7 +25,7 @@ public class EvaluatedCellTests
     {
         var outcome = LimitVerdict.Evaluate("x", Ten, comparison, limit);
         Assert.Equal(expected, outcome.Verdict);
-        Assert.Equal(expected == Verdict.Pass, new EvaluatedCell(0, [], [], [outcome]).Passes);
+        Assert.Equal(expected == Verdict.Pass, new EvaluatedCell(0, [], [], [outcome]).MeetsLimits);
     }
 
     [Fact]

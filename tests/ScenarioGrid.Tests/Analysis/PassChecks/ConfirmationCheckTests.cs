@@ -64,7 +64,7 @@ public sealed class ConfirmationCheckTests(ITestOutputHelper output)
     {
         var rig = new StepRig(Create(limit: 1000, statistic));
 
-        Assert.True(rig.Apply(PassCheckStep.Confirmation).Frontier.Recommendation!.Passes);
+        Assert.True(rig.Apply(PassCheckStep.Confirmation).Frontier.Recommendation!.Cell.MeetsLimits);
         Assert.Equal(requests, rig.Requests.Count);
     }
 

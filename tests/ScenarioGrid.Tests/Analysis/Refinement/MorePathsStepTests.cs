@@ -47,8 +47,8 @@ public sealed class MorePathsStepTests
         for (var seed = 1UL; seed <= 200; seed++)
         {
             var rig = new StepRig(campaign with { Seed = seed });
-            var passes = rig.Apply(new MorePathsStep()).Frontier.Cells[0].Passes;
-            added += passes && !rig.Swept.Frontier.Cells[0].Passes ? 1 : 0;
+            var passes = rig.Apply(new MorePathsStep()).Frontier.Cells[0].MeetsLimits;
+            added += passes && !rig.Swept.Frontier.Cells[0].MeetsLimits ? 1 : 0;
             retested += rig.Requests.Count == 4 ? 1 : 0;
         }
 
@@ -69,7 +69,7 @@ public sealed class MorePathsStepTests
         var state = rig.Apply(new MorePathsStep());
 
         Assert.Empty(rig.Requests);
-        Assert.Equal(state.Frontier.Cells[0].Passes ? 0 : 1, state.Evidence.ExtraPaths?.UndecidedCases ?? 0);
+        Assert.Equal(state.Frontier.Cells[0].MeetsLimits ? 0 : 1, state.Evidence.ExtraPaths?.UndecidedCases ?? 0);
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class MorePathsStepTests
         var state = new StepRig(Create("eth.price.p99 < 3000 USD", Rest)).Apply(new MorePathsStep());
 
         var result = state.Results[0];
-        Assert.True(state.Frontier.Cells[0].Passes);
+        Assert.True(state.Frontier.Cells[0].MeetsLimits);
         Assert.All(result.StressCases, criteria => Assert.Equal(512, criteria[0].Paths));
         Assert.Equal(result.StressCases.Max(criteria => criteria[0].Value), result.StressCases[^1][0].Value);
     }
@@ -101,7 +101,7 @@ public sealed class MorePathsStepTests
         var campaign = Create("eth.price.p95 < 1173.32 USD");
 
         var rigs = Enumerable.Range(1, 300).Select(seed => new StepRig(campaign with { Seed = (ulong)seed }));
-        var passes = rigs.Count(rig => rig.Apply(new MorePathsStep()).Frontier.Cells[0].Passes);
+        var passes = rigs.Count(rig => rig.Apply(new MorePathsStep()).Frontier.Cells[0].MeetsLimits);
 
         // The mean is 7.5, and its standard deviation 2.7.
         Assert.InRange(passes, 1, 15);
@@ -129,7 +129,7 @@ public sealed class MorePathsStepTests
 
         var state = rig.Apply(new MorePathsStep());
 
-        Assert.Equal((0, true), (state.Frontier.Recommendation!.Cell.Index, state.Frontier.Recommendation.Passes));
+        Assert.True(state.Frontier.Recommendation!.Cell is { Index: 0, MeetsLimits: true });
         Assert.DoesNotContain(rig.Requests, request => request.Settings[0] == 0.03);
     }
 

@@ -86,7 +86,7 @@ public sealed class RacingTests
         var campaign = Create("uncertainties: {}", "64k", statistic: statistic, levels: "1 USD, 1.00001 USD");
         campaign = campaign with { Limits = [campaign.Limits[0] with { Comparison = sign, Limit = limit }] };
 
-        Assert.All(Sweep(campaign).Frontier.Cells, cell => Assert.True(cell.Passes));
+        Assert.All(Sweep(campaign).Frontier.Cells, cell => Assert.True(cell.MeetsLimits));
     }
 
     [Theory]
@@ -229,7 +229,7 @@ public sealed class RacingTests
             var raced = Sweep(campaign with { Seed = seed });
             var exhaustive = Sweep(campaign with { Seed = seed, IsExhaustive = true });
             Assert.True(raced.Results[1].IsStopped);
-            Assert.True(exhaustive.Frontier.Cells[0].Passes || !raced.Frontier.Cells[0].Passes);
+            Assert.True(exhaustive.Frontier.Cells[0].MeetsLimits || !raced.Frontier.Cells[0].MeetsLimits);
             changed += raced.Frontier.Cells[0].Verdict == exhaustive.Frontier.Cells[0].Verdict ? 0 : 1;
         }
 

@@ -232,7 +232,7 @@ public class AdaptiveSearchTests
             return Task.FromResult<IReadOnlyList<CellResult>>(
                 [.. cells.Select(c => Result(campaign, c, formula(grid.Settings(c))))]);
         }).RunAsync();
-        var passing = Frontier.Recommend(campaign, grid, found).Cells.Where(c => c.Passes);
+        var passing = Frontier.Recommend(campaign, grid, found).Cells.Where(c => c.MeetsLimits);
         return (passing.MinBy(c => c.Objectives[0].Value)!.Settings, cellsRun);
     }
 
@@ -241,7 +241,7 @@ public class AdaptiveSearchTests
 
     /// <summary>Returns the hypervolume of the passing cells, with the limits as the reference point.</summary>
     private static double Volume(IEnumerable<CellResult> results) => Hypervolume.Compute(
-        [.. Frontier.Compute(Campaign, Grid, results).Cells.Where(c => c.Passes)
+        [.. Frontier.Compute(Campaign, Grid, results).Cells.Where(c => c.MeetsLimits)
             .Select(c => c.Objectives.Select(o => o.Value).ToArray())],
         [2e5, 10_800, 1.5e6], [Direction.Minimise, Direction.Minimise, Direction.Minimise]);
 

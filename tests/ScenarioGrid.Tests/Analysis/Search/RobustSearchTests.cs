@@ -33,7 +33,7 @@ public sealed class RobustSearchTests
         var state = DecisionProcess.Apply(steps, swept, CreateRunner(campaign), CancellationToken.None);
         var choice = state.Frontier.Recommendation!.Cell;
         Assert.Contains(swept.Frontier.Recommendation!.Cell.Index, firstCells);
-        Assert.True(choice.Passes);
+        Assert.True(choice.MeetsLimits);
         Assert.DoesNotContain(choice.Index, firstCells);
         Assert.Contains(state.Evidence.TacticSearches, search => search.Cell == choice.Index);
         var lastBroken = state.Frontier.Cells.Last(cell => cell.Verdict == Verdict.Fail);

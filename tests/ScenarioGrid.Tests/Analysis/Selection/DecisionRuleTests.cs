@@ -102,7 +102,7 @@ public class DecisionRuleTests
         var advice = Decide([1, 1], CreateGrid((_, _) => 100, (x, _) => x < 2 ? Undecided : Passing));
 
         Assert.Equal((RecommendedAction.None, DecisionReason.CurrentUndecided), (advice.Action, advice.Reason));
-        Assert.False(advice.Passes);
+        Assert.False(advice.Cell.MeetsLimits);
         Assert.Equal(new UndecidedCase(6, null), advice.Undecided[0]);
         Assert.Equal([2, 1], advice.Options[0].Cell.Settings);
     }
@@ -117,7 +117,7 @@ public class DecisionRuleTests
         Assert.Equal([2, 2], advice.Cell.Settings);
         Assert.Equal(new UndecidedCase(7, null), advice.Undecided[0]);
         Assert.All(advice.Undecided, undecided => Assert.InRange(undecided.Cell, 5, 9));
-        Assert.Contains(advice.Options, option => option is { Verdict: Verdict.Undecided, Cell.Index: 7 });
+        Assert.Contains(advice.Options, option => option is { Cell.Verdict: Verdict.Undecided, Cell.Index: 7 });
     }
 
     [Fact]
@@ -242,9 +242,9 @@ public class DecisionRuleTests
             random.Shuffle(cells);
 
             Assert.Equal(advice.Cell.Index, Decide(current, cells).Cell.Index);
-            Assert.True(advice.Action == RecommendedAction.None || advice.Passes, $"seed {seed}");
+            Assert.True(advice.Action == RecommendedAction.None || advice.Cell.MeetsLimits, $"seed {seed}");
             Assert.All(advice.Changes.Select(change => change.Reverted!), reverted => Assert.True(
-                !reverted.Passes || reverted.Objectives[0].Value > 1.02 * advice.Cell.Objectives[0].Value,
+                !reverted.MeetsLimits || reverted.Objectives[0].Value > 1.02 * advice.Cell.Objectives[0].Value,
                 $"seed {seed}"));
         }
     }

@@ -104,8 +104,8 @@ public sealed class LosingAttackStepTests
 
         var state = Exclude(Sweep(ReadText(Guarded, changes)));
 
-        Assert.All(harmless.Frontier.Cells, cell => Assert.True(cell.Passes));
-        Assert.All(state.Frontier.Cells, cell => Assert.True(cell is { Passes: true, StressCases.Count: 3 }));
+        Assert.All(harmless.Frontier.Cells, cell => Assert.True(cell.MeetsLimits));
+        Assert.All(state.Frontier.Cells, cell => Assert.True(cell is { MeetsLimits: true, StressCases.Count: 3 }));
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public sealed class LosingAttackStepTests
         var evidence = state.Evidence;
         var challenged = evidence.TacticSearches.Select(search => (search.Cell, search.StressCase))
             .Concat(evidence.AttackCases.Select(result => (result.Cell, result.StressCase)));
-        Assert.All(state.Frontier.Cells, cell => Assert.True(cell.Passes));
+        Assert.All(state.Frontier.Cells, cell => Assert.True(cell.MeetsLimits));
         Assert.Equal(6, evidence.ExcludedAttacks.Count);
         Assert.Empty(evidence.ExcludedAttacks.Select(entry => (entry.Cell, entry.StressCase)).Except(challenged));
     }

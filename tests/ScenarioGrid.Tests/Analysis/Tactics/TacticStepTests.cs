@@ -34,7 +34,7 @@ public sealed class TacticStepTests
         var state = RunSearches(swept, CreateRunner(campaign));
 
         Assert.Equal(0, swept.Frontier.Recommendation!.Cell.Index);
-        Assert.All(swept.Frontier.Cells, cell => Assert.True(cell.Passes));
+        Assert.All(swept.Frontier.Cells, cell => Assert.True(cell.MeetsLimits));
         Assert.Equal([Verdict.Fail, Verdict.Fail, Verdict.Pass], state.Frontier.Cells.Select(cell => cell.Verdict));
         Assert.Equal(2, state.Frontier.Recommendation!.Cell.Index);
         Assert.Equal([0, 2], state.Evidence.TacticSearches.Select(search => search.Cell));
@@ -265,7 +265,7 @@ public sealed class TacticStepTests
         var search = Assert.Single(state.Evidence.TacticSearches);
         Assert.Equal(["at", "targetMultiple"], search.Pinned);
         Assert.DoesNotContain(state.Evidence.AttackCases[0].Tactic, input => search.Pinned.Contains(input.Name));
-        Assert.True(state.Frontier.Cells[0].Passes);
+        Assert.True(state.Frontier.Cells[0].MeetsLimits);
     }
 
     [Fact]
@@ -336,7 +336,7 @@ public sealed class TacticStepTests
 
         var state = RunSearches(swept, CreateRunner(campaign));
 
-        Assert.True(swept.Frontier.Cells[0].Passes);
+        Assert.True(swept.Frontier.Cells[0].MeetsLimits);
         Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
         var best = state.Evidence.TacticSearches[0].Best!;
         Assert.Equal(Verdict.Fail, best.Verdict);

@@ -57,7 +57,7 @@ public class GovernanceTemplateTests
     }
 
     private static bool Passes(Campaign campaign) =>
-        new ReportData(CampaignRuns.RunAllCells(campaign)).Cells[0].Passes;
+        new ReportData(CampaignRuns.RunAllCells(campaign)).Cells[0].MeetsLimits;
 
     /// <summary>Replaces values that the template marks, and sweeps only the current configuration.</summary>
     private static Campaign Fill(params string[] changes)

@@ -42,9 +42,9 @@ public class DecisionChartTests
         Assert.Contains("95 %", texts);
         int CountSquares(Paint paint) => picture.Shapes.Count(shape => shape is Box && shape.Paint == paint);
 
-        // The sample has no check of its assumed inputs, so no square is a pass.
-        Assert.Equal(0, CountSquares(Paint.GoodArea));
-        Assert.DoesNotContain("pass", texts);
+        // Only the recommended configuration is checked.
+        Assert.Equal(1, CountSquares(Paint.GoodArea));
+        Assert.Single(texts, "pass");
         Assert.Contains("open#", texts);
         Assert.Equal(CountSquares(Paint.BadArea), texts.Count(text => text.TrimEnd('\u2020') == "fail"));
     }
@@ -81,7 +81,7 @@ public class DecisionChartTests
         var attack = new AttackCaseResult(cell, "vaults", null, [], [], Estimate.Exact(1, 8), Verdict.Fail);
         var evidence = outcome.Evidence with { AttackCases = [attack] };
         var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, evidence);
-        Assert.Single(ListTexts(Draw(outcome with { Frontier = frontier })), "fail\u00a7");
+        Assert.Single(ListTexts(Draw((outcome with { Frontier = frontier }).Reassess())), "fail\u00a7");
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public class JsonReportTests
             Assert.Equal(expected.Settings[0], (double)cell["parameters"]!["vaults.window"]!);
             Assert.Equal(expected.Objectives[0].Value, (double)cell["objectives"]![0]!["value"]!);
             Assert.Equal(expected.Objectives[0].High, (double)cell["objectives"]![0]!["high"]!);
-            Assert.Equal(expected.Passes, (bool)cell["passes"]!);
+            Assert.Equal(outcome.Assessment.GetVerdict(expected).Status.ToCode(), (string)cell["verdict"]!);
             Assert.Equal(outcome.Frontier.IsOnFrontier[i], (bool)cell["onFrontier"]!);
         }
 
@@ -71,7 +71,7 @@ public class JsonReportTests
     public void A_passing_current_configuration_is_kept_with_its_values()
     {
         var outcome = SampleOutcome.TwoAxes();
-        var current = outcome.Frontier.Cells.Last(cell => cell.Passes);
+        var current = outcome.Frontier.Cells.Last(cell => cell.MeetsLimits);
         var campaign = outcome.Campaign with { Current = current.Index };
         var frontier = Frontier.Compute(campaign, outcome.Grid, outcome.Results);
         outcome = outcome with { Campaign = campaign, Frontier = frontier };

@@ -293,18 +293,15 @@ public class DecisionMemoTests
     [InlineData(true, "open (draft)")]
     public void No_option_of_a_draft_passes(bool isDraft, string ofCurrent)
     {
-        var held = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Holds);
-        var check = new AssumptionCheck(2, Holds: true);
-        var evidence = new DecisionEvidence { AssumptionChecks = [check], Checks = [new(2, held.Check, [held])] };
-        var outcome = Create([1e6, 2e6, 3e6], evidence: evidence, isDraft: isDraft);
+        var outcome = Create([1e6, 2e6, 3e6], isDraft: isDraft);
 
         var verdicts = CreateMemo(outcome).Screen.Options!.Rows.Select(row => row.Verdict).ToList();
         var captions = DecisionChart.Create(new ReportData(outcome)).Shapes.OfType<Caption>();
 
-        Assert.Equal([MemoContext.PartlyChecked, MemoContext.PartlyChecked, ofCurrent], verdicts.Select(v => v.Text));
+        Assert.Equal(["open (holds so far)", "open (holds so far)", ofCurrent], verdicts.Select(v => v.Text));
         var passes = captions.Count(caption => caption.Text.StartsWith("pass", StringComparison.Ordinal));
         Assert.Equal(isDraft ? 0 : 1, passes);
-        Assert.All(verdicts, verdict => Assert.Equal(isDraft ? Verdict.Undecided : Verdict.Pass, verdict.Verdict));
+        Assert.Equal(passes, verdicts.Count(verdict => verdict.Verdict == Verdict.Pass));
     }
 
     [Fact]

@@ -7,9 +7,9 @@ namespace ScenarioGrid.Tests.Reporting.Summary;
 public class VerdictTextTests
 {
     [Theory]
-    [InlineData("5 %", RunStatus.Fail, "\u2717 Fail: the current configuration fails; 2 of 3 cells meet the limit.")]
-    [InlineData("1 bps", RunStatus.Pass, "\u2713 Pass: the current configuration passes; 2 of 3 cells meet the limit.")]
-    [InlineData("2 bps", RunStatus.Pass, "\u2713 Pass: the current configuration passes; 2 of 3 cells meet the limit.")]
+    [InlineData("5 %", RunStatus.Fail, "\u2717 Fail: the current configuration fails")]
+    [InlineData("1 bps", RunStatus.Pass, "\u2713 Pass: the current configuration passes")]
+    [InlineData("2 bps", RunStatus.Pass, "\u2713 Pass: the current configuration passes")]
     public void The_headline_is_about_the_current_configuration(string fee, RunStatus status, string line)
     {
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse($$"""
@@ -27,7 +27,8 @@ public class VerdictTextTests
             objectives: {near: minimise pool.mispricing.mean}
             limits: [pool.mispricing.mean < 0.005]
             """)));
-        Assert.Equal((status, line), (data.Assessment.Status, GetHeadline(data)));
+        Assert.Equal(
+            (status, $"{line}; 1 of 3 cells passes; 1 holds so far."), (data.Assessment.Status, GetHeadline(data)));
     }
 
     [Fact]

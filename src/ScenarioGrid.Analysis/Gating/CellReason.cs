@@ -1,0 +1,62 @@
+namespace ScenarioGrid.Analysis.Gating;
+
+/// <summary>The reason for the status of a configuration. Each reason belongs to one status.</summary>
+public enum CellReason
+{
+    /// <summary>The run has not finished, so its checks can still overturn the result.</summary>
+    Unfinished,
+
+    /// <summary>The configuration could not be computed.</summary>
+    Error,
+
+    /// <summary>Silos disagree on a result of the run.</summary>
+    Disputed,
+
+    /// <summary>The campaign sets no limits.</summary>
+    NoLimits,
+
+    /// <summary>The limits are met, and every check holds in every required case.</summary>
+    Checked,
+
+    /// <summary>The proposal lowers the risk, although it is not shown to meet the limits.</summary>
+    LowersRisk,
+
+    /// <summary>The proposal inherits a breach from the current configuration, and passes the other limits.</summary>
+    InheritedBreach,
+
+    /// <summary>The base case breaches a limit, or its estimate is beyond a limit and a stress case fails.</summary>
+    Breach,
+
+    /// <summary>A tactic that a search found breaches a limit in the base case.</summary>
+    Attack,
+
+    /// <summary>Only a stress case breaches a limit.</summary>
+    StressCase,
+
+    /// <summary>A required case neither meets nor breaches its limits at 95 % confidence, or lacks a result.</summary>
+    Inconclusive,
+
+    /// <summary>Fresh paths do not confirm the result of the sweep.</summary>
+    NotConfirmed,
+
+    /// <summary>A shorter time step does not confirm the result.</summary>
+    TimeStep,
+
+    /// <summary>The limits are met as simulated, but not every check was made.</summary>
+    NotChecked,
+
+    /// <summary>The limits are met, but the scenario hides a loss, such as one beyond its horizon.</summary>
+    HiddenLoss,
+
+    /// <summary>The limits are met, but the scenario does not let an attack take effect.</summary>
+    AttackBlocked,
+
+    /// <summary>The run is no evidence about a change from the current configuration.</summary>
+    ChangeNotTested,
+
+    /// <summary>The limits are met only under a condition, such as the stated value of an assumed input.</summary>
+    Condition,
+
+    /// <summary>The configuration would pass, but the campaign is a draft.</summary>
+    Draft,
+}

@@ -1,0 +1,98 @@
+using System.Globalization;
+using System.Net;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Microsoft.VisualBasic.FileIO;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Tests.Output;
+
+/// <summary>The comparison of the verdicts in all outputs of a run with each other and with the reference.</summary>
+internal static class VerdictOutputs
+{
+    /// <summary>The status and the words of each reason, as the reference lists them.</summary>
+    private static readonly Dictionary<string, (string Status, string Words)> Documented = ReadReference();
+
+    /// <summary>Asserts that all outputs agree on every configuration, and returns the reasons in cell order.</summary>
+    public static async Task<string[]> AssertAgreementAsync(string run)
+    {
+        var report = JsonNode.Parse(await PrintAsync("show", run, "-o", "json"))!;
+        var cells = report["cells"]!.AsArray().Select(ReadCell).ToList();
+        var lines = (await PrintAsync("show", run, "-o", "jsonl")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var passing = cells.Count(cell => cell.Status == "pass");
+
+        Assert.NotEmpty(cells);
+        Assert.All(cells, cell => Assert.Equal(Documented[cell.Reason].Status, cell.Status));
+        Assert.Equal(cells, lines.Select(line => ReadCell(JsonNode.Parse(line))));
+        Assert.Equal(cells, ReadCsv(await PrintAsync("show", run, "-o", "csv")));
+        Assert.Equal(passing, (int)report["recommendation"]!["cellsPassing"]!);
+
+        var words = cells.ToDictionary(cell => cell.Cell, cell => Documented[cell.Reason].Words);
+        AssertHtml(await PrintAsync("report", run, "--format", "html", "--out", "-"), words);
+        await AssertTerminalAsync(run, words, passing);
+        return [.. cells.Select(cell => cell.Reason)];
+    }
+
+    private static void AssertHtml(string html, Dictionary<long, string> words)
+    {
+        const string Row = """(?s)<tr data-cell="(\d+)"(?:(?!</tr>).)*?"badge (?:pass|fail|undecided)">. ([^<]*)""";
+        var rows = Regex.Matches(WebUtility.HtmlDecode(html), Row);
+        var badges = rows.Select(row => (ParseNumber(row.Groups[1].Value), row.Groups[2].Value));
+        var expected = words.Where(pair => pair.Value.Length > 0)
+            .Select(pair => (pair.Key, Regex.Replace(pair.Value, @"^open \((.*)\)$", "$1")));
+
+        Assert.Equal(expected, badges.Distinct().Order());
+    }
+
+    private static async Task AssertTerminalAsync(string run, Dictionary<long, string> words, long passing)
+    {
+        var text = await PrintAsync("show", run, "--details");
+        var counts = Regex.Matches(text, @"(\d+)\s+of\s+\d+\s+configurations\s+pass");
+        Assert.All(counts, count => Assert.Equal(passing, ParseNumber(count.Groups[1].Value)));
+
+        // The terminal prints no cell numbers, so they come from the tables that it lays out.
+        using var folder = await RunFolder.OpenAsync(run, BuiltInComponents.Catalog);
+        var memo = DecisionMemo.Create(new ReportData(StoredRun.Analyse(folder)), run);
+        var options = memo.Options.Tables.SelectMany(table => table.Rows);
+        var rows = options.Concat(memo.Screen.Options?.ToTable(hasBars: false).Rows ?? []);
+        foreach (var row in rows.Where(_ => folder.Campaign.Limits.Count > 0))
+        {
+            var shown = row.Values[^1].Text;
+            Assert.Equal(OmitCause(words[row.Cell!.Value]), OmitCause(shown));
+            Assert.Contains(OmitCause(shown), text, StringComparison.Ordinal);
+        }
+    }
+
+    /// <summary>Removes the cause of a failure, which the first screen can replace by a measure.</summary>
+    private static string OmitCause(string words) => Regex.Replace(words, @"^fail \(.*", "fail");
+
+    private static IEnumerable<ShownCell> ReadCsv(string text)
+    {
+        using var parser = new TextFieldParser(new StringReader(text)) { Delimiters = [","] };
+        var headings = parser.ReadFields()!.ToList();
+        while (parser.ReadFields() is { } row)
+        {
+            yield return new(ParseNumber(row[0]), row[headings.IndexOf("verdict")], row[headings.IndexOf("reason")]);
+        }
+    }
+
+    private static ShownCell ReadCell(JsonNode? cell) =>
+        new((long)cell!["cell"]!, (string)cell["verdict"]!, (string)cell["reason"]!);
+
+    private static Dictionary<string, (string Status, string Words)> ReadReference()
+    {
+        var page = File.ReadAllText(Repository.Path("docs", "reference", "verdicts.md"));
+        var rows = Regex.Matches(page, @"(?m)^\| `([a-z-]+)` \| `([a-z-]+)` \| `?([a-z ()]*)`? \|");
+        return rows.ToDictionary(row => row.Groups[2].Value, row => (row.Groups[1].Value, row.Groups[3].Value));
+    }
+
+    private static long ParseNumber(string text) => long.Parse(text, CultureInfo.InvariantCulture);
+
+    private static async Task<string> PrintAsync(params string[] args) =>
+        (await ConsoleRun.RunAsync(args)).Expect(0).Out;
+
+    private sealed record ShownCell(long Cell, string Status, string Reason);
+}

@@ -1,0 +1,18 @@
+# Control. The current cell fails. The recommended one is checked, and must still be reported as passing.
+version: 1
+campaign: control-recommended
+seed: 1
+paths: 64
+scenario:
+  horizon: 3h
+  tick: 10m
+  stressTick: 10m
+  instances:
+    bridge: {kind: multisig-bridge, tvl: 300M USD, detectionTime: 2d, immutable: true, limit: token-bucket,
+      bucketCapacity: 5M USD, bucketRate: 1 USD/s}
+  stress:
+    - {name: keys, at: 1h, shock: key-compromise, target: bridge}
+sweep:
+  bridge.bucketRate: [1 USD/s, 5000 USD/s]
+current: {bridge.bucketRate: 5000 USD/s}
+limits: [bridge.stolen.p75 < 15M USD]
