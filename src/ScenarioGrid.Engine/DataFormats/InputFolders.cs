@@ -63,8 +63,8 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
         string[] allowed = ExtraFolder is null ? searched : [.. searched, ExtraFolder];
         try
         {
-            var paths = searched.Select(folder => RealPath.Resolve(Path.Combine(folder, name)))
-                .Where(path => allowed.Any(folder => RealPath.IsBelow(path, folder))).ToList();
+            var paths = searched.Select(folder => RealPath.ResolveBelow(folder, name, allowed, LinkReader.Local))
+                .OfType<string>().ToList();
             return paths.Find(File.Exists) ?? paths.FirstOrDefault();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)

@@ -11,12 +11,42 @@ internal static class RealPath
 
     private static readonly char[] Separators = [Path.DirectorySeparatorChar, Path.AltDirectorySeparatorChar];
 
+    private static readonly StringComparison Comparison =
+        OperatingSystem.IsWindows() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+
     /// <summary>Returns an absolute path without links. The file need not exist.</summary>
     /// <exception cref="IOException">The links form a loop.</exception>
-    public static string Resolve(string path)
+    public static string Resolve(string path) => Resolve(path, LinkReader.Local);
+
+    /// <summary>Resolves an untrusted name, and returns its path if that lies below an allowed folder.</summary>
+    /// <remarks>
+    /// No drive or network share is accessed unless an allowed folder is on it. Merely looking for a link on a share
+    /// makes Windows authenticate to that host with the user's credentials.
+    /// </remarks>
+    /// <param name="folder">The folder from which a relative name starts.</param>
+    /// <param name="name">The name of a file, which need not exist.</param>
+    /// <param name="allowed">The allowed folders.</param>
+    /// <param name="reader">The file system.</param>
+    /// <returns>An absolute path without links, or null.</returns>
+    /// <exception cref="IOException">The links form a loop.</exception>
+    public static string? ResolveBelow(string folder, string name, IReadOnlyList<string> allowed, LinkReader reader)
+    {
+        var realFolders = allowed.Select(path => Resolve(path, reader)).ToList();
+        var roots = allowed.Select(MakeAbsolute).Concat(realFolders).Select(reader.GetRoot).ToList();
+        bool MayAccess(string path) => roots.Exists(root => IsSameRoot(root, reader.GetRoot(path)));
+
+        // A path cannot leave its root except by a link, so one on a foreign root fails the final test.
+        var confined = reader with { GetTarget = path => MayAccess(path) ? reader.GetTarget(path) : null };
+        var resolved = Resolve(Path.Combine(Resolve(folder, reader), name), confined);
+        return realFolders.Exists(realFolder => IsBelow(resolved, realFolder)) ? resolved : null;
+    }
+
+    private static string MakeAbsolute(string path) => Path.Combine(Environment.CurrentDirectory, path);
+
+    private static string Resolve(string path, LinkReader reader)
     {
         var remaining = new Stack<string>();
-        var resolved = Push(Path.Combine(Environment.CurrentDirectory, path), remaining)!;
+        var resolved = Push(MakeAbsolute(path), remaining, reader)!;
         var links = 0;
         while (remaining.TryPop(out var name))
         {
@@ -27,7 +57,7 @@ internal static class RealPath
             }
 
             var next = Path.Join(resolved, name);
-            if (new FileInfo(next).LinkTarget is not { } target)
+            if (reader.GetTarget(next) is not { } target)
             {
                 resolved = next;
                 continue;
@@ -39,26 +69,23 @@ internal static class RealPath
                 throw new IOException("its symbolic links form a loop");
             }
 
-            resolved = Push(target, remaining) ?? resolved;
+            resolved = Push(target, remaining, reader) ?? resolved;
         }
 
         return resolved;
     }
 
-    /// <summary>Returns whether a resolved path lies below a folder.</summary>
-    /// <exception cref="IOException">The folder's links form a loop.</exception>
-    public static bool IsBelow(string resolvedPath, string folder)
-    {
-        var prefix = Resolve(folder).TrimEnd(Separators) + Path.DirectorySeparatorChar;
-        var comparison = OperatingSystem.IsWindows() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
-        return resolvedPath.StartsWith(prefix, comparison);
-    }
+    private static bool IsBelow(string path, string folder) =>
+        path.StartsWith(folder.TrimEnd(Separators) + Path.DirectorySeparatorChar, Comparison);
+
+    private static bool IsSameRoot(string one, string other) =>
+        one.TrimEnd(Separators).Equals(other.TrimEnd(Separators), Comparison);
 
     /// <summary>Pushes the names in a path so that the first is on top. Returns its root, or null if it is relative.
     /// </summary>
-    private static string? Push(string path, Stack<string> names)
+    private static string? Push(string path, Stack<string> names, LinkReader reader)
     {
-        var root = Path.GetPathRoot(path) ?? "";
+        var root = reader.GetRoot(path);
         var parts = path[root.Length..].Split(Separators, StringSplitOptions.RemoveEmptyEntries);
         foreach (var name in Enumerable.Reverse(parts).Where(part => part != "."))
         {
