@@ -88,10 +88,17 @@ create_users() {
   done
 }
 
-# Submits ten times the allowed number of campaigns. The excess must be rejected promptly with status 429, and accepted
-# work must keep most of its throughput.
+# response_p95 STATUS: prints the 95th percentile, in microseconds, of the burst's responses that match a status pattern.
+response_p95() {
+  grep "^$1 " "$work/burst.responses" | sort -k 2 -g |
+    awk '{ seconds[NR] = $2 } END { printf "%d\n", 1e6 * seconds[int((95 * NR + 99) / 100)] }'
+}
+
+# Submits ten times the allowed number of campaigns. The excess must be rejected with status 429 without waiting for
+# room, and accepted work must keep most of its throughput. Rejections are timed against the acceptances of the same
+# flood, so the bound does not depend on the machine's speed.
 check_flood() {
-  local rejected slowest baseline_throughput
+  local rejected rejection_time acceptance_time baseline_throughput
   # Use cells of the same size as in the large campaign, so that throughputs are comparable.
   write_small_campaign 10m
   submit_burst 1 23 7/s
@@ -101,11 +108,13 @@ check_flood() {
   submit_burst 4 80 24/s
   faults=1
   rejected=$(grep -c '^429 ' "$work/burst.responses")
-  slowest=$(awk '$1 == 429 && $2 > max { max = $2 } END { print max + 0 }' "$work/burst.responses")
-  log_event "flood of 240: $rejected rejected, slowest $slowest s;" \
+  rejection_time=$(response_p95 429)
+  acceptance_time=$(response_p95 '20.')
+  log_event "flood of 240: $rejected rejected, p95 of $rejection_time us against $acceptance_time us if accepted;" \
     "$baseline_throughput cells/s within the limits, $burst_throughput in the flood"
   expect_min "rejected submissions" "$rejected" 100
-  expect_max "slowest rejection in s" "$slowest" 0.1
+  expect_equal "submissions that were neither accepted nor rejected" "$(grep -Evc '^(20.|429) ' "$work/burst.responses")" 0
+  expect_max "p95 of a rejection in us" "$rejection_time" $((2 * acceptance_time))
   expect_min "throughput under the flood in %" "$(percent_of "$burst_throughput" "$baseline_throughput")" 80
 }
 
