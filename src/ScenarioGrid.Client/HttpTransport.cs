@@ -5,6 +5,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Network;
 
 namespace ScenarioGrid.Client;
 
@@ -31,9 +32,7 @@ public sealed class HttpTransport : IDisposable
     public HttpTransport(IReadOnlyList<Uri> urls, string? token)
     {
         _urls = urls;
-
-        // A redirect would carry the token to another host.
-        var handler = new SocketsHttpHandler { ConnectTimeout = ConnectTimeout, AllowAutoRedirect = false };
+        var handler = HttpHandlers.Create(settings => settings.ConnectTimeout = ConnectTimeout);
         _http = new HttpClient(handler) { Timeout = CallTimeout, MaxResponseContentBufferSize = MaxResponseBytes };
         if (token is not null)
         {

@@ -46,6 +46,17 @@ public partial class BannedSymbolTests
         Repository.Files("src/ScenarioGrid.Models", ".cs")
             .Where(file => HardwareVector().IsMatch(SourceText.RemoveCommentsAndLiterals(Repository.Read(file)))));
 
+    [Fact]
+    public void Every_HTTP_client_uses_the_handler_that_keeps_loopback_from_a_proxy() => Violations.AssertNone(
+        from file in Repository.Files("src", ".cs")
+        let code = Repository.Read(file)
+        where HttpType().IsMatch(code) && Path.GetFileName(file) != "HttpHandlers.cs"
+        where !code.Contains("HttpHandlers.Create(", StringComparison.Ordinal)
+        select file);
+
+    [GeneratedRegex(@"\b(HttpClient|HttpClientHandler|SocketsHttpHandler)\b")]
+    private static partial Regex HttpType();
+
     [GeneratedRegex(@"\bVector\d*[<.]")]
     private static partial Regex HardwareVector();
 }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Silo.Settings;
@@ -174,7 +175,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
 
     private static async Task ReadyAsync(LocalSilo silo, CancellationToken stop)
     {
-        using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
+        using var http = new HttpClient(HttpHandlers.Create()) { Timeout = TimeSpan.FromSeconds(5) };
         for (var clock = Stopwatch.StartNew(); clock.Elapsed < StartTimeout;)
         {
             try

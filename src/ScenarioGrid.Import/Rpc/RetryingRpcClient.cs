@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Nethereum.JsonRpc.Client;
 using Nethereum.JsonRpc.Client.RpcMessages;
+using ScenarioGrid.Engine.Network;
 
 namespace ScenarioGrid.Import.Rpc;
 
@@ -45,9 +46,8 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         _onLongWait = onLongWait;
         _stop = stop;
 
-        // A redirect could send the key to another host.
         var handler = options.Handler
-            ?? new SocketsHttpHandler { AllowAutoRedirect = false, AutomaticDecompression = DecompressionMethods.All };
+            ?? HttpHandlers.Create(settings => settings.AutomaticDecompression = DecompressionMethods.All);
         _http = new HttpClient(handler, disposeHandler: options.Handler is null)
         {
             Timeout = options.Timeout,

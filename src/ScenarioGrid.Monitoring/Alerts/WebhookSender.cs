@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Monitoring.Settings;
 
 namespace ScenarioGrid.Monitoring.Alerts;
@@ -15,13 +16,11 @@ internal sealed class WebhookSender(MonitoringOptions options, TimeProvider time
 {
     private const int TimeoutSeconds = 10;
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler
+    private readonly HttpClient _http = new(HttpHandlers.Create(settings =>
     {
-        AllowAutoRedirect = false,
-        UseCookies = false,
-        ActivityHeadersPropagator = null,
-        PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-    })
+        settings.UseCookies = false;
+        settings.ActivityHeadersPropagator = null;
+    }))
     {
         Timeout = TimeSpan.FromSeconds(TimeoutSeconds),
     };

@@ -1,4 +1,5 @@
 using System.Net;
+using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;
@@ -18,7 +19,7 @@ internal static class HealthCheck
             return SiloExitCode.Unhealthy;
         }
 
-        using var client = new HttpClient { Timeout = RequestTimeout };
+        using var client = new HttpClient(HttpHandlers.Create()) { Timeout = RequestTimeout };
         try
         {
             using var response = await client.GetAsync(uri);

@@ -9,6 +9,7 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Storage;
+using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
@@ -188,6 +189,12 @@ internal static class SiloHost
             {
                 o.Endpoint = endpoint;
                 o.Protocol = settings.TelemetryOverHttp ? OtlpExportProtocol.HttpProtobuf : OtlpExportProtocol.Grpc;
+                if (endpoint.IsLoopback)
+                {
+                    // The exporter's own client would send the metrics and their headers to a proxy.
+                    var timeout = TimeSpan.FromMilliseconds(o.TimeoutMilliseconds);
+                    o.HttpClientFactory = () => new HttpClient(HttpHandlers.Create()) { Timeout = timeout };
+                }
             }));
         }
     }
