@@ -42,7 +42,7 @@ jobs:
           global-json-file: global.json
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server
       - run: dotnet build -c Release
-      - name: Follow the pages that are too slow for .ci/run
+      - name: Follow the pages that are too slow for .ci/nightly
         run: >-
           tests/packages/run.sh
           docs/reading-a-report.md

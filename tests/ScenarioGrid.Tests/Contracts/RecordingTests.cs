@@ -24,7 +24,7 @@ public sealed class RecordingTests
         Assert.All(versions.Packages, package => Assert.Equal(GetLockedVersion(package.Key), package.Value));
     }
 
-    /// <summary>.ci/run installs the packages, and fails unless this test has passed.</summary>
+    /// <summary>.ci/nightly installs the packages, and fails unless this test has passed.</summary>
     [SkippableFact]
     [Trait("Length", "Long")]
     public async Task The_contracts_give_the_recorded_answers_again()
