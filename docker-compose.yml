@@ -56,7 +56,7 @@ x-silo: &silo
   # The liveness endpoint checks that the silo is making progress. The image has no shell, so the silo executable sends
   # the request.
   healthcheck:
-    test: [CMD, /app/ScenarioGrid.Server, --health, "http://127.0.0.1:8080/health/live"]
+    test: [CMD, /app/ScenarioGrid.Silo, --health, "http://127.0.0.1:8080/health/live"]
     interval: 10s
     timeout: 5s
     retries: 3

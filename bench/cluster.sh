@@ -3,7 +3,7 @@
 # usage: bench/cluster.sh scaling     compares one silo with two, in alternating runs (set ROUNDS, CAMPAIGN)
 #        bench/cluster.sh million     measures speed and memory on a million tiny cells (set CELLS), then cancels a run
 #        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
-# Set TOOL to the folder of a ScenarioGrid.Server.dll to measure another build.
+# Set TOOL to the folder of a ScenarioGrid.Silo.dll to measure another build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 mode=${1:?scaling, million or flood}
@@ -15,8 +15,8 @@ end() {
   rm -rf "$work"
 }
 trap end EXIT
-[ -n "${TOOL:-}" ] || dotnet build -c Release -v q --nologo src/ScenarioGrid.Server >&2
-silo=${TOOL:-src/ScenarioGrid.Server/bin/Release/net10.0}/ScenarioGrid.Server.dll
+[ -n "${TOOL:-}" ] || dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
+silo=${TOOL:-src/ScenarioGrid.Silo/bin/Release/net10.0}/ScenarioGrid.Silo.dll
 redis_port=$((20000 + RANDOM % 10000))
 redis-server --port "$redis_port" --bind 127.0.0.1 --dir "$work" --appendonly yes --appendfsync always --save '' \
   >"$work/redis.log" 2>&1 &

@@ -13,7 +13,7 @@ export const sleeperPlugin = join(sleeperFolder, 'bin/Release/net10.0/ScenarioGr
 export const sum = values => values.reduce((total, value) => total + value, 0);
 export const range = length => [...Array(length).keys()];
 
-const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Server/bin/Release/net10.0'));
+const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Silo/bin/Release/net10.0'));
 const maxStartMilliseconds = 120_000;
 
 export class LocalCluster {
@@ -48,7 +48,7 @@ export class LocalCluster {
     const environment = {
       SCENARIOGRID_PLUGINS: sleeperPlugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0', ...variables,
     };
-    const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Server.dll')], options, environment);
+    const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Silo.dll')], options, environment);
     const deadline = Date.now() + maxStartMilliseconds;
     while (!await fetch(`${http}/health/ready`).then(response => response.ok, () => false)) {
       if (child.exitCode !== null || Date.now() > deadline) throw new Error(`A silo did not start: ${this.folder}`);

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures what idle registered instances and monitors cost on Redis and three silos with default settings, and how
 # they are spread over the silos. It needs Linux, redis-server, curl and jq, and takes about ten minutes.
-# usage: [INSTANCES=1000] [MONITORS=100] [SETTLE=60] [WINDOW=120] [SILO=ScenarioGrid.Server.dll] bench/monitoring.sh
+# usage: [INSTANCES=1000] [MONITORS=100] [SETTLE=60] [WINDOW=120] [SILO=ScenarioGrid.Silo.dll] bench/monitoring.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
 instances=${INSTANCES:-1000}
@@ -132,9 +132,9 @@ print_spread() {
 }
 
 if [ -z "${SILO:-}" ]; then
-  dotnet build -c Release -v q --nologo src/ScenarioGrid.Server >&2
+  dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
 fi
-silo=${SILO:-src/ScenarioGrid.Server/bin/Release/net10.0/ScenarioGrid.Server.dll}
+silo=${SILO:-src/ScenarioGrid.Silo/bin/Release/net10.0/ScenarioGrid.Silo.dll}
 redis_port=$((20000 + RANDOM % 10000))
 
 start_cluster

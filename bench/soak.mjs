@@ -9,7 +9,7 @@ import { LocalCluster, range, root, sleeperFolder, sleeperPlugin, sum } from './
 
 const usage = `usage: node bench/soak.mjs [MINUTES]
 Runs three owners' monitors, sweeps and what-ifs on three silos for 30 minutes or more. It needs Linux and redis-server.
-Environment: TOOL (the folder of ScenarioGrid.Server.dll), KEEP (keeps the logs even if all checks pass).
+Environment: TOOL (the folder of ScenarioGrid.Silo.dll), KEEP (keeps the logs even if all checks pass).
 Build the solution with -c Release first.`;
 
 const minutes = Number(process.argv[2] ?? 30);

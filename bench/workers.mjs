@@ -12,7 +12,7 @@ Starts a fresh cluster for each number of workers (a multiple of 4), and runs th
   mixed      eight cells of 2 to 8 s per worker
   decision   serial-decision.yaml
   kill       the same, and the coordinator is killed during the decision; it must be last, after 'decision'
-Environment: TOOL (the folder of ScenarioGrid.Server.dll), LIMIT (seconds per case, 300), KEEP (keeps the logs).
+Environment: TOOL (the folder of ScenarioGrid.Silo.dll), LIMIT (seconds per case, 300), KEEP (keeps the logs).
 Silos have their default settings. SCENARIOGRID_VERIFIED_PERCENT=0 turns replica verification off.
 Build the solution with -c Release first.`;
 

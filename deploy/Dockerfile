@@ -11,16 +11,15 @@ COPY src/ScenarioGrid.Kernel/ScenarioGrid.Kernel.csproj src/ScenarioGrid.Kernel/
 COPY src/ScenarioGrid.Models/ScenarioGrid.Models.csproj src/ScenarioGrid.Models/packages.lock.json src/ScenarioGrid.Models/
 COPY src/ScenarioGrid.Engine/ScenarioGrid.Engine.csproj src/ScenarioGrid.Engine/packages.lock.json src/ScenarioGrid.Engine/
 COPY src/ScenarioGrid.Analysis/ScenarioGrid.Analysis.csproj src/ScenarioGrid.Analysis/packages.lock.json src/ScenarioGrid.Analysis/
-COPY src/ScenarioGrid.Storage/ScenarioGrid.Storage.csproj src/ScenarioGrid.Storage/packages.lock.json src/ScenarioGrid.Storage/
+COPY src/ScenarioGrid.Runs/ScenarioGrid.Runs.csproj src/ScenarioGrid.Runs/packages.lock.json src/ScenarioGrid.Runs/
 COPY src/ScenarioGrid.Reporting/ScenarioGrid.Reporting.csproj src/ScenarioGrid.Reporting/packages.lock.json src/ScenarioGrid.Reporting/
 COPY src/ScenarioGrid.Client/ScenarioGrid.Client.csproj src/ScenarioGrid.Client/packages.lock.json src/ScenarioGrid.Client/
 COPY src/ScenarioGrid.Grains/ScenarioGrid.Grains.csproj src/ScenarioGrid.Grains/packages.lock.json src/ScenarioGrid.Grains/
 COPY src/ScenarioGrid.Starters/ScenarioGrid.Starters.csproj src/ScenarioGrid.Starters/packages.lock.json src/ScenarioGrid.Starters/
 COPY src/ScenarioGrid.Import/ScenarioGrid.Import.csproj src/ScenarioGrid.Import/packages.lock.json src/ScenarioGrid.Import/
-COPY src/ScenarioGrid.Monitoring/ScenarioGrid.Monitoring.csproj src/ScenarioGrid.Monitoring/packages.lock.json src/ScenarioGrid.Monitoring/
 COPY src/ScenarioGrid.Web/ScenarioGrid.Web.csproj src/ScenarioGrid.Web/packages.lock.json src/ScenarioGrid.Web/
+COPY src/ScenarioGrid.Hosting/ScenarioGrid.Hosting.csproj src/ScenarioGrid.Hosting/packages.lock.json src/ScenarioGrid.Hosting/
 COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packages.lock.json src/ScenarioGrid.Silo/
-COPY src/ScenarioGrid.Server/ScenarioGrid.Server.csproj src/ScenarioGrid.Server/packages.lock.json src/ScenarioGrid.Server/
 
 # The lock files name no runtime identifier, so that an ordinary restore downloads no runtime packs. Locked mode needs a
 # section for the target runtime. The sed command appends an empty one, which is enough because no package has
@@ -28,7 +27,7 @@ COPY src/ScenarioGrid.Server/ScenarioGrid.Server.csproj src/ScenarioGrid.Server/
 RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
     && echo "$rid" >rid \
     && sed -i 's|^  }$|, "net10.0/'"$rid"'": {} }|' src/*/packages.lock.json \
-    && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Server
+    && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Silo
 
 COPY src/ src/
 # The editor and the reference pages embed the example campaigns.
@@ -36,7 +35,7 @@ COPY examples/ examples/
 # The reference pages embed the definitions of terms.
 COPY docs/concepts.md docs/
 RUN dotnet publish --no-restore -c Release -r "$(cat rid)" --self-contained false -p:PublishReadyToRun=true \
-    -o /app src/ScenarioGrid.Server
+    -o /app src/ScenarioGrid.Silo
 
 # The chiseled base image has no shell and no package manager, and runs as a non-root user.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled AS final
@@ -52,4 +51,4 @@ ENV MALLOC_ARENA_MAX=2
 EXPOSE 8080 11111 30000
 STOPSIGNAL SIGTERM
 USER $APP_UID
-ENTRYPOINT ["/app/ScenarioGrid.Server"]
+ENTRYPOINT ["/app/ScenarioGrid.Silo"]

@@ -64,7 +64,7 @@ compile() {
   step "compiling"
   {
     echo '<Solution>'
-    find src -name '*.csproj' ! -name ScenarioGrid.Store.csproj ! -name ScenarioGrid.Server.csproj \
+    find src -name '*.csproj' ! -name ScenarioGrid.Garnet.csproj ! -name ScenarioGrid.Silo.csproj \
       -printf '<Project Path="%p" />\n'
     echo '</Solution>'
   } >release.slnx

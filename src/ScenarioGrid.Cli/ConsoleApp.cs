@@ -16,9 +16,9 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Hosting.Settings;
 using ScenarioGrid.Import.Rpc;
-using ScenarioGrid.Silo.Settings;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Cli;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Hosting;
 
 WideVectors.RestartIfUnused();
 using var encoding = new ConsoleEncoding();

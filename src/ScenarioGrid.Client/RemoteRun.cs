@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Client;
 

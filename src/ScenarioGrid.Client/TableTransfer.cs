@@ -1,5 +1,5 @@
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Client;
 

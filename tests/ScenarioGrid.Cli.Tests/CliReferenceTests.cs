@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Hosting.Settings;
 
 namespace ScenarioGrid.Cli.Tests;
 

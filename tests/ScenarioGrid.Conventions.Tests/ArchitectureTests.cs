@@ -19,23 +19,22 @@ public class ArchitectureTests
         ["ModelChecking"] = ["Engine"],
         ["Analysis"] = ["Engine"],
         ["Testing"] = ["Analysis"],
-        ["Storage"] = ["Analysis"],
-        ["Reporting"] = ["Storage"],
+        ["Runs"] = ["Analysis"],
+        ["Reporting"] = ["Runs"],
         ["Starters"] = ["Analysis"],
-        ["Import"] = ["Starters", "Storage"],
-        ["Client"] = ["Storage"],
-        ["Grains"] = ["Client"],
-        ["Monitoring"] = ["Grains", "Import", "Reporting"],
+        ["Import"] = ["Starters", "Runs"],
+        ["Client"] = ["Runs"],
+        ["Grains"] = ["Client", "Import", "Reporting"],
         ["Web"] = ["Reporting", "Starters", "Client"],
-        ["Silo"] = ["Web", "Monitoring", "Models"],
-        ["Server"] = ["Silo"],
-        ["Store"] = [],
-        ["Cli"] = ["Silo", "Import", "ModelChecking", "Store"],
+        ["Hosting"] = ["Web", "Grains", "Models"],
+        ["Silo"] = ["Hosting"],
+        ["Garnet"] = [],
+        ["Cli"] = ["Hosting", "Import", "ModelChecking", "Garnet"],
     };
 
     /// <summary>The projects that have folders and are loaded into this test process.</summary>
     public static TheoryData<string> ProjectsWithFolders { get; } =
-        [.. AllowedReferences.Keys.Except(["Server", "Store", "Testing"])];
+        [.. AllowedReferences.Keys.Except(["Silo", "Garnet", "Testing"])];
 
     [Fact]
     public void Every_project_references_only_the_layers_below_it() => Violations.AssertNone(
@@ -55,6 +54,19 @@ public class ArchitectureTests
         var rule = SliceRuleDefinition.Slices().Matching($"ScenarioGrid.{project}.(**)").Should().BeFreeOfCycles();
         Violations.AssertNone(rule.Evaluate(architecture).Where(result => !result.Passed).Select(r => r.Description));
     }
+
+    [Theory]
+    [InlineData("Campaigns")]
+    [InlineData("Cases")]
+    [InlineData("Sharing")]
+    [InlineData("Simulation")]
+    [InlineData("Statistics")]
+    [InlineData("TimeSteps")]
+    public void Simulation_does_not_depend_on_the_readers_of_files(string folder) => Violations.AssertNone(
+        from file in Repository.Files($"src/ScenarioGrid.Engine/{folder}", ".cs")
+        from reader in new[] { "Engine.Inputs", "Engine.Loading" }
+        where Repository.Read(file).Contains(reader, StringComparison.Ordinal)
+        select $"{file} uses {reader}");
 
     [Fact]
     public void Reporting_neither_simulates_nor_assesses()
@@ -76,7 +88,7 @@ public class ArchitectureTests
     }
 
     [Fact]
-    public void Storage_starts_no_simulation()
+    public void Run_folders_start_no_simulation()
     {
         string[] simulators =
         [
@@ -85,7 +97,7 @@ public class ArchitectureTests
         ];
         bool Simulates(string member) => simulators.Any(name => member.StartsWith(name, StringComparison.Ordinal));
 
-        Violations.AssertNone(GetUsedMembers("Storage").Where(Simulates));
+        Violations.AssertNone(GetUsedMembers("Runs").Where(Simulates));
     }
 
     [Fact]

@@ -1,7 +1,7 @@
+using ScenarioGrid.Hosting;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 using ScenarioGrid.PoisonSilo;
-using ScenarioGrid.Silo.Hosting;
 
 // A silo for tests, which includes a component that fails on purpose. With the arguments "rows URL TOKENFILE CAMPAIGN",
 // it prints the stored results of a campaign instead of starting a silo.

@@ -129,11 +129,11 @@ start_silo() {
   # In a container, .NET limits its heap to 75 % of the memory limit. Only addresses and paths differ from the file.
   confine x-silo env -i "${image_settings[@]}" "${settings[@]}" HOME=/nonexistent DOTNET_ROOT="$dotnet_root" \
     DOTNET_PROCESSOR_COUNT="$(compose_value x-silo cpus)" DOTNET_GCHeapHardLimit="$(printf %x $((memory * 3 / 4)))" \
-    "$work/app/ScenarioGrid.Server" --redis "127.0.0.1:$redis_port" --http "$url" --silo-port 0 --gateway-port 0 \
+    "$work/app/ScenarioGrid.Silo" --redis "127.0.0.1:$redis_port" --http "$url" --silo-port 0 --gateway-port 0 \
     --tokens-file "$work/tokens" >>"$work/silo.log" 2>&1 &
   silo=$!
   wait_for "$silo" curl -fsS "$url/health/ready" || fail "the silo did not start"
-  "$work/app/ScenarioGrid.Server" --health "$url/health/live" || fail "the image's health check fails"
+  "$work/app/ScenarioGrid.Silo" --health "$url/health/live" || fail "the image's health check fails"
 }
 
 stop_all() {

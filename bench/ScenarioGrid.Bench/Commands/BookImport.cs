@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
-using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Engine.Inputs.Positions;
+using ScenarioGrid.Engine.Inputs.Reduction;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Positions;
 

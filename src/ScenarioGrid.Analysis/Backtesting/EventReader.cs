@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.MarketData;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Analysis.Backtesting;

@@ -1,9 +1,8 @@
 using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Reduction;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;

@@ -1,4 +1,5 @@
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Analysis.Backtesting;
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Analysis.Calibration;
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;

@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Perpetuals;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
 using ScenarioGrid.Kernel.Margin;
 
 namespace ScenarioGrid.Analysis.Exposure;

@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Units;
 

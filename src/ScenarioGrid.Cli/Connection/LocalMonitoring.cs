@@ -5,10 +5,10 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Client.Remote;
+using ScenarioGrid.Grains.Settings;
+using ScenarioGrid.Hosting.Local;
+using ScenarioGrid.Hosting.Settings;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Monitoring.Settings;
-using ScenarioGrid.Silo.Local;
-using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.Connection;
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Hosting.Settings;
 using ScenarioGrid.Import.Rpc;
-using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.Connection;
 

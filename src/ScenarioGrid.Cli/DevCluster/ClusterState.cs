@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
@@ -82,7 +82,7 @@ internal sealed record ClusterState
 /// <summary>The job store of a development cluster.</summary>
 /// <param name="Process">Its process.</param>
 /// <param name="Port">Its port on loopback.</param>
-/// <param name="Program">The name of the program: redis-server or ScenarioGrid.Store.</param>
+/// <param name="Program">The name of the program: redis-server or ScenarioGrid.Garnet.</param>
 internal sealed record LocalStore(ProcessStamp Process, int Port, string Program);
 
 /// <summary>A silo of a development cluster.</summary>

@@ -5,7 +5,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Hosting.Settings;
 
 namespace ScenarioGrid.Cli.DevCluster;
 

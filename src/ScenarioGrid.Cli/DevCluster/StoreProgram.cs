@@ -7,11 +7,11 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>
-/// Runs the job store of a development cluster: redis-server if it is installed, otherwise ScenarioGrid.Store.
+/// Runs the job store of a development cluster: redis-server if it is installed, otherwise ScenarioGrid.Garnet.
 /// </summary>
 internal static class StoreProgram
 {
-    /// <summary>The environment variable that names the assembly of ScenarioGrid.Store.</summary>
+    /// <summary>The environment variable that names the assembly of ScenarioGrid.Garnet.</summary>
     public const string Variable = "SCENARIOGRID_STORE";
 
     private const string Redis = "redis-server";
@@ -43,7 +43,7 @@ internal static class StoreProgram
 
         var program = FindBundledStore() ?? throw new CommandException(ExitCode.Usage,
             $"the cluster needs a store: install redis-server ({InstallCommand}). In a clone of "
-            + "the repository, you can build a substitute instead: dotnet build -c Release src/ScenarioGrid.Store");
+            + "the repository, you can build a substitute instead: dotnet build -c Release src/ScenarioGrid.Garnet");
         string[] command = [.. Programs.GetDotnetCommand(program), "--port", Programs.Format(port), "--folder", data];
         return new LocalStore(Daemon.Start(log, command), port, Path.GetFileNameWithoutExtension(program));
     }
@@ -130,20 +130,20 @@ internal static class StoreProgram
         .Select(f => Path.Combine(f, program)).FirstOrDefault(File.Exists);
 
     /// <summary>
-    /// Looks for ScenarioGrid.Store in SCENARIOGRID_STORE, next to the CLI, and in the source checkout.
+    /// Looks for ScenarioGrid.Garnet in SCENARIOGRID_STORE, next to the CLI, and in the source checkout.
     /// </summary>
     private static string? FindBundledStore()
     {
-        const string dll = "ScenarioGrid.Store.dll";
+        const string dll = "ScenarioGrid.Garnet.dll";
         var here = new DirectoryInfo(AppContext.BaseDirectory);
         string?[] places =
         [
             Environment.GetEnvironmentVariable(Variable),
             Path.Combine(here.FullName, "store", dll),
 
-            // src/ScenarioGrid.Cli/bin/Release/net10.0 -> src/ScenarioGrid.Store/bin/Release/net10.0
+            // src/ScenarioGrid.Cli/bin/Release/net10.0 -> src/ScenarioGrid.Garnet/bin/Release/net10.0
             here.Parent?.Parent?.Parent?.Parent is { } sources
-                ? Path.Combine(sources.FullName, "ScenarioGrid.Store", "bin", here.Parent.Name, here.Name, dll)
+                ? Path.Combine(sources.FullName, "ScenarioGrid.Garnet", "bin", here.Parent.Name, here.Name, dll)
                 : null,
         ];
         return places.FirstOrDefault(p => p is { Length: > 0 } && File.Exists(p));

@@ -1,9 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Settings;
+using ScenarioGrid.Hosting.Local;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Monitoring.Settings;
-using ScenarioGrid.Silo.Local;
 
 namespace ScenarioGrid.Cli.LocalMonitors;
 

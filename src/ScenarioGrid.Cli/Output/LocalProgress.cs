@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using static System.FormattableString;
 
 namespace ScenarioGrid.Cli.Output;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 

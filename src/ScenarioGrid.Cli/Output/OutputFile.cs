@@ -1,5 +1,5 @@
 using System.Text;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
 

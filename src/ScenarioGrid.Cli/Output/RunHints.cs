@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Sweeps;
 

@@ -62,7 +62,7 @@ public interface ICampaignService
     Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller);
 
     /// <summary>
-    /// Returns the evidence for the decision of a completed campaign, as <see cref="Storage.DecisionFormat"/> writes
+    /// Returns the evidence for the decision of a completed campaign, as <see cref="Runs.DecisionFormat"/> writes
     /// it. The array is empty if there is none.
     /// </summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Client.Monitoring;

@@ -1,6 +1,6 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
 
 namespace ScenarioGrid.Client.Monitoring;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.TimeSteps;
@@ -27,7 +26,7 @@ public static class CaseSimulator
         }
 
         var single = CreateCampaign(campaign, request, out var probed);
-        return new(request.OmitsEstimates ? StoredMeasures.SelectLimited(single) : single)
+        return new(request.OmitsEstimates ? CampaignMeasures.SelectLimited(single) : single)
         {
             Retest = request.Retest,
             ValuesFrom = request.ValuesFrom,

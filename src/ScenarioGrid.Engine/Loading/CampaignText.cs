@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Engine.Loading;
 

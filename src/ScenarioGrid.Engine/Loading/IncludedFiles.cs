@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Engine.Loading;

@@ -1,5 +1,5 @@
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 

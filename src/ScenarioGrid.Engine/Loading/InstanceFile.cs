@@ -1,6 +1,6 @@
-using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 

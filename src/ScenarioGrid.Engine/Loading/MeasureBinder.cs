@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
@@ -31,7 +31,7 @@ internal sealed class MeasureBinder
         _system = system;
         _keys = keys;
         _values = values;
-        _all = [.. system.Instances.SelectMany(GetMeasures)];
+        _all = [.. system.Instances.SelectMany(CampaignMeasures.GetMeasures)];
         Sums = new SumBinder(system, keys, values, horizon, _all, FindTerm);
         Figures = new FigureBinder(system, keys.Problems, _all);
         CheckColumnCollisions();
@@ -57,15 +57,6 @@ internal sealed class MeasureBinder
     public IReadOnlyList<MeasureSpec> ExpandSums(IEnumerable<int> measures) =>
         [.. measures.SelectMany(GetParts).DistinctBy(measure => measure.Name)];
 
-    /// <summary>Returns the measures that an instance publishes.</summary>
-    /// <param name="spec">The instance.</param>
-    /// <param name="instance">Its position in tick order.</param>
-    public static IEnumerable<MeasureSpec> GetMeasures(InstanceSpec spec, int instance) => spec.Kind.Ports
-        .Where(p => p.Aggregation != Aggregation.None)
-        .SelectMany(p => p.IsList
-            ? GetListMeasures(spec, instance, p)
-            : [new MeasureSpec($"{spec.Name}.{p.Name}", instance, p)]);
-
     /// <summary>Reports measures of different instances whose names map to the same result column.</summary>
     private void CheckColumnCollisions()
     {
@@ -86,16 +77,6 @@ internal sealed class MeasureBinder
     private string DescribeCollision(MeasureSpec one, string other) =>
         $"{one.Name} and {other} would have the same column "
         + $"name in the results; rename {(one.IsSum ? one.Name : _system.Instances[one.Instance].Name)}";
-
-    /// <summary>
-    /// Returns one measure for each instance in a list slot, such as <c>router.cost.pool</c>. An item that is a slot
-    /// reference keeps that name, as in <c>router.cost.twap.venue</c>, because its instance may vary between
-    /// configurations.
-    /// </summary>
-    private static IEnumerable<MeasureSpec> GetListMeasures(InstanceSpec spec, int instance, PortInfo port) =>
-        spec.DeclaredSlots.GetValueOrDefault(port.Route!.Slots[0], []).Select((named, item) => new MeasureSpec(
-            $"{spec.Name}.{port.Name}.{named}", instance, port with { DisplayName = $"{port.DisplayName} of {named}" })
-            { Item = item, ListItemName = named });
 
     /// <summary>Returns true for a limit on all subjects of an exact figure, such as "lending.failureLoss.*".</summary>
     public static bool HasWildcardSubject(SpecScalar limit) =>

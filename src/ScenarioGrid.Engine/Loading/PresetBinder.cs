@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Engine.Loading;

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Units;

@@ -1,10 +1,9 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Perpetuals;
-using ScenarioGrid.Engine.Positions;
-using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
+using ScenarioGrid.Engine.Inputs.Positions;
+using ScenarioGrid.Engine.Inputs.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Margin;

@@ -66,33 +66,7 @@ internal static class StoredMeasures
         HashSet<int> used = [.. listed, .. campaign.CriterionStatistics().Select(criterion => criterion.Measure)];
         var needed = campaign.Measures.Index().Where(measure => IsNeeded(campaign, measure.Item));
         used.UnionWith(needed.Select(measure => measure.Index));
-        return Keep(campaign, used);
-    }
-
-    /// <summary>Returns the campaign without objectives, and with only the measures that its limits need.</summary>
-    public static Campaign SelectLimited(Campaign campaign) =>
-        Keep(campaign with { Objectives = [], Costs = [] }, campaign.Limits.Select(limit => limit.Measure));
-
-    /// <summary>Keeps some measures and the terms of the sums among them.</summary>
-    private static Campaign Keep(Campaign campaign, IEnumerable<int> kept)
-    {
-        HashSet<int> used = [.. kept];
-        used.UnionWith([.. used.SelectMany(measure => campaign.Measures[measure].Terms)]);
-        var byIsStored = campaign.Measures.Index().ToLookup(measure => used.Contains(measure.Index));
-        var positions = byIsStored[true].Index().ToDictionary(m => m.Item.Index, m => m.Index);
-        int[] Renumber(IEnumerable<int> measures) => [.. measures.Select(measure => positions[measure])];
-
-        var stored = byIsStored[true].Select(m => m.Item with { Terms = Renumber(m.Item.Terms) });
-        var objectives = campaign.Objectives.Select(item => item with { Measure = positions[item.Measure] });
-        var limits = campaign.Limits.Select(item => item with { Measure = positions[item.Measure] });
-        return campaign with
-        {
-            Measures = [.. stored],
-            UnstoredMeasures = [.. byIsStored[false].Select(m => m.Item)],
-            Objectives = [.. objectives],
-            Limits = [.. limits],
-            Costs = Renumber(campaign.Costs),
-        };
+        return CampaignMeasures.Keep(campaign, used);
     }
 
     /// <summary>Returns true if the verdict, a check or the memo may read a measure that no criterion names.</summary>

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;

@@ -1,6 +1,6 @@
 using System.Text;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Engine.Loading;

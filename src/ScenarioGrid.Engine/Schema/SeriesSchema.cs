@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Engine.Schema;

@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Coordination;
 

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Coordination;
 

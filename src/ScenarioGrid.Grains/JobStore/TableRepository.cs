@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Grains.JobStore;
 

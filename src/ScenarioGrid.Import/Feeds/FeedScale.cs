@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Kernel.Positions;
 

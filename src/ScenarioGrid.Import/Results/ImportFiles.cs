@@ -5,7 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Rpc;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Import.Results;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Formats;
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Perpetuals;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 
 namespace ScenarioGrid.Starters.Lending;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;

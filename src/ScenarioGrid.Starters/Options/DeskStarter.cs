@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Options;

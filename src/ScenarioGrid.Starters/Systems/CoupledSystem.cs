@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;

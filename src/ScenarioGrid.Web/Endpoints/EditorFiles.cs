@@ -2,9 +2,8 @@ using System.Text;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Starters.Lending;
 

@@ -1,9 +1,9 @@
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Web.Endpoints;
 

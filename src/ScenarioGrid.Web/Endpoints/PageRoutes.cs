@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;

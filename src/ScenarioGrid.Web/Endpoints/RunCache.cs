@@ -3,7 +3,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;

@@ -1,5 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.DataFormats;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;

@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Web.Pages;
 

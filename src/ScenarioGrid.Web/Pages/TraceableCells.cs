@@ -4,7 +4,7 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Web.Pages;
 

@@ -5,8 +5,8 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Hosting.Redis;
 using ScenarioGrid.Models;
-using ScenarioGrid.Silo.Store;
 using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Security;
 

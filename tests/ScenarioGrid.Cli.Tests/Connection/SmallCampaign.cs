@@ -1,7 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 

@@ -7,7 +7,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.LocalMonitors;
 

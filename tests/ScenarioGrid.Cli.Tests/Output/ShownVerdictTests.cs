@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Output;
 

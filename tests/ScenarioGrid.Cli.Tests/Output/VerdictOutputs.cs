@@ -6,7 +6,7 @@ using Microsoft.VisualBasic.FileIO;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Output;
 

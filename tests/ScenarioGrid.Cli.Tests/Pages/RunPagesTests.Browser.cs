@@ -1,7 +1,7 @@
 using Microsoft.Playwright;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;

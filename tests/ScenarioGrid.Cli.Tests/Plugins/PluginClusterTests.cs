@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Plugins;
 

@@ -7,7 +7,7 @@ using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Plugins;
 

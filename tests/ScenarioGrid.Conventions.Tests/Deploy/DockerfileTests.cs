@@ -26,9 +26,9 @@ public partial class DockerfileTests
     public void The_entry_point_matches_the_silo_project_and_only_the_image_restores_runtime_packs()
     {
         var project = XDocument.Load(
-            Path.Combine(Repository.Root, "src/ScenarioGrid.Server/ScenarioGrid.Server.csproj"));
+            Path.Combine(Repository.Root, "src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj"));
         Assert.Empty(project.Descendants("AssemblyName"));
-        Assert.Equal("""ENTRYPOINT ["/app/ScenarioGrid.Server"]""", LastStage.Single(i => i.StartsWith("ENTRYPOINT")));
+        Assert.Equal("""ENTRYPOINT ["/app/ScenarioGrid.Silo"]""", LastStage.Single(i => i.StartsWith("ENTRYPOINT")));
         Assert.Empty(project.Descendants("RuntimeIdentifiers"));
         Assert.Contains(Instructions, i => i.Contains("dotnet restore --locked-mode -r ", StringComparison.Ordinal));
     }
@@ -39,7 +39,7 @@ public partial class DockerfileTests
         var copied = Instructions.Where(i => i.StartsWith("COPY ") && !i.Contains("--from", StringComparison.Ordinal))
             .SelectMany(i => i.Split(' ')[1..^1]).ToArray();
         Violations.AssertNone(copied.Where(c => !Repository.Exists(c)));
-        Violations.AssertNone(FindProjects("src/ScenarioGrid.Server/ScenarioGrid.Server.csproj")
+        Violations.AssertNone(FindProjects("src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj")
             .SelectMany(p => new[] { p, $"{Path.GetDirectoryName(p)}/packages.lock.json" }).Except(copied));
     }
 

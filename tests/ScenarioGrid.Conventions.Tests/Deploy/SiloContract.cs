@@ -15,7 +15,7 @@ internal static partial class SiloContract
 
     /// <summary>The environment variables of the silo's settings, read from its source code.</summary>
     public static readonly IReadOnlySet<string> Settings = SettingDeclaration()
-        .Matches(Repository.Read("src/ScenarioGrid.Silo/Settings/Setting.cs"))
+        .Matches(Repository.Read("src/ScenarioGrid.Hosting/Settings/Setting.cs"))
         .Select(m => m.Groups[2].Success ? m.Groups[2].Value : ToVariableName(m.Groups[1].Value))
         .ToHashSet(StringComparer.Ordinal);
 
@@ -26,7 +26,7 @@ internal static partial class SiloContract
     };
 
     private static readonly IReadOnlyList<(string Kind, string Name)> Instruments =
-        [.. new[] { "Grains/Telemetry/GridMeter", "Grains/Scheduling/GridGauges", "Monitoring/Monitors/MonitorGauges" }
+        [.. new[] { "Grains/Telemetry/GridMeter", "Grains/Scheduling/GridGauges", "Grains/Monitors/MonitorGauges" }
             .SelectMany(f => InstrumentDeclaration().Matches(Repository.Read($"src/ScenarioGrid.{f}.cs")))
             .Select(ParseInstrument)];
 

@@ -6,7 +6,7 @@ public class SiloContractTests
     [Fact]
     public void All_settings_of_the_silo_are_found()
     {
-        var source = Repository.Read("src/ScenarioGrid.Silo/Settings/Setting.cs");
+        var source = Repository.Read("src/ScenarioGrid.Hosting/Settings/Setting.cs");
         Assert.Equal(source.Split("public static Setting ").Length - 1, SiloContract.Settings.Count);
         string[] sample = ["SCENARIOGRID_REDIS", "SCENARIOGRID_REDIS_PASSWORD_FILE", "SCENARIOGRID_ADDRESS",
             "SCENARIOGRID_HTTP", "SCENARIOGRID_TOKENS_FILE", "OTEL_EXPORTER_OTLP_ENDPOINT"];

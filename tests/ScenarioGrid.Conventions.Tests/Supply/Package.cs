@@ -25,7 +25,7 @@ internal sealed record Package(string Name, string Version, string Licence, stri
         ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
 
     /// <summary>All packages in the lock files of the CLI, the silo and the store.</summary>
-    public static IReadOnlyList<Package> All { get; } = [.. new[] { "Cli", "Server", "Store" }
+    public static IReadOnlyList<Package> All { get; } = [.. new[] { "Cli", "Silo", "Garnet" }
         .SelectMany(p => ReadLockFile($"src/ScenarioGrid.{p}/packages.lock.json")).Distinct()
         .OrderBy(p => p.Name, StringComparer.OrdinalIgnoreCase).ThenBy(p => p.Version, StringComparer.Ordinal)
         .Select(p => Load(p.Name, p.Version))];

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
 

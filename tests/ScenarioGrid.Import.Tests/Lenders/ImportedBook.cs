@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;

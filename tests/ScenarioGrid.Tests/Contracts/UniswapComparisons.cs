@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Venues;
 using ScenarioGrid.Testing;
-using ScenarioGrid.Tests.Engine.DataFormats;
+using ScenarioGrid.Tests.Engine.Inputs.DataFormats;
 using static System.FormattableString;
 
 namespace ScenarioGrid.Tests.Contracts;

@@ -60,7 +60,7 @@ export class Cluster {
   async startSilo(name) {
     const url = `http://127.0.0.1:${await findFreePort()}`;
     this.#urls.set(name, url);
-    this.#start(name, 'dotnet', [getAssembly('ScenarioGrid.Server')], {
+    this.#start(name, 'dotnet', [getAssembly('ScenarioGrid.Silo')], {
       SCENARIOGRID_REDIS: `127.0.0.1:${this.#redisPort}`,
       SCENARIOGRID_REDIS_USER: 'scenariogrid',
       SCENARIOGRID_REDIS_PASSWORD_FILE: this.passwordFile,

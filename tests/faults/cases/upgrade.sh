@@ -2,7 +2,7 @@
 
 case_F22() {
   local k other=$work/other
-  dotnet build src/ScenarioGrid.Server -c Release -v q -p:Version=0.0.9 --artifacts-path "$other" \
+  dotnet build src/ScenarioGrid.Silo -c Release -v q -p:Version=0.0.9 --artifacts-path "$other" \
     >"$work/build.log" 2>&1 || abort "the other build failed: $(tail -n 3 "$work/build.log")"
   start_cluster 3
   submit 1 reference
@@ -19,7 +19,7 @@ case_F22() {
   check_reference_campaign 1
   log_event "silo 3 restarts with another engine version"
   terminate_silo 3
-  silo_dll=$(find "$other/bin" -name ScenarioGrid.Server.dll | head -n 1)
+  silo_dll=$(find "$other/bin" -name ScenarioGrid.Silo.dll | head -n 1)
   start_silo 3
   await_silos 3
   check_engine_isolation newer 1 3

@@ -3,8 +3,8 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;

@@ -10,7 +10,7 @@ using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html;
 using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 

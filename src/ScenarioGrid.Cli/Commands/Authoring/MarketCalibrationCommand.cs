@@ -5,7 +5,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 

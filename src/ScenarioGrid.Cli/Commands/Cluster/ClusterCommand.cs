@@ -5,7 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Hosting.Settings;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 

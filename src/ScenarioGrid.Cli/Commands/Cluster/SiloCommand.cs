@@ -1,7 +1,7 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Hosting;
 using ScenarioGrid.Models;
-using ScenarioGrid.Silo.Hosting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 

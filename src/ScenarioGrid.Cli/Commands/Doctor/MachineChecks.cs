@@ -6,9 +6,9 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Hosting;
 using ScenarioGrid.Models;
-using ScenarioGrid.Silo.Hosting;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Doctor;
 

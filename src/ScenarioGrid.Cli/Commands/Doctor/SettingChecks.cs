@@ -8,9 +8,9 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Sharing;
+using ScenarioGrid.Hosting.Settings;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.Commands.Doctor;
 

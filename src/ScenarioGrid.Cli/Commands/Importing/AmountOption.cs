@@ -1,6 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Cli.Commands.Importing;
 

@@ -3,7 +3,7 @@ using System.Text;
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

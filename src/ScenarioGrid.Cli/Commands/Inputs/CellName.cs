@@ -4,7 +4,7 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Hosting.Settings;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

@@ -3,8 +3,8 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Perpetuals;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Margin;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.MarketData;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;
 

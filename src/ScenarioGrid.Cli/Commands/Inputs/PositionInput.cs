@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Monitoring.Snapshots;
+using ScenarioGrid.Grains.Snapshots;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Monitoring;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 
 namespace ScenarioGrid.Cli.Commands.Monitoring;
 

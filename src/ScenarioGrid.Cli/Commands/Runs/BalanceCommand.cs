@@ -9,7 +9,7 @@ using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 

@@ -10,7 +10,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 

@@ -7,10 +7,10 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.LocalMonitors;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Sweeps;
+using ScenarioGrid.Grains.Settings;
+using ScenarioGrid.Hosting.Local;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Monitoring.Settings;
-using ScenarioGrid.Silo.Local;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 

@@ -2,7 +2,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Cluster;

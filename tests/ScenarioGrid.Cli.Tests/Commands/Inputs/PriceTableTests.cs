@@ -4,10 +4,10 @@ using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Inputs;

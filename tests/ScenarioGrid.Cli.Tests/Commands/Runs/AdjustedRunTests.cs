@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 

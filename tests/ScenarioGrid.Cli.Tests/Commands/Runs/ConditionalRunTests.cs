@@ -5,7 +5,7 @@ using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 

@@ -5,7 +5,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Api;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;

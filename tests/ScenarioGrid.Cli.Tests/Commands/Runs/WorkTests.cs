@@ -1,6 +1,6 @@
 using ScenarioGrid.Cli.Commands.Authoring;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 

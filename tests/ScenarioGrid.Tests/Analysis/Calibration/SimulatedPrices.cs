@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Tests.Analysis.Calibration;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Tests.Analysis.Exposure;

@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 
 namespace ScenarioGrid.Tests.Analysis.Search;

@@ -2,7 +2,7 @@ using System.Reflection.PortableExecutable;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models;
 

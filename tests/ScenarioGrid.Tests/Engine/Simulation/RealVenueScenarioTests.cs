@@ -1,5 +1,5 @@
-using ScenarioGrid.Tests.Engine.DataFormats;
-using static ScenarioGrid.Tests.Engine.DataFormats.MarketDataFolder;
+using ScenarioGrid.Tests.Engine.Inputs.DataFormats;
+using static ScenarioGrid.Tests.Engine.Inputs.DataFormats.MarketDataFolder;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Engine.Inputs.Reduction;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Tests.Bands;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Positions;
-using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Engine.Inputs.Positions;
+using ScenarioGrid.Engine.Inputs.Reduction;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Lending.Parts;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Perpetuals;
 using ScenarioGrid.Models;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Perpetuals;

@@ -1,0 +1,67 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace ScenarioGrid.Engine.Inputs.DataFormats;
+
+/// <summary>A contract under Deribit's name, such as BTC-27MAR26-60000-P, BTC-27MAR26, BTC-PERPETUAL or BTC.</summary>
+/// <remarks>A settlement coin, as in SOL_USDC, is not part of the underlying. In a strike, d is the decimal point.
+/// </remarks>
+/// <param name="Underlying">The underlying, in capitals.</param>
+internal sealed partial record ContractName(string Underlying)
+{
+    /// <summary>The settlement coin if the name has one, and otherwise empty.</summary>
+    public string Settlement { get; private init; } = "";
+
+    /// <summary>Whether the contract is a perpetual future.</summary>
+    public bool IsPerpetual { get; private init; }
+
+    /// <summary>The start of the UTC day of the expiry in seconds since 1970, or null without an expiry.</summary>
+    public double? ExpiryDay { get; private init; }
+
+    /// <summary>The strike of an option in dollars per coin, or null for another contract.</summary>
+    public double? Strike { get; private init; }
+
+    /// <summary>Whether the contract is a call.</summary>
+    public bool IsCall { get; private init; }
+
+    /// <summary>Whether the name stands for the coin itself.</summary>
+    public bool IsCoin => !IsPerpetual && ExpiryDay is null;
+
+    /// <summary>Parses a name, ignoring case. Returns null if it is invalid.</summary>
+    public static ContractName? Parse(string text)
+    {
+        if (Pattern().Match(text.ToUpperInvariant()) is not { Success: true, Groups: var parts })
+        {
+            return null;
+        }
+
+        var name = new ContractName(parts["underlying"].Value)
+        {
+            Settlement = parts["settlement"].Value,
+            IsPerpetual = parts["perpetual"].Success,
+            IsCall = parts["type"].Value == "C",
+        };
+        if (!parts["day"].Success)
+        {
+            return name;
+        }
+
+        var culture = CultureInfo.InvariantCulture;
+        var date = $"{parts["day"].Value} {parts["month"].Value} 20{parts["year"].Value}";
+        if (!DateTime.TryParseExact(date, "d MMM yyyy", culture, DateTimeStyles.None, out var day))
+        {
+            return null;
+        }
+
+        return name with
+        {
+            ExpiryDay = (day - DateTime.UnixEpoch).TotalSeconds,
+            Strike = parts["strike"].Success ? double.Parse(parts["strike"].Value.Replace('D', '.'), culture) : null,
+        };
+    }
+
+    [GeneratedRegex("^(?<underlying>[A-Z0-9]{1,20})(_(?<settlement>USD[CT]))?(-(?<perpetual>PERPETUAL)"
+        + "|-(?<day>[0-9]{1,2})(?<month>[A-Z]{3})(?<year>[0-9]{2})"
+        + @"(-(?<strike>[0-9]{1,12}([D.][0-9]{1,12})?)-(?<type>[CP]))?)?\z")]
+    private static partial Regex Pattern();
+}

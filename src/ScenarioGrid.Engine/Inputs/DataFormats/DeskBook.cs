@@ -1,0 +1,39 @@
+using ScenarioGrid.Kernel.Options;
+
+namespace ScenarioGrid.Engine.Inputs.DataFormats;
+
+/// <summary>The accounts of an options desk, with the quotes by which their positions are valued.</summary>
+/// <param name="Time">The time of the latest quote, in UTC.</param>
+/// <param name="Markets">The underlyings, in the order of the file.</param>
+/// <param name="Accounts">The accounts, in the order of the file.</param>
+/// <param name="QuotesNameAssets">Whether the file of quotes has a column that names the underlying.</param>
+public sealed record DeskBook(
+    DateTime Time, IReadOnlyList<DeskMarket> Markets, IReadOnlyList<DeskAccount> Accounts, bool QuotesNameAssets)
+{
+    /// <summary>The sum of the accounts' values, in dollars.</summary>
+    public double Equity => Accounts.Sum(account => account.Value);
+
+    /// <summary>Returns the positions of all accounts in one underlying.</summary>
+    /// <param name="market">The index of the underlying in <see cref="Markets"/>.</param>
+    public DeskHoldings Combine(int market)
+    {
+        var parts = Accounts.Select(account => account.Holdings[market]).ToList();
+        var futures = parts.SelectMany(part => part.Futures);
+        var options = parts.SelectMany(part => part.Options);
+        return new DeskHoldings(Markets[market].Spot, parts.Sum(part => part.Coins), [.. futures], [.. options]);
+    }
+}
+
+/// <summary>An underlying of a <see cref="DeskBook"/>.</summary>
+/// <param name="Name">The name in capitals, such as BTC.</param>
+/// <param name="Spot">The price in dollars per coin.</param>
+/// <param name="MonthVolatility">
+/// The implied volatility of the quote that is nearest to 30 days and to the money, or null without quotes.
+/// </param>
+public sealed record DeskMarket(string Name, double Spot, double? MonthVolatility);
+
+/// <summary>An account of a <see cref="DeskBook"/>.</summary>
+/// <param name="Name">The name in the file.</param>
+/// <param name="Value">The equity in dollars, including options and coins at their marks.</param>
+/// <param name="Holdings">The positions in each of the book's underlyings.</param>
+public sealed record DeskAccount(string Name, double Value, IReadOnlyList<DeskHoldings> Holdings);

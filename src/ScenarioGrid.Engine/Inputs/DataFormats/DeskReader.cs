@@ -1,0 +1,300 @@
+using System.Globalization;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Options;
+
+namespace ScenarioGrid.Engine.Inputs.DataFormats;
+
+/// <summary>The reader of an options desk's file, which has one row per account and contract.</summary>
+public sealed class DeskReader
+{
+    /// <summary>The largest number of rows.</summary>
+    internal const int MaxRows = 5000;
+
+    /// <summary>The largest size in coins, and the largest price or equity in dollars.</summary>
+    internal const double MaxAmount = 1e12;
+
+    /// <summary>The notional value of a position per dollar of equity above which its unit is rejected.</summary>
+    private const double MaxLeverage = 1000;
+
+    /// <summary>The largest relative difference between a mark price and a forward that expires now.</summary>
+    private const double MaxBasis = 0.05;
+
+    /// <summary>The increase of <see cref="MaxBasis"/> per year to the forward's expiry.</summary>
+    private const double MaxBasisPerYear = 0.3;
+
+    private static readonly FileColumn Account = new("account");
+    private static readonly FileColumn Market = new("market", "instrument_name", "instrument");
+    private static readonly FileColumn Size = new("size");
+    private static readonly FileColumn MarkPrice = new("markPrice") { IsOptional = true };
+    private static readonly FileColumn AccountValue = new("accountValue");
+
+    private readonly ColumnFile _file;
+    private readonly OptionChain _chain;
+    private readonly bool _hasOneUnderlying;
+    private readonly List<Row> _rows = [];
+    private int? _firstMarkedOptionLine;
+
+    private DeskReader(ColumnFile file, OptionChain chain, bool hasOneUnderlying)
+    {
+        _file = file;
+        _chain = chain;
+        _hasOneUnderlying = hasOneUnderlying;
+    }
+
+    /// <summary>Reads two files that a command names. Returns null after reporting an error.</summary>
+    /// <param name="positionsPath">The path of the file of positions.</param>
+    /// <param name="quotesPath">The path of the file of option quotes.</param>
+    /// <param name="hasOneUnderlying">Whether a second underlying is an error, as it is for a simulation.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
+    public static DeskBook? Read(string positionsPath, string quotesPath, bool hasOneUnderlying, DiagnosticBag problems)
+    {
+        DataFileKeys CreateKeys(string path) =>
+            new(new SpecScalar(null, "", path, 1, 1, path, isPlain: true, textColumn: 0), [], problems)
+            {
+                ColumnAdvice = "Rename or remove the column in the file",
+            };
+
+        // A command may read any file that its user names.
+        static InputFolders Allow(string path) =>
+            new(Directory.GetCurrentDirectory(), Path.GetDirectoryName(RealPath.Resolve(path)));
+
+        var quotes = OptionQuoteFile.ReadChain(CreateKeys(quotesPath), Allow(quotesPath));
+        return quotes is null ? null : Read(CreateKeys(positionsPath), Allow(positionsPath), quotes, hasOneUnderlying);
+    }
+
+    /// <summary>Reads the file that a campaign's keys name. Returns null after reporting an error.</summary>
+    internal static DeskBook? Read(
+        DataFileKeys keys, InputFolders folders, List<OptionQuoteRow> quotes, bool hasOneUnderlying)
+    {
+        using var file = keys.Open(folders, [Account, Market, Size, MarkPrice, AccountValue]);
+        return file is null ? null : new DeskReader(file, new(quotes), hasOneUnderlying).ReadBook(keys.Problems);
+    }
+
+    private static string Format(double amount) => amount.ToString("G9", CultureInfo.InvariantCulture);
+
+    private static DeskHoldings Collect(IEnumerable<Row> account, DeskMarket market)
+    {
+        var rows = account.Where(row => row.Contract.Underlying == market.Name).ToList();
+        var coins = rows.Where(row => row.Contract.IsCoin).Sum(row => row.Size);
+        var futures = rows.Where(row => row is { Contract.IsCoin: false, Option: null })
+            .Select(row => new DeskFuture(row.Size, row.Price ?? market.Spot, row.Years));
+        var options = rows.Select(row => row.Option).OfType<DeskOption>();
+        return new DeskHoldings(market.Spot, coins, [.. futures], [.. options]);
+    }
+
+    private DeskBook? ReadBook(DiagnosticBag problems)
+    {
+        while (_file.Read())
+        {
+            if (_rows.Count == MaxRows)
+            {
+                _file.Error(null, "TOO_MANY_ROWS", $"a desk has at most {MaxRows} positions; add up its accounts");
+                break;
+            }
+
+            if (ReadRow() is { } row && AgreesWithEarlierRows(row) && AddQuote(row) is { } quoted && IsInCoins(quoted))
+            {
+                _rows.Add(quoted);
+            }
+        }
+
+        if (!_file.HasErrors && !_rows.Exists(row => row.Option is not null))
+        {
+            problems.Add(_file.Name, 1, 1, "NO_EFFECT", "the file has no option, so the quotes apply to nothing; "
+                + "name options as Deribit does, such as BTC-27MAR26-60000-P");
+        }
+
+        if (_firstMarkedOptionLine is { } line)
+        {
+            problems.Warn(_file.Name, line, 1, "UNUSED_COLUMN",
+                $"the markPrice of options is not used, because {_chain.File} gives their value; leave it empty");
+        }
+
+        return _file.HasErrors ? null : CreateBook();
+    }
+
+    private DeskBook CreateBook()
+    {
+        var markets = _rows.GroupBy(row => row.Contract.Underlying).Select(CreateMarket).ToList();
+        DeskAccount CreateAccount(IGrouping<string, Row> rows) =>
+            new(rows.Key, rows.First().AccountValue, markets.ConvertAll(market => Collect(rows, market)));
+
+        var accounts = _rows.GroupBy(row => row.Account).Select(CreateAccount);
+        return new DeskBook(DateTime.UnixEpoch.AddSeconds(_chain.Time), markets, [.. accounts], _chain.NamesAssets);
+    }
+
+    /// <summary>Takes the spot price from the coin, or else the perpetual, or else the first forward.</summary>
+    private DeskMarket CreateMarket(IGrouping<string, Row> rows)
+    {
+        var marked = rows.Where(row => row.Price is not null && row.Years is null).ToList();
+        var mark = marked.Find(row => row.Contract.IsCoin) ?? marked.FirstOrDefault();
+        var spot = mark?.Price ?? _chain.FindFirstExpiry(rows.Key)?.Forward ?? rows.First().Price;
+        return new DeskMarket(rows.Key, spot.GetValueOrDefault(), _chain.FindMonthVolatility(rows.Key));
+    }
+
+    private Row? ReadRow()
+    {
+        var account = _file.RequiredText(Account);
+        var contract = ReadContract();
+        var size = Bound(Size, _file.Number(Size));
+        var value = Bound(AccountValue, _file.Positive(AccountValue));
+        var hasMark = !_file.IsEmpty(MarkPrice);
+        var isOption = contract?.Strike is not null;
+        var mark = hasMark && !isOption ? Bound(MarkPrice, _file.Positive(MarkPrice)) : null;
+        _firstMarkedOptionLine ??= hasMark && isOption ? _file.Line : null;
+        var isMarkInvalid = hasMark && !isOption && mark is null;
+        if (account is null || contract is null || size is null || value is null || isMarkInvalid)
+        {
+            return null;
+        }
+
+        return new Row(_file.Line, account, contract, size.Value, value.Value)
+        {
+            Price = mark,
+            Years = _chain.GetYears(contract),
+        };
+    }
+
+    private double? Bound(FileColumn column, double? value) => value is > MaxAmount or < -MaxAmount
+        ? _file.Invalid(column, "OUT_OF_RANGE", "write whole coins and dollars, and no base units")
+        : value;
+
+    private ContractName? ReadContract()
+    {
+        var text = _file.RequiredText(Market);
+        var contract = ContractName.Parse(text ?? "");
+        if (text is not null && contract is null)
+        {
+            _file.Invalid(Market, "UNKNOWN_CONTRACT",
+                "write Deribit's name, such as BTC-27MAR26-60000-P, BTC-27MAR26 or BTC-PERPETUAL, or BTC for coins");
+        }
+
+        return contract;
+    }
+
+    private bool AgreesWithEarlierRows(Row row)
+    {
+        if (_rows.Find(other => other.Account == row.Account && other.Contract == row.Contract) is { } original)
+        {
+            return Reject(
+                Market, "DUPLICATE_ROW", $"the account also holds it in line {original.Line}, so add the two sizes");
+        }
+
+        if (_rows.Find(other => other.Account == row.Account) is { } first && first.AccountValue != row.AccountValue)
+        {
+            return Reject(AccountValue, "OUT_OF_RANGE", $"line {first.Line} gives {Format(first.AccountValue)} for "
+                + "this account, so write the value of the whole account in each of its rows");
+        }
+
+        var marked = _rows.Find(other => other.Contract == row.Contract && other.Price is not null);
+        if (row.Price is not null && marked?.Price is { } price && price != row.Price)
+        {
+            return Reject(
+                MarkPrice, "OUT_OF_RANGE", $"line {marked.Line} gives {Format(price)}, so use the marks of one time");
+        }
+
+        if (_rows.Count == 0 || _rows[0].Contract.Underlying == row.Contract.Underlying)
+        {
+            return true;
+        }
+
+        if (_hasOneUnderlying)
+        {
+            return Reject(Market, "SEVERAL_UNDERLYINGS", "a simulated desk has one underlying, and line "
+                + $"{_rows[0].Line} has {_rows[0].Contract.Underlying}. Write one file per underlying");
+        }
+
+        return _chain.NamesAssets || Reject(
+            Market, "SEVERAL_UNDERLYINGS", $"with several underlyings, {_chain.File} needs the column asset");
+    }
+
+    /// <summary>Returns the row with its quote or its price, or null after reporting an error.</summary>
+    private Row? AddQuote(Row row)
+    {
+        if (row.Years <= 0)
+        {
+            Reject(Market, "EXPIRED", $"it expired before the quotes of {PriceBars.FormatTime(_chain.Time)} UTC. "
+                + "Remove it, or use quotes from the time of the positions");
+            return null;
+        }
+
+        if (row.Contract.Strike is { } strike)
+        {
+            return AddOption(row, strike);
+        }
+
+        var expiry = _chain.FindExpiry(row.Contract).FirstOrDefault();
+        var nearest = expiry ?? _chain.FindFirstExpiry(row.Contract.Underlying);
+        if (row.Price is { } mark)
+        {
+            return nearest is null || IsNearForward(mark, row.Years ?? 0, nearest) ? row : null;
+        }
+
+        if ((row.Years is null ? nearest : expiry) is null)
+        {
+            Reject(Market, "NO_QUOTE", $"{_chain.File} has no forward for it, so give its markPrice");
+            return null;
+        }
+
+        return row with { Price = expiry?.Forward };
+    }
+
+    private Row? AddOption(Row row, double strike)
+    {
+        var quotes = _chain.FindQuotes(row.Contract);
+        if (quotes is [{ Quote: { } quote } only] && row.Years is { } years)
+        {
+            var sign = row.Contract.IsCall ? 1 : -1;
+            return row with { Option = new DeskOption(row.Size, sign, strike, years, only.Forward, quote.Volatility) };
+        }
+
+        if (quotes is [var first, var second, ..])
+        {
+            Reject(Market, "SEVERAL_QUOTES", $"{_chain.File} quotes it in lines {first.Line} and {second.Line}. "
+                + "Keep the quotes of one time only");
+            return null;
+        }
+
+        Reject(Market, "NO_QUOTE", $"{_chain.File} has no implied volatility for it. Add its quote, or check the name");
+        return null;
+    }
+
+    private bool IsNearForward(double mark, double years, OptionQuoteRow quote)
+    {
+        var yearsApart = Math.Abs((quote.Expiry - _chain.Time) / Tick.SecondsPerYear - years);
+        return Math.Abs(mark / quote.Forward - 1) <= MaxBasis + MaxBasisPerYear * yearsApart
+            || Reject(MarkPrice, "OUT_OF_RANGE", $"the forward in line {quote.Line} of {quote.File} is "
+                + $"{Format(quote.Forward)}, so use positions and quotes of the same time, in dollars");
+    }
+
+    /// <summary>Rejects a size that must be in dollars, which is how Deribit reports inverse futures.</summary>
+    private bool IsInCoins(Row row)
+    {
+        var price = row.Option?.Forward ?? row.Price ?? _chain.FindFirstExpiry(row.Contract.Underlying)?.Forward;
+        return Math.Abs(row.Size) * price <= MaxLeverage * row.AccountValue
+            || Reject(Size, "OUT_OF_RANGE", $"that is over {MaxLeverage} times the account's value. Write sizes in "
+                + "coins and accountValue in dollars");
+    }
+
+    /// <summary>Reports an error that quotes a cell of the current row, and returns false.</summary>
+    private bool Reject(FileColumn column, string code, string advice)
+    {
+        _file.Invalid(column, code, advice);
+        return false;
+    }
+
+    private sealed record Row(int Line, string Account, ContractName Contract, double Size, double AccountValue)
+    {
+        /// <summary>The price of a coin or a future in dollars, or null if it is the spot price.</summary>
+        public double? Price { get; init; }
+
+        /// <summary>The time to expiry, or null if there is no expiry.</summary>
+        public double? Years { get; init; }
+
+        /// <summary>The position with its quote, or null if it is not an option.</summary>
+        public DeskOption? Option { get; init; }
+    }
+}

@@ -1,0 +1,26 @@
+using ScenarioGrid.Engine.Inputs.MarketData;
+
+namespace ScenarioGrid.Engine.Inputs.DataFormats;
+
+/// <summary>One row of a file of option quotes.</summary>
+/// <param name="File">The file's name in messages.</param>
+/// <param name="Line">The line of the row.</param>
+/// <param name="Time">The time of the quote, in seconds since 1970.</param>
+/// <param name="Asset">The underlying, which is empty if the file does not name it.</param>
+internal sealed record OptionQuoteRow(string File, int Line, double Time, string Asset)
+{
+    /// <summary>The type of the option as it is written, which is empty if the quote applies to both types.</summary>
+    public required string Type { get; init; }
+
+    /// <summary>The time of the expiry, in seconds since 1970.</summary>
+    public required double Expiry { get; init; }
+
+    /// <summary>The forward in dollars per coin.</summary>
+    public required double Forward { get; init; }
+
+    /// <summary>The strike in dollars per coin.</summary>
+    public required double Strike { get; init; }
+
+    /// <summary>The implied volatility, or null if the row has none.</summary>
+    public required VolatilityQuote? Quote { get; init; }
+}

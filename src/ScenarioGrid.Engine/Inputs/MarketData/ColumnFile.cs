@@ -1,0 +1,375 @@
+using System.Globalization;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Engine.Inputs.MarketData;
+
+/// <summary>A forward-only reader of a CSV or Parquet file with named columns.</summary>
+/// <remarks>Problems go to a <see cref="DiagnosticBag"/> with the file, the line and the number of the column. In a
+/// Parquet file, the line is the number of the row. A method that reports an invalid cell returns null, so the caller
+/// can continue and report all errors of the file at once.</remarks>
+/// <example><code>
+/// using var file = ColumnFile.Open(path, name, [Price, Depth], problems);
+/// while (file?.Read() == true)
+/// {
+///     if (file.Positive(Price) is { } price) ...
+/// }
+/// </code></example>
+public sealed class ColumnFile : IDisposable
+{
+    /// <summary>The number of errors after which the rest of a file is not read.</summary>
+    public const int MaxErrors = 1000;
+
+    /// <summary>The default limit on the number of rows.</summary>
+    public const int DefaultMaxRows = 5_000_000;
+
+    private readonly DiagnosticBag _problems;
+    private readonly int _errorsBefore;
+    private readonly int _maxRows;
+    private Stream? _stream;
+    private IEnumerator<SourceRow>? _rows;
+    private IReadOnlyList<string> _headers = [];
+    private Dictionary<FileColumn, int> _indices = [];
+    private Lazy<bool> _hasDecimalPoint = new(value: true);
+    private Lazy<HashSet<int>> _groupedColumns = new(() => []);
+    private SourceRow _row;
+    private int _rowCount;
+    private bool _isUnreadable;
+
+    private ColumnFile(string name, DiagnosticBag problems, int maxRows)
+    {
+        Name = name;
+        _problems = problems;
+        _errorsBefore = problems.Count;
+        _maxRows = maxRows;
+    }
+
+    /// <summary>The file's name in messages.</summary>
+    public string Name { get; }
+
+    /// <summary>The line of the current row, or of the header before the first <see cref="Read"/>.</summary>
+    public int Line => _row.Number;
+
+    /// <summary>Whether a row has been skipped, or reading has ended early, because of an error.</summary>
+    public bool HasLostRows { get; private set; }
+
+    /// <summary>Whether any error has been reported since the file was opened.</summary>
+    public bool HasErrors => _problems.Count > _errorsBefore;
+
+    /// <summary>Opens a file and matches its header. Returns null after reporting an error.</summary>
+    /// <param name="path">The path of the file, which is read as Parquet if its name ends in <c>.parquet</c>.</param>
+    /// <param name="name">The file's name in messages.</param>
+    /// <param name="columns">All columns that the caller reads. Any other column causes a warning, or an error if it
+    /// resembles an optional column that the file lacks.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
+    /// <param name="names">The user's names for columns, if any.</param>
+    /// <param name="maxRows">The largest accepted number of rows.</param>
+    public static ColumnFile? Open(
+        string path, string name, IReadOnlyList<FileColumn> columns, DiagnosticBag problems,
+        ColumnNames? names = null, int maxRows = DefaultMaxRows)
+    {
+        var file = new ColumnFile(name, problems, maxRows);
+        try
+        {
+            if (file.ReadHeader(path, columns, names ?? new ColumnNames()))
+            {
+                return file;
+            }
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            file.Report(e);
+        }
+
+        file.Dispose();
+        return null;
+    }
+
+    /// <summary>Returns whether the file has a column.</summary>
+    public bool Has(FileColumn column) => _indices.ContainsKey(column);
+
+    /// <summary>Moves to the next row. Returns false at the end, or after an error that prevents reading on.</summary>
+    /// <remarks>A row with more or fewer cells than the header is an error.</remarks>
+    /// <param name="mayBeEmpty">Whether a file without rows is valid.</param>
+    public bool Read(bool mayBeEmpty = false)
+    {
+        try
+        {
+            while (_rows!.MoveNext())
+            {
+                _row = _rows.Current;
+                _rowCount++;
+                if (IsOverLimit())
+                {
+                    HasLostRows = true;
+                    return false;
+                }
+
+                if (_row.Count == _headers.Count)
+                {
+                    return true;
+                }
+
+                HasLostRows = true;
+                Error(null, "CELL_COUNT", $"the row has {_row.Count} cells, but the header has {_headers.Count}");
+            }
+
+            if (_rowCount == 0 && !mayBeEmpty)
+            {
+                Error(null, "EMPTY_FILE", "the file has a header but no rows");
+            }
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            Report(e);
+        }
+
+        return false;
+    }
+
+    /// <summary>Returns the text of a cell, which is empty if the file lacks the column.</summary>
+    public string Text(FileColumn column)
+    {
+        try
+        {
+            return _indices.TryGetValue(column, out var index) ? _row.Cell(index) : "";
+        }
+        catch (PriceFileException e)
+        {
+            // A Parquet column is decoded when its first cell is read. No later row can be read either.
+            Report(e);
+            _rows!.Dispose();
+            _rows = Enumerable.Empty<SourceRow>().GetEnumerator();
+            _row = _row with { Cell = _ => "" };
+            _isUnreadable = true;
+            return "";
+        }
+    }
+
+    /// <summary>Returns the text of a cell, or reports that it is empty and returns null.</summary>
+    public string? RequiredText(FileColumn column)
+    {
+        var text = Text(column);
+        return IsBlank(text) ? Missing<string>(column) : text;
+    }
+
+    /// <summary>Returns whether a cell is empty or null, or the file lacks the column.</summary>
+    public bool IsEmpty(FileColumn column) => IsBlank(Text(column));
+
+    /// <summary>Returns the finite number in a cell, or reports an error and returns null.</summary>
+    /// <param name="column">The column.</param>
+    /// <param name="ifEmpty">The value of an empty cell, or null if an empty cell is an error.</param>
+    public double? Number(FileColumn column, double? ifEmpty = null)
+    {
+        var text = Text(column);
+        bool SeemsGrouped() => text.EndsWith('0') && _groupedColumns.Value.Contains(_indices[column]);
+        if (!PriceText.IsAmbiguous(text) || (_hasDecimalPoint.Value && !SeemsGrouped()))
+        {
+            return Parse(column, text, ifEmpty);
+        }
+
+        return Invalid(column, "NOT_A_NUMBER", "that is ambiguous, because the point can be a thousands separator; "
+            + $"write {text.Replace(".", "", StringComparison.Ordinal)} if it is one, and {text}0 if it is not");
+    }
+
+    /// <summary>Returns a number that is at least 0, or reports an error and returns null.</summary>
+    /// <inheritdoc cref="Number" path="/param"/>
+    public double? NonNegative(FileColumn column, double? ifEmpty = null)
+    {
+        var value = Number(column, ifEmpty);
+        return value < 0 ? Invalid(column, "NEGATIVE_VALUE", "it must not be negative") : value;
+    }
+
+    /// <summary>Returns a number above 0, or reports an error and returns null.</summary>
+    /// <inheritdoc cref="Number" path="/param"/>
+    public double? Positive(FileColumn column, double? ifEmpty = null)
+    {
+        var value = Number(column, ifEmpty);
+        return value <= 0 ? Invalid(column, "OUT_OF_RANGE", "it must be above 0") : value;
+    }
+
+    /// <summary>Returns a fraction from 0 to 1, written as 0.8 or 80%, or reports an error and returns null.</summary>
+    /// <inheritdoc cref="Number" path="/param"/>
+    public double? Fraction(FileColumn column, double? ifEmpty = null)
+    {
+        var text = Text(column);
+        var value = text is [_, .., '%'] ? Parse(column, text[..^1], null) / 100 : Parse(column, text, ifEmpty);
+        return value is < 0 or > 1
+            ? Invalid(column, "OUT_OF_RANGE", "write a fraction from 0 to 1, such as 0.8 for 80 % or 8000 bps")
+            : value;
+    }
+
+    /// <summary>Reports an error in the current row.</summary>
+    /// <param name="column">The column, or null if the error concerns the whole row.</param>
+    /// <param name="code">The stable code.</param>
+    /// <param name="message">The problem and its remedy.</param>
+    public void Error(FileColumn? column, string code, string message)
+    {
+        if (!_isUnreadable)
+        {
+            _problems.Add(Name, Line, column is null ? 1 : _indices.GetValueOrDefault(column) + 1, code, message);
+        }
+    }
+
+    /// <summary>Reports an error that quotes a cell of the current row, and returns null.</summary>
+    public double? Invalid(FileColumn column, string code, string advice)
+    {
+        Error(column, code, $"{Header(column)} is {Diagnostic.Quote(Text(column))}; {advice}");
+        return null;
+    }
+
+    public void Dispose()
+    {
+        _rows?.Dispose();
+        _stream?.Dispose();
+    }
+
+    private static bool IsBlank(string text) =>
+        text is "" or "<nil>" || text.Equals("null", StringComparison.OrdinalIgnoreCase);
+
+    private static bool IsFileError(Exception e) =>
+        e is PriceFileException or IOException or UnauthorizedAccessException;
+
+    private bool ReadHeader(string path, IReadOnlyList<FileColumn> columns, ColumnNames names)
+    {
+        var resolved = RealPath.Resolve(path);
+        _stream = PriceFile.Open(resolved, Name);
+        var source = PriceFile.CreateRowSource(Name, _stream);
+        _rows = source.ReadRows().GetEnumerator();
+        if (!_rows.MoveNext())
+        {
+            var required = string.Join(',', columns.Where(column => !column.IsOptional).Select(column => column.Name));
+            _problems.Add(Name, 1, 1, "EMPTY_FILE", $"the file has no table; it needs a header such as {required}");
+            return false;
+        }
+
+        _row = _rows.Current;
+        var header = new FileHeader(Name, _row, names, _problems);
+        _headers = header.Headers;
+        _indices = header.Match(columns) ?? [];
+
+        if (!source.PrefersDecimalPoint)
+        {
+            _hasDecimalPoint = new(() => ShowsDecimalPoint(resolved));
+        }
+        else if (source is CsvRows)
+        {
+            _groupedColumns = new(() => FindGroupedColumns(resolved));
+        }
+
+        // A file without the expected columns may be another file that contains secrets.
+        if (source is CsvRows csv && _indices.Count > 0)
+        {
+            _problems.AddSource(Name, error => csv.FindExcerpt(resolved, error));
+        }
+
+        return !HasErrors;
+    }
+
+    /// <summary>Reads the file again to see whether a known column has a number that needs a decimal point, while no
+    /// column has one that needs a decimal comma.</summary>
+    private bool ShowsDecimalPoint(string path)
+    {
+        try
+        {
+            using var stream = PriceFile.Open(path, Name);
+            var cells = new CsvRows(Name, stream).ReadRows().Skip(1).SelectMany(row => row.ToArray().Index());
+            var hasPoint = false;
+            foreach (var (index, text) in cells.Where(cell => cell.Item.AsSpan().ContainsAny('.', ',')))
+            {
+                var mark = PriceText.FindDecimalMark(text.TrimEnd('%'));
+                if (mark == ',')
+                {
+                    return false;
+                }
+
+                hasPoint |= mark == '.' && _indices.ContainsValue(index);
+            }
+
+            return hasPoint;
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            // The main pass reports the error when it reaches it.
+            return false;
+        }
+    }
+
+    /// <summary>Reads the file again to find the columns with a whole number such as 950, unless a number needs a
+    /// decimal point. A program that pads 60 to 60.000 would have written 950.000.</summary>
+    private HashSet<int> FindGroupedColumns(string path)
+    {
+        try
+        {
+            using var stream = PriceFile.Open(path, Name);
+            var cells = new CsvRows(Name, stream).ReadRows().Skip(1).SelectMany(row => row.ToArray().Index());
+            var small = new HashSet<int>();
+            var ungrouped = new HashSet<int>();
+            foreach (var (index, text) in cells.Where(cell => _indices.ContainsValue(cell.Index)))
+            {
+                if (text is [not '0', ..] && text.All(char.IsAsciiDigit))
+                {
+                    (text.Length > 3 ? ungrouped : small).Add(index);
+                }
+                else if (PriceText.FindDecimalMark(text.TrimEnd('%')) == '.')
+                {
+                    return [];
+                }
+            }
+
+            return [.. small.Except(ungrouped)];
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            // The main pass reports the error when it reaches it.
+            return [];
+        }
+    }
+
+    private bool IsOverLimit()
+    {
+        if (_rowCount > _maxRows)
+        {
+            Error(null, "TOO_MANY_ROWS", FormattableString.Invariant($"the file has more than {_maxRows:N0} rows"));
+            return true;
+        }
+
+        if (_problems.Count - _errorsBefore >= MaxErrors)
+        {
+            Error(null, "TOO_MANY_ERRORS", "the rest of the file was not read");
+            return true;
+        }
+
+        return false;
+    }
+
+    private double? Parse(FileColumn column, string text, double? ifEmpty)
+    {
+        if (IsBlank(text))
+        {
+            return ifEmpty ?? Missing<double?>(column);
+        }
+
+        // Adding 0 turns -0 into 0.
+        return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+            && double.IsFinite(value)
+            ? value + 0.0
+            : Invalid(column, "NOT_A_NUMBER", "write a finite number with a decimal point and no separators or units");
+    }
+
+    private T? Missing<T>(FileColumn column)
+    {
+        Error(column, "MISSING_VALUE", $"{Header(column)} is empty; every row needs a value");
+        return default;
+    }
+
+    private string Header(FileColumn column) =>
+        _indices.TryGetValue(column, out var index) ? _headers[index] : column.Name;
+
+    private void Report(Exception e)
+    {
+        HasLostRows = true;
+        var prefix = Name + ": ";
+        var message = e.Message.StartsWith(prefix, StringComparison.Ordinal) ? e.Message[prefix.Length..] : e.Message;
+        _problems.Add(Name, Math.Max(1, Line), 1, "UNREADABLE_FILE", message);
+    }
+}

@@ -1,0 +1,14 @@
+namespace ScenarioGrid.Engine.Inputs.MarketData;
+
+/// <summary>The user's description of a file whose headers are not the standard ones.</summary>
+public sealed record ColumnNames
+{
+    /// <summary>The header of each column that has another name in the file, by its standard name.</summary>
+    public IReadOnlyDictionary<string, string> Headers { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The headers of columns that are deliberately not read.</summary>
+    public IReadOnlyList<string> Ignored { get; init; } = [];
+
+    /// <summary>A sentence on how to name or ignore a column, which messages about the header end with.</summary>
+    public string Advice { get; init; } = "";
+}

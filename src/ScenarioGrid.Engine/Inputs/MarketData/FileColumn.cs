@@ -1,0 +1,17 @@
+namespace ScenarioGrid.Engine.Inputs.MarketData;
+
+/// <summary>A column that a <see cref="ColumnFile"/> looks for in the header of a file.</summary>
+/// <remarks>Headers are compared ignoring case, spaces, <c>-</c> and <c>_</c>.</remarks>
+/// <param name="name">The standard header.</param>
+/// <param name="aliases">Other headers with the same meaning.</param>
+public sealed class FileColumn(string name, params string[] aliases)
+{
+    /// <summary>The standard header.</summary>
+    public string Name => name;
+
+    /// <summary>Whether a file may lack the column.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>The standard header and its aliases.</summary>
+    internal IEnumerable<string> Headers => aliases.Prepend(name);
+}

@@ -1,0 +1,196 @@
+namespace ScenarioGrid.Engine.Inputs.MarketData;
+
+/// <summary>The conversion of a file's rows to price bars.</summary>
+/// <remarks>The date format and the decimal mark are each detected in a pass that ends as soon as one candidate
+/// remains, usually at the first row. A final pass parses the rows.</remarks>
+internal sealed class PriceReader
+{
+    private const int HeadRows = 4;
+
+    /// <summary>The positions of open, high, low and close in files without a header: the order of most exchanges, that
+    /// of Coinbase, and that of Bitfinex and KuCoin.</summary>
+    private static readonly int[][] PriceOrders = [[0, 1, 2, 3], [2, 1, 0, 3], [0, 2, 3, 1]];
+
+    private readonly string _file;
+    private readonly IRowSource _source;
+    private readonly PriceFileOptions _options;
+    private readonly PriceColumns _columns;
+
+    public PriceReader(string file, IRowSource source, PriceFileOptions options)
+    {
+        _file = file;
+        _source = source;
+        _options = options;
+
+        // Cells are decoded on demand, so the enumeration stays open while the columns are examined.
+        using var rows = source.ReadRows().GetEnumerator();
+        var head = new List<SourceRow>();
+        while (head.Count < HeadRows && rows.MoveNext())
+        {
+            head.Add(rows.Current);
+        }
+
+        _columns = new PriceColumns(file, head, options);
+    }
+
+    /// <summary>Reads the bars in the requested period.</summary>
+    /// <exception cref="PriceFileException">The file is invalid or ambiguous.</exception>
+    public PriceBars Read()
+    {
+        var format = DetectTimeFormat();
+        var decimalMark = _options.DecimalMark ?? DetectDecimalMark();
+        var clock = new WallClock(_options.TimeZone);
+        var bars = new List<PriceBar>();
+        foreach (var row in ReadDataRows())
+        {
+            var written = format.Parse(_columns.GetTime(row)) ?? throw InvalidTime(row);
+            var time = clock.ToUtc(written)
+                ?? throw Error(row, "the time does not exist in the time zone; correct the option timeZone");
+            if (time < _options.From || time >= _options.To)
+            {
+                continue;
+            }
+
+            if (bars.Count == SeriesTable.MaxBars)
+            {
+                throw Error(row, $"more than {SeriesTable.MaxBars} rows; shorten the period with from and to");
+            }
+
+            bars.Add(ReadBar(row, time, decimalMark));
+        }
+
+        if (_columns.IsOrderUnknown)
+        {
+            bars = OrderPrices(bars);
+        }
+
+        var isStampedAtEnd = _options.IsStampedAtEnd ?? false;
+        var read = new PriceBars(_file, _source.RowName, bars, hasRange: _columns.Prices.Length > 1, isStampedAtEnd);
+        read.CheckScale();
+        return read;
+    }
+
+    /// <summary>Enumerates the rows of the selected asset that have a closing price.</summary>
+    private IEnumerable<SourceRow> ReadDataRows()
+    {
+        var symbol = _options.Symbol;
+        foreach (var row in _source.ReadRows().Skip(_columns.HeaderRows))
+        {
+            if (row.Count != _columns.Count)
+            {
+                throw Error(row, $"{row.Count} cells, but the first row has {_columns.Count}");
+            }
+
+            if (_columns.IsHeader(row) || PriceText.IsMissing(row.Cell(_columns.Prices[^1])))
+            {
+                continue;
+            }
+
+            var rowSymbol = _columns.Symbol is { } column ? row.Cell(column) : symbol;
+            symbol ??= rowSymbol;
+            if (string.Equals(rowSymbol, symbol, StringComparison.OrdinalIgnoreCase))
+            {
+                yield return row;
+            }
+            else if (_options.Symbol is null)
+            {
+                throw Error(row, "the symbol differs from that of the first row; select one with the option symbol");
+            }
+        }
+    }
+
+    private TimeFormat DetectTimeFormat()
+    {
+        var candidates = TimeFormat.Candidates(_options.DateFormat);
+        var rows = 0;
+        var isAmbiguous = false;
+        foreach (var row in ReadDataRows())
+        {
+            var text = _columns.GetTime(row);
+            candidates.RemoveAll(format => format.Parse(text) is null);
+            if (candidates.Count <= 1)
+            {
+                return candidates.Count == 1 ? candidates[0] : throw InvalidTime(row);
+            }
+
+            rows++;
+            isAmbiguous |= candidates.DistinctBy(format => format.Parse(text)).Count() > 1;
+        }
+
+        if (rows == 0)
+        {
+            var subject = _options.Symbol is { } symbol ? $"the symbol '{symbol}' and a price" : "a price";
+            throw new PriceFileException($"{_file}: no row has {subject}");
+        }
+
+        return isAmbiguous
+            ? throw new PriceFileException($"{_file}: the dates are ambiguous; set the option dateFormat to "
+                + string.Join(" or ", candidates.Select(format => format.Name)))
+            : candidates[0];
+    }
+
+    private char DetectDecimalMark()
+    {
+        var hasComma = false;
+        var isAmbiguous = false;
+        foreach (var text in ReadDataRows().SelectMany(row => _columns.Prices.Select(row.Cell)))
+        {
+            var withPoint = PriceText.Parse(text, '.');
+            var withComma = PriceText.Parse(text, ',');
+            if (withPoint.HasValue != withComma.HasValue)
+            {
+                return withPoint.HasValue ? '.' : ',';
+            }
+
+            hasComma |= text.Contains(',', StringComparison.Ordinal);
+            isAmbiguous |= !Nullable.Equals(withPoint, withComma);
+        }
+
+        return isAmbiguous && (hasComma || !_source.PrefersDecimalPoint)
+            ? throw new PriceFileException($"{_file}: the mark in the prices can be a decimal mark or a thousands "
+                + "separator; set the option decimal to point or comma")
+            : '.';
+    }
+
+    private PriceBar ReadBar(SourceRow row, double time, char decimalMark)
+    {
+        Span<double> prices = stackalloc double[_columns.Prices.Length];
+        for (var i = 0; i < prices.Length; i++)
+        {
+            var column = _columns.Prices[i];
+            prices[i] = PriceText.Parse(row.Cell(column), decimalMark)
+                ?? throw Error(row, $"the price in column {column + 1} is not a number");
+        }
+
+        return prices.Length > 1
+            ? new PriceBar(row.Number, time, prices[0], prices[1], prices[2], prices[3])
+            : new PriceBar(row.Number, time, prices[0], prices[0], prices[0], prices[0]);
+    }
+
+    /// <summary>Applies the only order of columns in which every open and close lies between its low and high.
+    /// </summary>
+    private List<PriceBar> OrderPrices(List<PriceBar> bars)
+    {
+        var fitting = PriceOrders.Where(order => bars.TrueForAll(bar => Reorder(bar, order).IsWithinRange)).ToList();
+        var isDecided = fitting.Count > 0 && fitting.Skip(1)
+            .All(order => bars.TrueForAll(bar => Reorder(bar, order) == Reorder(bar, fitting[0])));
+        return isDecided
+            ? bars.ConvertAll(bar => Reorder(bar, fitting[0]))
+            : throw new PriceFileException($"{_file}: it has no header, and the prices do not show which column is "
+                + "which; give column numbers with the options open, high, low and close, or close alone");
+    }
+
+    private static PriceBar Reorder(PriceBar bar, int[] order)
+    {
+        ReadOnlySpan<double> prices = [bar.Open, bar.High, bar.Low, bar.Close];
+        return new PriceBar(bar.Row, bar.Time, prices[order[0]], prices[order[1]], prices[order[2]], prices[order[3]]);
+    }
+
+    private PriceFileException InvalidTime(SourceRow row) => Error(row, _options.DateFormat is { } format
+        ? $"the time does not match the dateFormat '{format}', or is not between 1900 and 2100"
+        : "the time is not a date in the file's format or a Unix time since 1990; name the column with the option "
+            + "time, or set the option dateFormat, for example to dd/MM/yyyy or unix-s");
+
+    private PriceFileException Error(SourceRow row, string message) =>
+        new($"{_file}: {_source.RowName} {row.Number}: {message}");
+}

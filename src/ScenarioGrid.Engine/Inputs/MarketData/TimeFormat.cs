@@ -1,0 +1,156 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace ScenarioGrid.Engine.Inputs.MarketData;
+
+/// <summary>A parsed time.</summary>
+/// <param name="Seconds">Seconds since 1970-01-01 00:00.</param>
+/// <param name="IsUtc">False if the text has no offset, so that the seconds are wall-clock time in some zone.</param>
+public readonly record struct FileTime(double Seconds, bool IsUtc);
+
+/// <summary>One way to write the times of a file. An instance must not be shared between threads.</summary>
+public sealed partial class TimeFormat
+{
+    /// <summary>1990-01-01. Smaller numbers are more likely row numbers, block numbers or dates without separators.
+    /// </summary>
+    private const double MinDetectedUnixSeconds = 631_152_000;
+
+    /// <summary>1900-01-01.</summary>
+    private const double MinSeconds = -2_208_988_800;
+
+    /// <summary>2100-01-01.</summary>
+    private const double MaxSeconds = 4_102_444_800;
+
+    private const DateTimeStyles Styles = DateTimeStyles.AdjustToUniversal | DateTimeStyles.AllowWhiteSpaces;
+
+    private static readonly string[] DatePatterns =
+    [
+        "yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyyMMdd", "d/M/yyyy", "M/d/yyyy", "d-M-yyyy", "M-d-yyyy", "d.M.yyyy",
+        "d/M/yy", "M/d/yy", "yy/M/d", "d.M.yy", "MMM d, yyyy", "MMMM d, yyyy", "MMM d yyyy", "d MMM yyyy", "d-MMM-yyyy",
+    ];
+
+    private static readonly string[] ClockPatterns =
+    [
+        "", " H:mm:ss.FFFFFFFK", "'T'H:mm:ss.FFFFFFFK", " H:mmK", "'T'H:mmK", " h:mm:ss tt", " h:mm tt", " hh-tt",
+        " HHmmss", "'T'HHmmssK",
+    ];
+
+    private static readonly string[] DigitPatterns = ["yyyyMMddHH", "yyyyMMddHHmm", "yyyyMMddHHmmss"];
+    private static readonly string[] UnixNames = ["unix-s", "unix-ms", "unix-us", "unix-ns"];
+    private static readonly double[] UnitsPerSecond = [1, 1e3, 1e6, 1e9];
+
+    private readonly string[] _patterns;
+    private readonly double? _unitsPerSecond;
+    private int _lastPattern;
+
+    private TimeFormat(string name, string[] patterns, double? unitsPerSecond = null)
+    {
+        Name = name;
+        _patterns = patterns;
+        _unitsPerSecond = unitsPerSecond;
+    }
+
+    /// <summary>The value of the option <c>dateFormat</c> that selects this format.</summary>
+    public string Name { get; }
+
+    /// <summary>Returns the format of ISO 8601 dates with an optional time and offset.</summary>
+    public static TimeFormat Iso() => WithClock(DatePatterns[0]);
+
+    /// <summary>Returns the formats that a file may have.</summary>
+    /// <param name="dateFormat">The user's choice, or null for all formats that are detected.</param>
+    public static List<TimeFormat> Candidates(string? dateFormat)
+    {
+        if (dateFormat is null)
+        {
+            var digitsOnly = DigitPatterns.Select(pattern => new TimeFormat(pattern, [pattern]));
+            return [new TimeFormat(UnixNames[0], []), .. DatePatterns.Select(WithClock), .. digitsOnly];
+        }
+
+        var unit = Array.IndexOf(UnixNames, dateFormat);
+        return [unit >= 0 ? new TimeFormat(dateFormat, [], UnitsPerSecond[unit]) : WithClock(dateFormat)];
+    }
+
+    /// <summary>Returns the time in a cell, or null if the cell does not have this format.</summary>
+    public FileTime? Parse(string text)
+    {
+        var time = _patterns.Length == 0 ? ParseUnix(text) : ParseDate(text);
+        if (time is not { Seconds: >= MinSeconds and < MaxSeconds } valid)
+        {
+            return null;
+        }
+
+        // Exchanges write the end of a bar as its last millisecond or microsecond.
+        var wholeSeconds = Math.Round(valid.Seconds);
+        return Math.Abs(valid.Seconds - wholeSeconds) < 0.002 ? valid with { Seconds = wholeSeconds } : valid;
+    }
+
+    private static TimeFormat WithClock(string date) => new(date, [.. ClockPatterns.Select(clock => date + clock)]);
+
+    private FileTime? ParseUnix(string text)
+    {
+        if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            return null;
+        }
+
+        if (_unitsPerSecond is { } known)
+        {
+            return new FileTime(number / known, IsUtc: true);
+        }
+
+        // The ranges of the units do not overlap. The unit is detected for each row, because vendors have changed it in
+        // the middle of a history.
+        foreach (var units in UnitsPerSecond)
+        {
+            if (number / units is >= MinDetectedUnixSeconds and < MaxSeconds)
+            {
+                return new FileTime(number / units, IsUtc: true);
+            }
+        }
+
+        return null;
+    }
+
+    private FileTime? ParseDate(string text) => Match(Normalise(text));
+
+    private FileTime? Match(string text)
+    {
+        for (var attempt = 0; attempt < _patterns.Length; attempt++)
+        {
+            var index = (_lastPattern + attempt) % _patterns.Length;
+            if (TryMatch(text, _patterns[index], out var date))
+            {
+                _lastPattern = index;
+                return new FileTime((date - DateTime.UnixEpoch).TotalSeconds, date.Kind == DateTimeKind.Utc);
+            }
+        }
+
+        return null;
+    }
+
+    private static bool TryMatch(string text, string pattern, out DateTime date)
+    {
+        // A pattern without a year would take it from the clock of this machine.
+        date = default;
+        return pattern.Contains("yy", StringComparison.Ordinal)
+            && DateTime.TryParseExact(text, pattern, CultureInfo.InvariantCulture, Styles, out date);
+    }
+
+    /// <summary>Rewrites a trailing "UTC", an offset without minutes and nanoseconds, which .NET does not parse.
+    /// </summary>
+    private static string Normalise(string text)
+    {
+        var withZone = UtcSuffix().Replace(text, "Z");
+        var withMinutes = HourOffset().Replace(withZone, "$0:00");
+        return ExtraDigits().Replace(withMinutes, "");
+    }
+
+    [GeneratedRegex(" ?(UTC|GMT)$")]
+    private static partial Regex UtcSuffix();
+
+    [GeneratedRegex(@"(?<=:[\d.]+ ?)[+-]\d\d?$")]
+    private static partial Regex HourOffset();
+
+    [GeneratedRegex(@"(?<=\.\d{7})\d+")]
+    private static partial Regex ExtraDigits();
+}

@@ -1,0 +1,92 @@
+using Orleans.CodeGeneration;
+using Orleans.Concurrency;
+using ScenarioGrid.Client.Monitoring;
+
+namespace ScenarioGrid.Grains.Instances;
+
+/// <summary>The operations of every registered instance. The key is an <see cref="InstanceKey"/>.</summary>
+/// <remarks><see cref="IRegistryService"/> describes the operations and their errors.</remarks>
+[Alias("ScenarioGrid.IRegisteredInstanceGrain")]
+[Version(2)]
+internal interface IRegisteredInstanceGrain : IGrainWithStringKey
+{
+    [Alias("Push")]
+    Task<PushResponse> PushAsync(SnapshotContent content);
+
+    /// <summary>Returns the status, or null if the instance is not registered.</summary>
+    [Alias("Status")]
+    Task<InstanceStatus?> GetStatusAsync();
+
+    /// <summary>Returns the assets of the latest version, or null if the instance is not registered.</summary>
+    [Alias("Assets")]
+    Task<InstanceAssets?> GetAssetsAsync();
+
+    [Alias("History")]
+    Task<SnapshotSummary[]> GetHistoryAsync(int? before);
+
+    [Alias("Snapshot")]
+    Task<Snapshot> GetSnapshotAsync(SnapshotSelector selector);
+
+    [Alias("Diff")]
+    Task<SnapshotDiff> DiffAsync(int? from, int? to);
+
+    [Alias("SetRefresh")]
+    Task<InstanceStatus> SetRefreshAsync(RefreshSchedule? schedule);
+
+    [Alias("Refresh")]
+    Task<InstanceStatus> RefreshAsync();
+
+    [Alias("Subscribe")]
+    Task SubscribeAsync(string monitor, GrainId subscriber);
+
+    [Alias("Unsubscribe")]
+    Task UnsubscribeAsync(string monitor);
+
+    [Alias("Remove")]
+    Task RemoveAsync();
+
+    /// <summary>Drops the oldest versions if that lets a new table fit into the owner's quota.</summary>
+    [Alias("MakeRoom")]
+    Task MakeRoomAsync(int bytes);
+}
+
+/// <summary>A registered protocol.</summary>
+[Alias("ScenarioGrid.IProtocolGrain")]
+[Version(2)]
+internal interface IProtocolGrain : IRegisteredInstanceGrain
+{
+    /// <summary>Returns the debt at risk in a version, or in the latest.</summary>
+    [Alias("Exposure")]
+    Task<InstanceAnswers> GetExposureAsync(int? version);
+}
+
+/// <summary>A registered venue.</summary>
+[Alias("ScenarioGrid.IVenueGrain")]
+[Version(2)]
+internal interface IVenueGrain : IRegisteredInstanceGrain
+{
+    /// <summary>Returns the depth and the price impact in a version, or in the latest.</summary>
+    [Alias("Depth")]
+    Task<InstanceAnswers> GetDepthAsync(int? version);
+}
+
+/// <summary>A registered bridge or set of signers.</summary>
+[Alias("ScenarioGrid.IBridgeGrain")]
+[Version(2)]
+internal interface IBridgeGrain : IRegisteredInstanceGrain
+{
+    /// <summary>Returns the attack routes and the value at risk in a version, or in the latest.</summary>
+    [Alias("Security")]
+    Task<InstanceAnswers> GetSecurityAsync(int? version);
+}
+
+/// <summary>A grain that uses registered instances.</summary>
+[Alias("ScenarioGrid.IInstanceSubscriber")]
+[Version(1)]
+internal interface IInstanceSubscriber : IGrain
+{
+    /// <summary>Reports a new version, a renewed age or the outcome of a refresh. Delivery is not guaranteed.</summary>
+    [OneWay]
+    [Alias("InstanceChanged")]
+    Task OnInstanceChangedAsync(string instance);
+}

@@ -1,0 +1,11 @@
+using Microsoft.Extensions.Logging;
+using ScenarioGrid.Grains.Settings;
+using ScenarioGrid.Grains.Snapshots;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Grains.Instances;
+
+/// <summary>The services that the grains of registered instances use.</summary>
+internal sealed record RegistryContext(
+    MonitoringOptions Options, ComponentCatalog Catalog, TimeProvider Time, ISnapshotImporter Importer,
+    ILogger<RegistryService> Log);

@@ -1,0 +1,110 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Grains.Instances;
+using ScenarioGrid.Grains.Snapshots;
+
+namespace ScenarioGrid.Grains.Monitors;
+
+/// <summary>The inputs of monitors, read from the registry on behalf of their owners.</summary>
+internal sealed class RegistryInputs(RegistryService registry, IGrainFactory grains, TimeProvider time) : IMonitorInputs
+{
+    /// <summary>A refresh is overdue after this many intervals and <see cref="ImportAllowance"/> without a success.
+    /// </summary>
+    private const int MaxMissedIntervals = 3;
+
+    private static readonly TimeSpan ImportAllowance = TimeSpan.FromMinutes(15);
+
+    /// <summary>Returns the reason why the refreshes of an instance make its data stale, or null.</summary>
+    /// <param name="input">The newest snapshot. Its time counts until a refresh has succeeded.</param>
+    /// <param name="refresh">The state of the refreshes, or null if there is no schedule.</param>
+    /// <param name="now">The present time.</param>
+    public static string? DescribeRefreshProblem(MonitorInput input, RefreshStatus? refresh, DateTimeOffset now)
+    {
+        if (refresh is null)
+        {
+            return null;
+        }
+
+        if (refresh.Error is { } cause)
+        {
+            return MonitorRules.Shorten($"the latest refresh of {input.Instance} failed: {cause}");
+        }
+
+        var maxWait = TimeSpan.FromSeconds(MaxMissedIntervals * refresh.Schedule.IntervalSeconds) + ImportAllowance;
+        return now - (refresh.LastSuccess ?? input.DataTime) > maxWait
+            ? $"the refresh of {input.Instance} is overdue, as none has succeeded for {MonitorRules.Format(maxWait)}"
+            : null;
+    }
+
+    /// <summary>Describes a snapshot as the input of a monitor.</summary>
+    public static MonitorInput ToInput(string instance, SnapshotSummary snapshot, bool isFixed) =>
+        new(instance, snapshot.Version, snapshot.ConfirmedBlock?.Number, snapshot.ConfirmedTime, isFixed);
+
+    public async Task<Observation> ObserveAsync(MonitorRecord monitor)
+    {
+        var readings = await Task.WhenAll(monitor.Observed.Inputs.Select(input => ObserveAsync(monitor, input)));
+        return new Observation(
+            [.. readings.SelectMany(reading => reading.Inputs)],
+            readings.Select(reading => reading.RefreshError).FirstOrDefault(error => error is not null),
+            readings.Select(reading => reading.Missing).FirstOrDefault(missing => missing is not null));
+    }
+
+    public async Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to)
+    {
+        var diff = await registry.DiffSnapshotsAsync(
+            to.Instance, (int)from.Version, (int)to.Version, monitor.GetCaller());
+
+        // An entry lists its warnings separately.
+        return Array.FindAll(
+            diff.Sentences, text => !text.StartsWith(SnapshotComparison.NewWarning, StringComparison.Ordinal));
+    }
+
+    public async Task<InputReading> ReadAsync(MonitorRecord monitor, MonitorInput input)
+    {
+        var owner = monitor.GetCaller();
+        var content = (await registry.GetSnapshotAsync(input.Instance, new((int)input.Version), owner)).Content;
+        var answers = await registry.GetAnswersAsync(input.Instance, (int)input.Version, owner);
+        var isReconciled = content.Block is not null
+            && (await registry.GetInstanceAsync(input.Instance, owner)).Refresh is not null;
+        return new InputReading(input, answers.Figures, content.Warnings ?? [], isReconciled);
+    }
+
+    public Task SubscribeAsync(MonitorRecord monitor)
+    {
+        var subscriber = grains.GetGrain<IMonitorGrain>(MonitorKey.From(monitor).ToString()).GetGrainId();
+        return Task.WhenAll(ListInstances(monitor).Select(
+            instance => registry.SubscribeAsync(monitor.Owner, instance, monitor.Definition.Name, subscriber)));
+    }
+
+    public Task UnsubscribeAsync(MonitorRecord monitor) => Task.WhenAll(ListInstances(monitor).Select(
+        instance => registry.UnsubscribeAsync(monitor.Owner, instance, monitor.Definition.Name)));
+
+    private static IEnumerable<string> ListInstances(MonitorRecord monitor) =>
+        monitor.Observed.Inputs.Select(input => input.Instance).Distinct();
+
+    private async Task<Observation> ObserveAsync(MonitorRecord monitor, MonitorInput known)
+    {
+        InstanceStatus? status = null;
+        try
+        {
+            status = await registry.GetInstanceAsync(known.Instance, monitor.GetCaller());
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.UnknownInstance)
+        {
+            // An instance that does not exist is reported like one without a snapshot.
+        }
+
+        if (status?.Latest is not { } latest)
+        {
+            return new Observation([known], Missing: $"the registry has no snapshot of {known.Instance} any more");
+        }
+
+        if (known.IsFixed)
+        {
+            return new Observation([known]);
+        }
+
+        var input = ToInput(known.Instance, latest, isFixed: false);
+        return new Observation([input], DescribeRefreshProblem(input, status.Refresh, time.GetUtcNow()));
+    }
+}

@@ -1,0 +1,109 @@
+using System.Text;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
+using ScenarioGrid.Web.Security;
+
+namespace ScenarioGrid.Hosting.Local;
+
+/// <summary>The folder that holds the registered instances and monitors of one machine, locked by this process.
+/// </summary>
+/// <remarks>The operating system releases the lock when the process ends, even if it is killed.</remarks>
+public sealed class StateFolder : IDisposable
+{
+    private const string LockFile = "lock";
+    private const string AccessFile = "access";
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    private readonly FileStream _lock;
+
+    private StateFolder(string fullPath, FileStream lockFile)
+    {
+        FullPath = fullPath;
+        _lock = lockFile;
+    }
+
+    public string FullPath { get; }
+
+    /// <summary>The file from which the HTTP API reads the hash of its token.</summary>
+    internal string TokensFile => Path.Combine(FullPath, "tokens");
+
+    /// <summary>Returns true if a folder has been used for state.</summary>
+    public static bool Exists(string path) => File.Exists(Path.Combine(path, LockFile));
+
+    /// <summary>Locks a folder, and creates it for its owner alone if necessary.</summary>
+    /// <returns>The folder, or null if another process has locked it.</returns>
+    /// <exception cref="IOException">The folder cannot be written.</exception>
+    public static StateFolder? TryLock(string path)
+    {
+        var fullPath = Path.GetFullPath(path);
+        if (OperatingSystem.IsWindows())
+        {
+            Directory.CreateDirectory(fullPath);
+        }
+        else
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(fullPath)) ?? fullPath);
+            Directory.CreateDirectory(fullPath, OwnerOnly | UnixFileMode.UserExecute);
+        }
+
+        FileStream lockFile;
+        try
+        {
+            lockFile = new FileStream(
+                Path.Combine(fullPath, LockFile), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException) when (Exists(fullPath))
+        {
+            return null;
+        }
+
+        // A process that was killed has left its address behind.
+        var folder = new StateFolder(fullPath, lockFile);
+        folder.WithdrawAccess();
+        return folder;
+    }
+
+    /// <summary>Returns the address and token of the process that serves a locked folder, or null if it serves none.
+    /// </summary>
+    public static (Uri Url, string Token)? ReadAccess(string path) =>
+        SecretFile.Read(Path.Combine(path, AccessFile))?.Split(' ') is [var address, var token]
+        && Uri.TryCreate(address, UriKind.Absolute, out var url) && url.IsLoopback
+            ? (url, token)
+            : null;
+
+    public void Dispose() => _lock.Dispose();
+
+    /// <summary>Creates the token of the local user, which replaces any earlier one.</summary>
+    internal string CreateToken()
+    {
+        var (token, line) = TokenFile.CreateToken(
+            Caller.Local.Name, Caller.Local.Role, TimeProvider.System.GetUtcNow().AddYears(10));
+        WritePrivateFile(TokensFile, line);
+        return token;
+    }
+
+    /// <summary>Stores the address and token with which the owner's other processes can reach this one.</summary>
+    internal void PublishAccess(string url, string token) =>
+        WritePrivateFile(Path.Combine(FullPath, AccessFile), $"{url} {token}");
+
+    internal void WithdrawAccess() => File.Delete(Path.Combine(FullPath, AccessFile));
+
+    private static void WritePrivateFile(string path, string line)
+    {
+        // The permissions are set at creation, because a later change does not affect a reader that has the file open.
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = OwnerOnly;
+        }
+
+        var partial = path + ".partial";
+        File.Delete(partial);
+        using (var file = new FileStream(partial, options))
+        {
+            file.Write(Encoding.UTF8.GetBytes(line + "\n"));
+        }
+
+        File.Move(partial, path, overwrite: true);
+    }
+}

@@ -1,0 +1,42 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Runs;
+
+/// <summary>The results that the reports of a run show: those of the sweep, revised by the decision.</summary>
+/// <remarks>Unlike <see cref="DecisionState"/>, it streams the results, so it also serves large runs.</remarks>
+public sealed class FinalResults
+{
+    private readonly RunFolder _folder;
+    private readonly Dictionary<long, CellResult> _revisedByCell;
+    private readonly CellResult[] _added;
+
+    /// <summary>Reads the evidence of a run. An unfinished run has none.</summary>
+    public FinalResults(RunFolder folder)
+    {
+        var evidence = folder.Manifest.ResultHash is { } hash
+            ? StoredDecision.ReadOrPending(folder, hash)
+            : DecisionEvidence.None;
+        Campaign = DecisionState.AddCells(folder.Campaign, evidence.ExtraCells);
+        _folder = folder;
+        _revisedByCell = evidence.Results.ToDictionary(result => result.Cell);
+        _added = [.. evidence.Results.Where(result => result.Cell >= folder.Grid.Count)];
+        Grid = evidence.ExtraCells.Count == 0 ? folder.Grid : new CellGrid(Campaign.Sweep, Campaign.Seed);
+        Table = new ResultTable(Campaign, Grid);
+    }
+
+    /// <summary>The campaign, including the cells that were added after the sweep.</summary>
+    public Campaign Campaign { get; }
+
+    /// <summary>The cells, including those that were added after the sweep.</summary>
+    public CellGrid Grid { get; }
+
+    /// <summary>The layout of the results.</summary>
+    public ResultTable Table { get; }
+
+    /// <summary>Returns the results in cell order.</summary>
+    public IEnumerable<CellResult> Read() => _folder.Read().Select(Revise).Concat(_added);
+
+    private CellResult Revise(CellResult result) => _revisedByCell.GetValueOrDefault(result.Cell, result);
+}

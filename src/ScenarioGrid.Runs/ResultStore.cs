@@ -1,0 +1,325 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Runs;
+
+/// <summary>The results of a run, which are stored on disk and, unless the run is large, cached in memory.</summary>
+/// <remarks>
+/// A shard's results are kept in a <see cref="Journal"/> until the shard is complete, and then in one Parquet file,
+/// called a part.
+/// </remarks>
+internal sealed class ResultStore : IDisposable
+{
+    private readonly string? _runPath;
+    private readonly string _runId;
+    private readonly string? _cluster;
+    private readonly long _cells;
+    private readonly ResultTable _table;
+    private readonly ResultIndex _index;
+    private readonly Dictionary<int, (Journal Journal, Dictionary<long, CellResult> Results)> _open = [];
+    private readonly HashSet<int> _damaged = [];
+
+    /// <summary>Creates a store that has no results until they are loaded or added.</summary>
+    /// <param name="runPath">The run's folder, or null to keep the results only in memory.</param>
+    /// <param name="manifest">The run's manifest, which identifies the run in error messages.</param>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="grid">The cells of the campaign.</param>
+    public ResultStore(string? runPath, RunManifest manifest, Campaign campaign, CellGrid grid)
+    {
+        _runPath = runPath;
+        _runId = manifest.Run;
+        _cluster = manifest.Cluster;
+        _cells = grid.Count;
+        _table = new ResultTable(campaign, grid);
+        _index = new ResultIndex(grid.Count);
+    }
+
+    /// <summary>The memory limit for the results of a run that has no folder, in bytes.</summary>
+    public long MaxBytes { get; init; }
+
+    /// <inheritdoc cref="RunFolder.IsLarge"/>
+    public bool IsLarge => !_index.HoldsResults;
+
+    /// <inheritdoc cref="RunFolder.Count"/>
+    public long Count => _index.Count;
+
+    /// <inheritdoc cref="RunFolder.ResultBytes"/>
+    public long Bytes => _index.Bytes;
+
+    private string RunPath =>
+        _runPath ?? throw new InvalidOperationException($"{_runId} is in memory and has no folder");
+
+    private int Shards => (int)((_cells + RunFolder.CellsPerShard - 1) / RunFolder.CellsPerShard);
+
+    private ShardFiles ShardFiles => new(RunPath, Shards);
+
+    /// <summary>
+    /// Builds the index of the stored results. The Parquet files of a large run are written atomically, so they are
+    /// read only for a repair.
+    /// </summary>
+    /// <param name="repair">True to treat damaged results as missing.</param>
+    public async Task LoadAsync(bool repair)
+    {
+        // Read the journals first, because a running process may replace a journal with a Parquet file meanwhile.
+        var journals = new Dictionary<int, IReadOnlyList<CellResult>>();
+        foreach (var shard in ShardFiles.FindJournals())
+        {
+            journals[shard] = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
+        }
+
+        foreach (var shard in ShardFiles.FindParts())
+        {
+            try
+            {
+                if (IsLarge && repair)
+                {
+                    CheckFile(ShardFiles.GetPartPath(shard));
+                }
+
+                // For a large run, placeholders record only which cells have a result.
+                var results = IsLarge
+                    ? GetCells(shard).Select(cell => new CellResult(cell, [], null))
+                    : await ReadPartAsync(shard);
+                results.ToList().ForEach(_index.Add);
+            }
+            catch (RunFolderException) when (repair)
+            {
+                _damaged.Add(shard);
+            }
+        }
+
+        // A journal beside a Parquet file is newer and contains cells that were retried.
+        foreach (var result in journals.Values.SelectMany(r => r))
+        {
+            _index.Add(result);
+        }
+    }
+
+    /// <inheritdoc cref="RunFolder.Read"/>
+    public IEnumerable<CellResult> Read()
+    {
+        ThrowIfResultsWereDropped();
+        for (var shard = 0; shard < Shards; shard++)
+        {
+            foreach (var result in GetShardResults(shard).Values.OrderBy(r => r.Cell))
+            {
+                yield return result;
+            }
+        }
+    }
+
+    /// <inheritdoc cref="RunFolder.Find"/>
+    public CellResult? Find(long cell) => _index.Contains(cell) && !(IsLarge && _runPath is null)
+        ? GetShardResults((int)(cell / RunFolder.CellsPerShard)).GetValueOrDefault(cell)
+        : null;
+
+    /// <inheritdoc cref="RunFolder.IsSettled"/>
+    public bool IsSettled(int shard)
+    {
+        var first = GetFirstCell(shard);
+        var count = CountCells(shard);
+        for (var cell = first; cell < first + count; cell++)
+        {
+            if (!_index.Contains(cell))
+            {
+                return false;
+            }
+        }
+
+        return GetShardResults(shard).Values.All(r => r.Error is null);
+    }
+
+    /// <inheritdoc cref="RunFolder.Add"/>
+    public void Add(IReadOnlyList<CellResult> results)
+    {
+        if (_runPath is null)
+        {
+            _index.AddWithinLimit(results, MaxBytes);
+            return;
+        }
+
+        foreach (var shard in results.GroupBy(r => (int)(r.Cell / RunFolder.CellsPerShard)))
+        {
+            Add(shard.Key, shard);
+        }
+    }
+
+    /// <inheritdoc cref="RunFolder.ThrowIfResultsWereDropped"/>
+    public void ThrowIfResultsWereDropped()
+    {
+        if (_runPath is null && IsLarge)
+        {
+            throw new RunFolderException($"the results of {_runId} are too large for this server's memory. "
+                + $"Fetch them to your machine with: scenariogrid show {_runId} --cluster ADDRESS");
+        }
+    }
+
+    /// <summary>Treats all results as missing. <see cref="Recover"/> then deletes their parts.</summary>
+    public void MarkAllDamaged()
+    {
+        _damaged.UnionWith(Enumerable.Range(0, Shards));
+        _index.Clear();
+    }
+
+    /// <summary>Deletes damaged parts and writes missing ones. The caller must hold the run's lock.</summary>
+    public void Recover()
+    {
+        foreach (var shard in _damaged)
+        {
+            File.Delete(ShardFiles.GetPartPath(shard));
+        }
+
+        _damaged.Clear();
+        WriteCompleteShards();
+    }
+
+    /// <summary>Deletes the folder of the journals, which a completed run no longer needs.</summary>
+    public void DeleteJournals()
+    {
+        if (_runPath is not null && Directory.Exists(ShardFiles.JournalFolder))
+        {
+            SharingRetry.Run(() => Directory.Delete(ShardFiles.JournalFolder, recursive: true));
+        }
+    }
+
+    /// <summary>Creates an exception that names the damaged file and the command that restores it.</summary>
+    public RunFolderException CreateDamageError(string path, string reason) =>
+        new($"{path} is truncated or damaged ({reason}); "
+        + (_cluster is not null
+            ? $"fetch it again with: scenariogrid show {_runId} --cluster {_cluster}"
+            : $"compute it again with: scenariogrid resume {_runId}"));
+
+    /// <summary>Closes the open journals.</summary>
+    public void Dispose()
+    {
+        foreach (var (journal, _) in _open.Values)
+        {
+            journal.Dispose();
+        }
+
+        _open.Clear();
+    }
+
+    private void Add(int shard, IEnumerable<CellResult> results)
+    {
+        var known = _open.TryGetValue(shard, out var open) ? open.Results : GetShardResults(shard);
+        var changed = new Dictionary<long, CellResult>();
+        foreach (var result in results)
+        {
+            if (!known.TryGetValue(result.Cell, out var old) || !old.ToBytes().AsSpan().SequenceEqual(result.ToBytes()))
+            {
+                changed[result.Cell] = result;
+            }
+        }
+
+        if (changed.Count == 0)
+        {
+            return;
+        }
+
+        var isComplete = known.Count + changed.Keys.Count(c => !known.ContainsKey(c)) == CountCells(shard);
+        if (!isComplete)
+        {
+            // Results that complete a shard skip the journal and go straight into the Parquet file.
+            Directory.CreateDirectory(ShardFiles.JournalFolder);
+            open = (open.Journal ?? new Journal(ShardFiles.GetJournalPath(shard)), known);
+            _open[shard] = open;
+            open.Journal.Add(changed.Values);
+        }
+
+        foreach (var result in changed.Values)
+        {
+            known[result.Cell] = result;
+            _index.Add(result);
+        }
+
+        if (isComplete)
+        {
+            WritePart(shard, known.Values);
+            open.Journal?.Dispose();
+            _open.Remove(shard);
+            ShardFiles.DeleteJournal(shard);
+        }
+    }
+
+    /// <summary>Returns the results of a shard in a dictionary that the caller may modify.</summary>
+    private Dictionary<long, CellResult> GetShardResults(int shard)
+    {
+        if (_open.TryGetValue(shard, out var open))
+        {
+            return open.Results;
+        }
+
+        return IsLarge
+            ? ReadShardAsync(shard).GetAwaiter().GetResult()
+            : _index.GetRange(GetFirstCell(shard), CountCells(shard));
+    }
+
+    private async Task<IReadOnlyList<CellResult>> ReadPartAsync(int shard)
+    {
+        try
+        {
+            var results = await _table.ReadAsync(ShardFiles.GetPartPath(shard));
+            return results.Select(r => r.Cell).SequenceEqual(GetCells(shard))
+                ? results
+                : throw new InvalidDataException("it contains the wrong cells");
+        }
+        catch (InvalidDataException e)
+        {
+            throw CreateDamageError(ShardFiles.GetPartPath(shard), e.Message);
+        }
+    }
+
+    private void CheckFile(string file)
+    {
+        try
+        {
+            ChecksummedParquet.Open(file).Dispose();
+        }
+        catch (InvalidDataException e)
+        {
+            throw CreateDamageError(file, e.Message);
+        }
+    }
+
+    private async Task<Dictionary<long, CellResult>> ReadShardAsync(int shard)
+    {
+        var results = new Dictionary<long, CellResult>();
+        var journal = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
+        IReadOnlyList<CellResult> part = File.Exists(ShardFiles.GetPartPath(shard)) ? await ReadPartAsync(shard) : [];
+        foreach (var result in part.Concat(journal))
+        {
+            results[result.Cell] = result;
+        }
+
+        return results;
+    }
+
+    private static long GetFirstCell(int shard) => (long)shard * RunFolder.CellsPerShard;
+
+    /// <summary>Writes the Parquet files of shards that were completed just before the process ended.</summary>
+    private void WriteCompleteShards()
+    {
+        foreach (var shard in ShardFiles.FindJournals().ToList())
+        {
+            var results = GetShardResults(shard);
+            if (results.Count == CountCells(shard))
+            {
+                WritePart(shard, results.Values);
+                ShardFiles.DeleteJournal(shard);
+            }
+        }
+    }
+
+    private IEnumerable<long> GetCells(int shard) =>
+        Enumerable.Range(0, CountCells(shard)).Select(i => GetFirstCell(shard) + i);
+
+    private int CountCells(int shard) => (int)Math.Min(RunFolder.CellsPerShard, _cells - GetFirstCell(shard));
+
+    private void WritePart(int shard, IEnumerable<CellResult> results)
+    {
+        Directory.CreateDirectory(ShardFiles.PartFolder);
+        AtomicFile.Write(ShardFiles.GetPartPath(shard),
+            stream => _table.WritePartAsync(stream, [.. results.OrderBy(r => r.Cell)]).GetAwaiter().GetResult());
+    }
+}

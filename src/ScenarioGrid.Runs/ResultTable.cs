@@ -1,0 +1,262 @@
+using Parquet;
+using Parquet.Schema;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Decoding;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Runs;
+
+/// <summary>
+/// The Parquet layout of cell results: one row per cell, with its settings and every statistic with its confidence
+/// interval.
+/// </summary>
+public sealed class ResultTable
+{
+    /// <summary>The largest number of columns that is stored as one Parquet table.</summary>
+    /// <remarks>The Parquet library takes time quadratic in the number of columns. A system of 336 instances has about
+    /// 100,000 columns, and reading one file with all of them takes minutes.</remarks>
+    public const int MaxColumns = 10_000;
+
+    private const string ErrorColumn = "error";
+
+    /// <summary>
+    /// The column that holds, in Base64, a result's stress cases and its residuals, which are the data for paired
+    /// comparisons with other cells (<see cref="CellResult.Residuals"/>).
+    /// </summary>
+    private const string PackedColumn = "packed";
+
+    /// <summary>
+    /// The column that holds the whole <see cref="CellResult"/> in binary form, if the table is too wide.
+    /// </summary>
+    private const string ResultColumn = "result";
+
+    /// <summary>The suffixes of an estimate's columns: its value, confidence bounds and standard error.</summary>
+    private static readonly string[] EstimateSuffixes = ["", "_ciLo", "_ciHi", "_se"];
+
+    private readonly Campaign _campaign;
+    private readonly CellGrid _grid;
+    private readonly DataField[] _fields;
+
+    /// <summary>The measures that can be undefined on some paths. Each has a column for its path count.</summary>
+    private readonly int[] _partialMeasures;
+
+    public ResultTable(Campaign campaign, CellGrid grid)
+    {
+        _campaign = campaign;
+        _grid = grid;
+        _partialMeasures =
+            [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
+        var estimates = campaign.Measures.SelectMany(m => campaign.Statistics
+            .SelectMany(s => EstimateSuffixes.Select(suffix => GetColumnName(m.Name, s) + suffix)));
+        var pathCounts = _partialMeasures.Select(m => GetColumnName(campaign.Measures[m].Name, "paths"));
+        _fields =
+        [
+            new DataField<long>("cell"),
+            .. grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
+            new DataField<int>("paths"),
+            new DataField<string>(ErrorColumn),
+            .. estimates.Select(name => new DataField<double>(name)),
+            .. pathCounts.Select(name => new DataField<int>(name)),
+            new DataField<string>(PackedColumn),
+        ];
+    }
+
+    /// <summary>The names of the columns for users, which excludes the packed binary column.</summary>
+    public IReadOnlyList<string> Columns => [.. _fields[..^1].Select(f => f.Name)];
+
+    /// <summary>Whether the table has more than <see cref="MaxColumns"/> columns.</summary>
+    public bool IsWide => _fields.Length > MaxColumns;
+
+    /// <summary>The number of leading columns: the cell, its settings, the paths and the error.</summary>
+    private int KeyColumns => 3 + _grid.Axes.Count;
+
+    /// <summary>Returns the values of the columns after the error column. They are null if the cell failed.</summary>
+    public IEnumerable<object?> GetValues(CellResult result)
+    {
+        ArgumentNullException.ThrowIfNull(result);
+        return result.Error is not null
+            ? Enumerable.Repeat<object?>(null, _fields.Length - 1 - KeyColumns)
+            : result.Estimates.SelectMany(e => new object?[] { e.Value, e.Low, e.High, e.StandardError })
+                .Concat(_partialMeasures.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
+    }
+
+    /// <summary>Writes one row per result, with all columns.</summary>
+    public Task WriteAsync(Stream to, IReadOnlyList<CellResult> results) =>
+        ChecksummedParquet.WriteAsync(to, _fields, async group =>
+        {
+            await WriteKeyColumnsAsync(group, results);
+            for (var column = KeyColumns; column < _fields.Length; column++)
+            {
+                await WriteValueColumnAsync(group, column, results);
+            }
+        }, ChecksummedParquet.Compressed);
+
+    /// <summary>Writes the file of one shard (a part), which <see cref="ReadAsync"/> reads back.</summary>
+    /// <remarks>A wide table has one binary column in place of its value columns.</remarks>
+    public Task WritePartAsync(Stream to, IReadOnlyList<CellResult> results)
+    {
+        if (!IsWide)
+        {
+            return WriteAsync(to, results);
+        }
+
+        var resultField = new DataField<byte[]>(ResultColumn);
+        return ChecksummedParquet.WriteAsync(to, [.. _fields[..KeyColumns], resultField], async group =>
+        {
+            await WriteKeyColumnsAsync(group, results);
+            await group.WriteAsync(resultField, results.Select(result => result.ToBytes()).ToList());
+        }, ChecksummedParquet.Compressed);
+    }
+
+    /// <summary>Reads back the results of a part, bit for bit.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The file is damaged, or its columns do not match the campaign.
+    /// </exception>
+    public async Task<IReadOnlyList<CellResult>> ReadAsync(string path)
+    {
+        try
+        {
+            using var file = ChecksummedParquet.Open(path, GetPartBytes());
+            if (file.RowCounts.Single() > RunFolder.CellsPerShard)
+            {
+                throw new InvalidDataException("it has more rows than a shard");
+            }
+
+            var fields = file.Fields;
+            if (fields[^1].Name == ResultColumn)
+            {
+                var results = await file.ReadSequencesAsync<byte>(fields.Count - 1);
+                return [.. results.Select(bytes => CellResult.Read(bytes.Span))];
+            }
+
+            // Values are read by position, so other columns would assign them to the wrong measures.
+            if (!fields.Select(field => field.Name).SequenceEqual(_fields.Select(field => field.Name)))
+            {
+                throw new InvalidDataException("its columns do not match the measures of the campaign");
+            }
+
+            var columns = new List<Array>();
+            for (var column = 0; column < fields.Count; column++)
+            {
+                columns.Add(await ReadColumnAsync(file, column));
+            }
+
+            return [.. Enumerable.Range(0, columns[0].Length).Select(row => ReadRow(columns, row))];
+        }
+        catch (Exception e) when (e is not (OutOfMemoryException or OperationCanceledException))
+        {
+            throw new InvalidDataException(e.Message.Split('\n')[0], e);
+        }
+    }
+
+    /// <summary>Returns the column name for a measure and statistic, such as <c>vaults_badDebt_es99</c>.</summary>
+    public static string GetColumnName(string name, string? statistic) =>
+        SafeName.ToColumnName(statistic is null ? name : $"{name}_{statistic}");
+
+    private static double GetEstimateField(CellResult result, int estimate, int field) => result.Error is not null
+        ? double.NaN
+        : field switch
+        {
+            0 => result.Estimates[estimate].Value,
+            1 => result.Estimates[estimate].Low,
+            2 => result.Estimates[estimate].High,
+            _ => result.Estimates[estimate].StandardError,
+        };
+
+    private CellResult ReadRow(List<Array> columns, int row)
+    {
+        var pathsColumn = 1 + _grid.Axes.Count;
+        var error = (string)columns[pathsColumn + 1].GetValue(row)!;
+        var cell = (long)columns[0].GetValue(row)!;
+        if (error.Length > 0)
+        {
+            return new CellResult(cell, [], error);
+        }
+
+        var paths = (int)columns[pathsColumn].GetValue(row)!;
+        var estimates = new Estimate[_campaign.Measures.Count * _campaign.Statistics.Count];
+        for (var i = 0; i < estimates.Length; i++)
+        {
+            double ReadField(int field) => ((double[])columns[KeyColumns + i * EstimateSuffixes.Length + field])[row];
+            estimates[i] = new Estimate(ReadField(0), ReadField(1), ReadField(2), ReadField(3), paths);
+        }
+
+        var firstPathCountColumn = KeyColumns + estimates.Length * EstimateSuffixes.Length;
+        var statistics = _campaign.Statistics.Count;
+        foreach (var (position, measure) in _partialMeasures.Index())
+        {
+            var definedPaths = (int)columns[firstPathCountColumn + position].GetValue(row)!;
+            foreach (ref var estimate in estimates.AsSpan(measure * statistics, statistics))
+            {
+                estimate = estimate with { Paths = definedPaths };
+            }
+        }
+
+        // Stress cases and residuals are packed as a serialised result without base case estimates.
+        var packed = (string)columns[^1].GetValue(row)!;
+        return packed.Length == 0 ? new CellResult(cell, estimates, null)
+            : CellResult.Read(Convert.FromBase64String(packed)) with { Estimates = estimates };
+    }
+
+    private static string Pack(CellResult result) => result.StressCases.Count + result.Residuals.Count == 0
+        ? ""
+        : Convert.ToBase64String((result with { Estimates = [] }).ToBytes());
+
+    private async Task WriteKeyColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
+    {
+        var settings = results.Select(r => _grid.Settings(r.Cell)).ToList();
+        var column = 0;
+        await AddAsync(group, column++, results.Select(r => r.Cell).ToArray());
+        for (var axis = 0; axis < _grid.Axes.Count; axis++)
+        {
+            await AddAsync(group, column++, settings.Select(s => s[axis]).ToArray());
+        }
+
+        await AddAsync(group, column++, results.Select(r => r.Paths).ToArray());
+        await group.WriteAsync(_fields[column], [.. results.Select(r => r.Error ?? "")]);
+    }
+
+    private async Task WriteValueColumnAsync(ParquetRowGroupWriter group, int column, IReadOnlyList<CellResult> results)
+    {
+        var statistics = _campaign.Statistics.Count;
+        var estimateColumns = _campaign.Measures.Count * statistics * EstimateSuffixes.Length;
+        var position = column - KeyColumns;
+        if (position < estimateColumns)
+        {
+            var (estimate, field) = Math.DivRem(position, EstimateSuffixes.Length);
+            await AddAsync(group, column, results.Select(r => GetEstimateField(r, estimate, field)).ToArray());
+        }
+        else if (position < estimateColumns + _partialMeasures.Length)
+        {
+            var measure = _partialMeasures[position - estimateColumns];
+            var paths = results.Select(r => r.Error is null ? r.At(measure, 0, statistics).Paths : 0);
+            await AddAsync(group, column, paths.ToArray());
+        }
+        else
+        {
+            await group.WriteAsync(_fields[column], [.. results.Select(Pack)]);
+        }
+    }
+
+    private async Task AddAsync<T>(ParquetRowGroupWriter group, int column, T[] values)
+        where T : struct => await group.WriteAsync<T>(_fields[column], values.AsMemory());
+
+    private static async Task<Array> ReadColumnAsync(ParquetFile file, int column) =>
+        Type.GetTypeCode(file.Fields[column].ClrType) switch
+        {
+            TypeCode.Int64 => await file.ReadAsync<long>(column),
+            TypeCode.Int32 => await file.ReadAsync<int>(column),
+            TypeCode.Double => await file.ReadAsync<double>(column),
+            _ => await file.ReadTextsAsync(column),
+        };
+
+    /// <summary>Returns the size of the serialised results of the largest shard.</summary>
+    private double GetPartBytes()
+    {
+        var estimates = _campaign.Measures.Count * _campaign.Statistics.Count;
+        var criteria = _campaign.Objectives.Count + _campaign.Limits.Count;
+        double resultBytes = CellResult.GetByteCount(estimates, _campaign.StressCases.All.Count, criteria, criteria);
+        return Math.Min(_grid.Count, RunFolder.CellsPerShard) * resultBytes;
+    }
+}

@@ -1,0 +1,157 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Runs;
+
+/// <summary>The metadata of a run, stored as <c>manifest.json</c> in its folder.</summary>
+public sealed record RunManifest
+{
+    /// <summary>The version of the run folder layout that this program reads and writes.</summary>
+    public const int CurrentSchema = 2;
+
+    public int Schema { get; init; } = CurrentSchema;
+
+    public required string Run { get; init; }
+
+    public required string Campaign { get; init; }
+
+    public required string Engine { get; init; }
+
+    /// <summary>The plug-ins whose kinds the campaign uses, or null if it uses none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RunPlugin>? Plugins { get; init; }
+
+    /// <summary>A hash of the names and order of the values in each result.</summary>
+    public required string Layout { get; init; }
+
+    public required ulong Seed { get; init; }
+
+    public required int Paths { get; init; }
+
+    public required long Cells { get; init; }
+
+    /// <summary>The number of paths that are simulated together in one block.</summary>
+    public required int BlockPaths { get; init; }
+
+    /// <summary>SHA-256 of campaign.yaml.</summary>
+    public required string InputHash { get; init; }
+
+    /// <summary>The tables of input data that the campaign refers to, or null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RunTable>? Tables { get; init; }
+
+    public required string Machine { get; init; }
+
+    /// <summary>Address of the cluster that has this run as a campaign; null for a local run or a search.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Cluster { get; init; }
+
+    /// <summary>One of running, interrupted, cancelled (on a cluster) and completed.</summary>
+    public required string State { get; init; }
+
+    /// <summary>True if the run has completed. On a cluster, that includes the verification of its results.</summary>
+    [JsonIgnore]
+    public bool IsFinished => State == "completed";
+
+    /// <summary>The verdict when the last attempt ended; null while an attempt is running.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunStatus? Status { get; init; }
+
+    /// <summary>SHA-256 of the binary form of the results, or null until the run has completed.</summary>
+    public string? ResultHash { get; init; }
+
+    /// <summary>
+    /// The number of cells for which the cluster's silos computed different results, still unresolved.
+    /// </summary>
+    [JsonPropertyName("disputedCells")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long DisputedCells { get; init; }
+
+    /// <summary>Every attempt to compute the run, oldest first.</summary>
+    public IReadOnlyList<RunAttempt> Attempts { get; init; } = [];
+
+    /// <summary>The phase in progress, or null if no local attempt is running.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Phase { get; init; }
+
+    /// <summary>The work of each phase, summed over the attempts that have ended.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PhaseWork>? Phases { get; init; }
+
+    /// <summary>Reads a manifest file.</summary>
+    /// <exception cref="RunFolderException">The file is missing, is damaged or has another schema version.</exception>
+    public static RunManifest Read(string path)
+    {
+        try
+        {
+            using var text = JsonDocument.Parse(BoundedFile.ReadAllBytes(path));
+            var schema = text.RootElement.GetProperty("schema").GetInt32();
+            return schema switch
+            {
+                CurrentSchema => text.Deserialize(ManifestJson.Default.RunManifest)!,
+                > CurrentSchema => throw new RunFolderException(
+                    $"{path}: schema {schema} is newer than this version reads ({CurrentSchema}); "
+                    + "use a newer scenariogrid"),
+                _ => throw new RunFolderException(
+                    $"{path}: schema {schema} is older than this version reads ({CurrentSchema}); run the "
+                    + "campaign.yaml in that folder again, or use the version of scenariogrid that wrote it"),
+            };
+        }
+        catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException
+            or FileNotFoundException or DirectoryNotFoundException)
+        {
+            throw new RunFolderException(e is JsonException or KeyNotFoundException or InvalidOperationException
+                ? $"{path}: the manifest is truncated or damaged; start the campaign again into a new folder"
+                : $"{Path.GetDirectoryName(path)} is not a run folder: it has no manifest.json");
+        }
+    }
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, ManifestJson.Default.RunManifest);
+
+    /// <summary>Creates the manifest of a run that starts now. See <see cref="RunFolder.Create"/>.</summary>
+    internal static RunManifest Create(
+        string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin) => new()
+    {
+        Run = id ?? "",
+        Campaign = campaign.Name,
+        Engine = origin?.Engine ?? EngineVersion.Compute(campaign.Catalog),
+        Plugins = RunCompatibility.GetPlugins(campaign, origin),
+        Layout = RunCompatibility.GetLayout(id ?? campaign.Name, campaign, origin),
+        Seed = campaign.Seed,
+        Paths = campaign.Paths,
+        Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
+        BlockPaths = blockPaths,
+        InputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text)),
+        Tables = RunTable.List(campaign),
+        Machine = origin is null ? RunFolder.MachineText : $"cluster {origin.Cluster}",
+        Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
+        State = "running",
+        Attempts = [RunAttempt.Start(nowUtc, 0)],
+    };
+}
+
+/// <summary>One attempt to compute a run.</summary>
+/// <param name="StartedUtc">The start time, in ISO 8601 format.</param>
+/// <param name="Seconds">The duration, or null if the attempt is in progress or was killed.</param>
+/// <param name="CellsKnown">The number of results that existed at the start.</param>
+/// <param name="CellsComputed">The number of results that the attempt added.</param>
+public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKnown, long CellsComputed)
+{
+    /// <summary>Creates an attempt that starts now.</summary>
+    internal static RunAttempt Start(DateTime nowUtc, long cellsKnown) =>
+        new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, cellsKnown, 0);
+}
+
+/// <summary>An error in a run folder. The message is one line that can be shown to the user.</summary>
+public sealed class RunFolderException(string message) : Exception(message);
+
+[JsonSourceGenerationOptions(
+    WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(RunManifest))]
+internal sealed partial class ManifestJson : JsonSerializerContext;
