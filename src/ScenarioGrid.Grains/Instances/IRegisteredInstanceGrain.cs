@@ -50,36 +50,6 @@ internal interface IRegisteredInstanceGrain : IGrainWithStringKey
     Task MakeRoomAsync(int bytes);
 }
 
-/// <summary>A registered protocol.</summary>
-[Alias("ScenarioGrid.IProtocolGrain")]
-[Version(2)]
-internal interface IProtocolGrain : IRegisteredInstanceGrain
-{
-    /// <summary>Returns the debt at risk in a version, or in the latest.</summary>
-    [Alias("Exposure")]
-    Task<InstanceAnswers> GetExposureAsync(int? version);
-}
-
-/// <summary>A registered venue.</summary>
-[Alias("ScenarioGrid.IVenueGrain")]
-[Version(2)]
-internal interface IVenueGrain : IRegisteredInstanceGrain
-{
-    /// <summary>Returns the depth and the price impact in a version, or in the latest.</summary>
-    [Alias("Depth")]
-    Task<InstanceAnswers> GetDepthAsync(int? version);
-}
-
-/// <summary>A registered bridge or set of signers.</summary>
-[Alias("ScenarioGrid.IBridgeGrain")]
-[Version(2)]
-internal interface IBridgeGrain : IRegisteredInstanceGrain
-{
-    /// <summary>Returns the attack routes and the value at risk in a version, or in the latest.</summary>
-    [Alias("Security")]
-    Task<InstanceAnswers> GetSecurityAsync(int? version);
-}
-
 /// <summary>A grain that uses registered instances.</summary>
 [Alias("ScenarioGrid.IInstanceSubscriber")]
 [Version(1)]
