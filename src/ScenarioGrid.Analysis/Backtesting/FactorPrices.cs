@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Analysis.Backtesting;

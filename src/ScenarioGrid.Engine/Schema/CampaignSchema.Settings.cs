@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Schema;
 

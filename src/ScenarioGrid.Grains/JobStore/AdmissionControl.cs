@@ -64,7 +64,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
 
     /// <summary>Reads the campaigns that count against the limits.</summary>
     /// <remarks>Campaigns of a replaced engine do not count, because they would keep out their successors.</remarks>
-    public async Task<CampaignRecord[]> ReadWorkloadAsync(CampaignRepository campaigns, string engine) =>
+    public static async Task<CampaignRecord[]> ReadWorkloadAsync(CampaignRepository campaigns, string engine) =>
         [.. (await campaigns.ListAsync(isActive: true)).Where(record => record.Engine == engine)];
 
     /// <summary>Checks whether an owner may start another campaign.</summary>

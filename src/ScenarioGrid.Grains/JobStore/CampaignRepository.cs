@@ -103,7 +103,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     internal async Task<SubmissionIdentity> PrecheckAsync(Task<SubmissionIdentity> pending, string owner, string engine)
     {
         // The reads run concurrently, because each round trip can be delayed while the store syncs to disk.
-        var workload = _admission.ReadWorkloadAsync(this, engine);
+        var workload = AdmissionControl.ReadWorkloadAsync(this, engine);
         await Task.WhenAll(pending, workload);
         var identity = await pending;
         if (identity.Existing is null)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
@@ -129,7 +130,7 @@ public sealed class HistoryTests(RegistryFixture fixture)
     [Fact]
     public async Task A_full_quota_evicts_the_oldest_versions_only_if_that_makes_enough_room()
     {
-        Task UploadAsync(string name, long bytes) => Client.TableTransfer.UploadAsync(
+        Task UploadAsync(string name, long bytes) => TableTransfer.UploadAsync(
             new Table(new byte[bytes]), chunk => Registry.WriteInstanceTableAsync(name, chunk, _user));
         async Task<int[]> ListAsync() =>
             [.. (await Registry.ListSnapshotsAsync("pool", null, _user)).Select(summary => summary.Version)];
@@ -156,7 +157,7 @@ public sealed class HistoryTests(RegistryFixture fixture)
         var table = new Table(new byte[TableChunk.MaxBytes + 1]);
         Task<int> WriteAsync(TableChunk chunk) => Registry.WriteInstanceTableAsync("pool", chunk, _user);
         await AssertFailsAsync(GridErrorCode.Invalid, () => WriteAsync(new TableChunk(table.Hash, 1, 0, [1])));
-        await Client.TableTransfer.UploadAsync(table, WriteAsync);
+        await TableTransfer.UploadAsync(table, WriteAsync);
         Assert.Equal(2, fixture.GetRecords(_user, "table-chunk").Length);
 
         fixture.Cluster.Clock.Advance(TimeSpan.FromHours(2));

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Positions;
