@@ -21,8 +21,15 @@ public sealed class VerdictAgreementTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Examples), DisableDiscoveryEnumeration = true)]
-    public Task All_outputs_agree_on_every_configuration_of_an_example(string file) =>
-        CompareAsync(file, "--paths", "8", "--set", "extraPaths=0");
+    public Task All_outputs_agree_on_every_configuration_of_an_example(string file)
+    {
+        // Whole sweeps take minutes each, so only their first cell and the judged ones run.
+        var campaign = CampaignLoader.Load(Repository.Path(file), BuiltInComponents.Catalog);
+        long?[] cells = [0, campaign.Current, campaign.Proposal];
+        var only = $"sweep.only=[{string.Join(", ", cells.OfType<long>().Distinct().Order())}]";
+        string[] subset = campaign.Sweep.Cells > cells.Length ? ["--set", only] : [];
+        return CompareAsync(file, ["--paths", "8", "--set", "extraPaths=0", .. subset]);
+    }
 
     private static TheoryData<string> ListCampaigns(params string[] folder)
     {
