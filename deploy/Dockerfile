@@ -30,9 +30,9 @@ RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm6
     && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Silo
 
 COPY src/ src/
-# The editor and the reference pages embed the example campaigns.
+# The project Web embeds the example campaigns.
 COPY examples/ examples/
-# The reference pages embed the definitions of terms.
+# The project Reporting embeds the definitions of terms.
 COPY docs/concepts.md docs/
 RUN dotnet publish --no-restore -c Release -r "$(cat rid)" --self-contained false -p:PublishReadyToRun=true \
     -o /app src/ScenarioGrid.Silo

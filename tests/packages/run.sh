@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the NuGet packages as a user receives them. Packs the existing Release build, installs the tool, builds both
 # samples against the packages, and runs the sample component in one process, in the web pages and on a cluster.
-# It also follows the tutorial, four short how-to pages, and any pages given as arguments (paths from the root).
+# It also follows the tutorial, five short how-to pages, and any pages given as arguments (paths from the root).
 # Requires "dotnet build -c Release", curl, jq, Node.js and redis-server.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
