@@ -188,7 +188,7 @@ internal static class SiloHost
             {
                 o.Endpoint = endpoint;
                 o.Protocol = settings.TelemetryOverHttp ? OtlpExportProtocol.HttpProtobuf : OtlpExportProtocol.Grpc;
-                if (endpoint.IsLoopback)
+                if (HttpHandlers.IsLoopback(endpoint))
                 {
                     // The exporter's own client would send the metrics and their headers to a proxy.
                     var timeout = TimeSpan.FromMilliseconds(o.TimeoutMilliseconds);

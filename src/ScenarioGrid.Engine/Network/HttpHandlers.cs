@@ -25,6 +25,14 @@ public static class HttpHandlers
         return handler;
     }
 
+    /// <summary>Returns true for a loopback or unspecified address, and for the localhost names of RFC 6761.</summary>
+    public static bool IsLoopback(Uri url)
+    {
+        var host = url.IdnHost.TrimEnd('.');
+        return url.IsLoopback || host is "localhost" or "0.0.0.0" or "::"
+            || host.EndsWith(".localhost", StringComparison.Ordinal);
+    }
+
     /// <summary>A proxy that is bypassed for loopback. .NET applies <c>HTTP_PROXY</c> to loopback too.</summary>
     private sealed class RemoteOnlyProxy(IWebProxy system) : IWebProxy
     {
@@ -34,8 +42,8 @@ public static class HttpHandlers
             set => system.Credentials = value;
         }
 
-        public Uri? GetProxy(Uri destination) => destination.IsLoopback ? null : system.GetProxy(destination);
+        public Uri? GetProxy(Uri destination) => IsLoopback(destination) ? null : system.GetProxy(destination);
 
-        public bool IsBypassed(Uri host) => host.IsLoopback || system.IsBypassed(host);
+        public bool IsBypassed(Uri host) => IsLoopback(host) || system.IsBypassed(host);
     }
 }
