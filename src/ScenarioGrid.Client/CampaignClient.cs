@@ -167,6 +167,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     private async Task CollectAsync(
         string campaign, ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)
     {
+        results.Observe(status);
         await ReadAsync(reader, status, results, stop);
         if (status.State != CampaignState.Completed)
         {

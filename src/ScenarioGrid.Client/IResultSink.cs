@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Client;
@@ -19,4 +20,9 @@ public interface IResultSink
     /// without its error text (<see cref="CellResult.ToCanonicalBytes"/>).
     /// </summary>
     string ComputeHash();
+
+    /// <summary>Receives the campaign's status before the results that belong to it.</summary>
+    void Observe(CampaignStatus status)
+    {
+    }
 }

@@ -35,6 +35,7 @@ public sealed record RemoteCluster(ICampaignService Service, Caller Caller, stri
 public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly FolderSink _sink = new(folder);
 
     /// <summary>Opens or creates the run folder of a campaign.</summary>
     /// <param name="cluster">The cluster.</param>
@@ -132,7 +133,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <returns>True if the campaign has completed and its evidence is intact.</returns>
     public async Task<bool> FetchAsync(CampaignStatus status, CancellationToken stop)
     {
-        await client.FetchAsync(status, new FolderSink(folder), stop);
+        await client.FetchAsync(status, _sink, stop);
         await FetchDecisionAsync(status);
         return status is { State: CampaignState.Completed, ResultHash: { } hash }
             && StoredDecision.Exists(folder, hash);
@@ -143,7 +144,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
     public async Task<CampaignStatus> FollowAsync(Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
-        var status = await client.FollowAsync(folder.Id, new FolderSink(folder), progress, stop);
+        var status = await client.FollowAsync(folder.Id, _sink, progress, stop);
         await FetchDecisionAsync(status);
         return status;
     }
@@ -156,7 +157,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     {
         try
         {
-            var status = await client.FollowAsync(folder.Id, new FolderSink(folder), progress, stop);
+            var status = await client.FollowAsync(folder.Id, _sink, progress, stop);
             RecordState(status);
             return status;
         }
@@ -181,7 +182,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     }
 
     /// <summary>Records in the manifest that the download was interrupted or has failed.</summary>
-    public void RecordInterruption() => folder.End("interrupted", _clock.Elapsed.TotalSeconds);
+    public void RecordInterruption() => folder.End("interrupted", _clock.Elapsed.TotalSeconds, _sink.DisputedCells);
 
     private static async Task<Campaign> ReadCampaignAsync(RemoteCluster cluster, CampaignStatus status, string text)
     {
@@ -212,7 +213,8 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <summary>Downloads the evidence for the decision of a completed campaign.</summary>
     private async Task FetchDecisionAsync(CampaignStatus status)
     {
-        if (status.State == CampaignState.Completed && await client.GetDecisionAsync(folder.Id) is [_, ..] evidence)
+        if (status is { State: CampaignState.Completed, ResultHash: { } hash }
+            && await client.GetDecisionAsync(folder.Id) is var evidence && DecisionFormat.IsIntact(evidence, hash))
         {
             StoredDecision.Save(folder, evidence);
         }
@@ -221,6 +223,11 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     private sealed class FolderSink(RunFolder folder) : IResultSink
     {
         public long Count => folder.Count;
+
+        /// <summary>The disputed cells in the latest status, which an interruption must not lose.</summary>
+        public long? DisputedCells { get; private set; }
+
+        public void Observe(CampaignStatus status) => DisputedCells = status.DisputedCells;
 
         public bool IsSettled(int shard) => folder.IsSettled(shard);
 

@@ -32,7 +32,7 @@ public static class DecisionFormat
             : null;
 
     /// <summary>Returns true if <see cref="Read"/> would return evidence. It only verifies the checksum.</summary>
-    internal static bool IsIntact(byte[] bytes, string resultHash) =>
+    public static bool IsIntact(byte[] bytes, string resultHash) =>
         Checksum.Verify(bytes, resultHash + Layout) is not null;
 
     private sealed class CellResultConverter : JsonConverter<CellResult>

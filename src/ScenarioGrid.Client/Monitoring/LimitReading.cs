@@ -54,7 +54,7 @@ public sealed record LimitReading(
     public string LimitText { get; init; } = "";
 
     /// <summary>
-    /// The required stress case or the attacker's tactic that the values describe, or null for the base case. It is set
+    /// The stress case or the attacker's tactic that the values describe, or null for the base case. It is set
     /// if that case gives the limit a worse verdict than the base case does.
     /// </summary>
     [Id(12)]

@@ -66,13 +66,15 @@ internal static class VerifyCommand
         return command;
     }
 
-    /// <summary>Returns true if the stored evidence of the decision is reproduced, or null if there is none.</summary>
+    /// <summary>Returns true if the stored evidence is reproduced, or null if the run is unfinished.</summary>
     private static bool? CheckDecision(RunFolder folder, CancellationToken stop)
     {
         var hash = folder.ResultHash;
         if (StoredDecision.Read(folder, hash) is not { } stored)
         {
-            return null;
+            return folder.Manifest.IsFinished
+                ? throw new CommandException(ExitCode.Failed, $"the decision of {folder.Id} cannot be verified")
+                : null;
         }
 
         var options = new ParallelOptions

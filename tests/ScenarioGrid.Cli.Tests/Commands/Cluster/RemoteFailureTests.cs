@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
@@ -97,6 +98,25 @@ public class RemoteFailureTests(SmallRun run)
         campaign.Status = campaign.Status with { Counts = [] };
         Assert.DoesNotContain(Warning, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
         Assert.DoesNotContain("Do not act on this run", Report(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_dispute_is_remembered_if_the_download_fails_after_the_results()
+    {
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        var campaign = FakeCampaign.Completed(small.Submission, small.Results);
+        campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
+        cluster.Service.Campaigns["small-01"] = campaign;
+        cluster.Service.BeforeCall = call => call == nameof(ICampaignService.GetDecisionAsync)
+            ? throw new GridException(GridErrorCode.Forbidden, "the token has expired")
+            : Task.CompletedTask;
+        using var folder = new TempFolder();
+        Assert.NotEqual(ExitCode.Ok, (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Exit);
+
+        var resumed = await ConsoleRun.RunAsync("resume", "small-01", "--runs", folder.Path, "-o", "json");
+
+        Assert.Equal("disputed", (string?)JsonNode.Parse(resumed.Expect(ExitCode.Failed).Out)!["status"]);
     }
 
     [Fact]

@@ -22,6 +22,7 @@ public sealed class LostEvidenceTests(SmallRun small) : IDisposable
     [InlineData(ExitCode.Ok, "report", "--format", "md")]
     [InlineData(ExitCode.Ok, "export", "--format", "csv", "--out", "-")]
     [InlineData(ExitCode.Ok, "verify", "--cells", "1")]
+    [InlineData(ExitCode.Failed, "verify", "--cells", "all")]
     [InlineData(ExitCode.Usage, "trace", "--cell", "recommended")]
     [InlineData(ExitCode.Failed, "compare", "done:1")]
     public async Task A_command_that_reads_the_run_names_resume(int exit, string command, params string[] options)
