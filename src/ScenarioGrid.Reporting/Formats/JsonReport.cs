@@ -21,7 +21,7 @@ internal sealed class JsonReport : ReportFormat
     /// <summary>
     /// The version of the format. It increases when a field changes or is removed, but not when one is added.
     /// </summary>
-    public const int SchemaVersion = 4;
+    public const int SchemaVersion = 5;
 
     public override string FileName => "report.json";
 

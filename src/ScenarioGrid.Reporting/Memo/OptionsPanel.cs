@@ -165,8 +165,11 @@ public sealed class OptionsPanel
             ? MemoContext.Shorten(preset)
             : string.Join(", ", _varied.Select(axis => _context.FormatSetting(axis, cell.Settings[axis])));
         var role = CapSweep.GetRole(_context, cell) is { Length: > 0 } marked ? $" ({marked})" : "";
-        var interval = new MemoValue(_limit.FormatRange(estimate) + (SkipsCases(cell) ? Stopped : ""), result.Verdict);
-        return new OptionInterval(cell.Index, settings + role, position, interval, Judge(cell, result));
+        var verdict = Judge(cell, result);
+        var isOpen = result.Verdict == Verdict.Pass && verdict.Verdict == Verdict.Undecided;
+        var range = _limit.FormatRange(estimate) + (SkipsCases(cell) ? Stopped : "");
+        var interval = new MemoValue(range, isOpen ? Verdict.Undecided : result.Verdict);
+        return new OptionInterval(cell.Index, settings + role, position, interval, verdict);
     }
 
     private bool SkipsCases(EvaluatedCell cell) =>

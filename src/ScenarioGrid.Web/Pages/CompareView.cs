@@ -34,8 +34,8 @@ public sealed class CompareView : IPageView
 
     public string CandidateId => _candidate.Id;
 
-    public IEnumerable<(string Id, string Headline)> Headlines =>
-        [(_baseline.Id, _baseline.Headline), (_candidate.Id, _candidate.Headline)];
+    public IEnumerable<RunHeadline> Headlines =>
+        new[] { _baseline, _candidate }.Select(run => new RunHeadline(run.Id, run.Headline, run.Verdict));
 
     public bool HasRecommendations => _baseline.Cell is not null && _candidate.Cell is not null;
 
@@ -108,6 +108,8 @@ public sealed class CompareView : IPageView
         var change = new ChangeView(measure.DifferenceText, style, measure.ChangeText);
         return new MeasureRow(Prose.Capitalise(measure.Label), outcomes, change, measure.IntervalText);
     }
+
+    public sealed record RunHeadline(string Id, string Text, BadgeView? Verdict);
 
     public sealed record ValueRow(string Name, string Baseline, string Candidate);
 

@@ -16,6 +16,9 @@ namespace ScenarioGrid.Web.Pages;
 internal sealed record ComparedRun(
     string Id, Campaign Campaign, string Headline, ComparedCell? Cell, IReadOnlyList<BadgeView> Limits)
 {
+    /// <summary>The verdict of the cell, or null if there is no cell.</summary>
+    public BadgeView? Verdict { get; private init; }
+
     /// <summary>Reads a run.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
     public static ComparedRun Read(RunFolder folder)
@@ -29,7 +32,10 @@ internal sealed record ComparedRun(
         var headline = data.Outcome.HasLostEvidence
             ? $"Incomplete: {VerdictText.LostEvidence}. Compute it with: scenariogrid resume {folder.Id}"
             : DecisionMemo.Create(data).Title;
-        var limits = (evaluation?.Limits ?? []).Select(limit => BadgeView.FromLimit(data.Assessment, limit.Verdict));
-        return new ComparedRun(folder.Id, folder.Campaign, headline, cell, [.. limits]);
+        var limits = evaluation?.Limits.Select(limit => BadgeView.FromLimit(data, evaluation, limit.Verdict));
+        return new ComparedRun(folder.Id, folder.Campaign, headline, cell, [.. limits ?? []])
+        {
+            Verdict = evaluation is null ? null : BadgeView.FromReason(data.GetVerdict(evaluation).Reason),
+        };
     }
 }

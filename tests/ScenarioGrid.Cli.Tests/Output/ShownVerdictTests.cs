@@ -1,6 +1,9 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Runs;
+using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Cli.Tests.Output;
 
@@ -23,6 +26,11 @@ public sealed class ShownVerdictTests : IDisposable
         (await RunAsync(name)).Expect(exit);
 
         Assert.Equal(reasons.Split(' '), await VerdictOutputs.AssertAgreementAsync(Run));
+        using var folder = await RunFolder.OpenAsync(Run, BuiltInComponents.Catalog);
+        var compared = ComparedRun.Read(folder);
+        var badge = BadgeView.FromReason(reasons == "hidden-loss" ? CellReason.HiddenLoss : CellReason.Checked);
+        Assert.Equal(badge, compared.Verdict);
+        Assert.Equal([badge], compared.Limits);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 
@@ -16,6 +17,12 @@ public sealed record BadgeView(string Text, string Style = "plain")
     /// <summary>Returns the badge of a limit. It shows no pass in an unfinished or disputed run.</summary>
     public static BadgeView FromLimit(RunAssessment run, Verdict verdict) =>
         Create(VerdictWords.FromLimit(run, verdict));
+
+    /// <summary>Returns the badge of a configuration's limit. An open check withholds its pass.</summary>
+    public static BadgeView FromLimit(ReportData data, EvaluatedCell cell, Verdict verdict) =>
+        verdict == Verdict.Pass && data.IsCandidate(cell)
+            ? FromReason(data.GetVerdict(cell).Basis)
+            : FromLimit(data.Assessment, verdict);
 
     /// <summary>Returns the badge for the reason of a configuration.</summary>
     public static BadgeView FromReason(CellReason reason) => Create(VerdictWords.FromReason(reason));

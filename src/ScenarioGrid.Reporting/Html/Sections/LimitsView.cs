@@ -19,16 +19,13 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
 
     private Table CreateTable(EvaluatedCell cell)
     {
-        BadgeView GetBadge(LimitRow line) => line.Verdict == Verdict.Pass && data.IsCandidate(cell)
-            ? BadgeView.FromReason(data.GetVerdict(cell).Basis)
-            : BadgeView.FromLimit(data.Assessment, line.Verdict);
         var limitRows = VerdictText.GetLimitRows(data, cell);
         var total = data.Cells.Count;
         var rows = limitRows.Zip(data.Campaign.Limits, (line, limit) => new Row(
             DefinitionsView.LinkTo(data.Campaign, limit.Measure, limit.Statistic),
             line.Text,
             new EstimateView(line.Value, line.Interval),
-            GetBadge(line),
+            BadgeView.FromLimit(data, cell, line.Verdict),
             $"{line.Passing} of {total}"));
         return new Table($"In {cell.Title}: {data.FormatSettings(cell.Settings)}.", [.. rows]);
     }
