@@ -95,8 +95,8 @@ read -r -t 120 login_url <&3 || fail "ui printed no URL: $(cat ui-errors)"
 get() { curl --fail --silent --show-error --location --noproxy '*' --cookie cookies --cookie-jar cookies "$1"; }
 site=${login_url%%/\?*}
 quietly get "$login_url"
-quietly get "$site/reference/cppi-vault"
-expect_output "Perold"
+quietly get "$site/what-if/completions.json"
+expect_output "constant proportion portfolio insurance"
 quietly get "$site/runs/alone/report"
 expect_output "vault.multiplier"
 

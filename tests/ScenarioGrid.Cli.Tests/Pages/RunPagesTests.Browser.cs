@@ -76,6 +76,7 @@ public sealed partial class RunPagesTests
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task Ctrl_C_stops_the_server()
     {
         using var child = CliProcess.Start("ui", "--port", "0", "--runs", _site.Root);
