@@ -108,9 +108,7 @@ public class RemoteFailureTests(SmallRun run)
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
         campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
         cluster.Service.Campaigns["small-01"] = campaign;
-        cluster.Service.BeforeCall = call => call == nameof(ICampaignService.GetDecisionAsync)
-            ? throw new GridException(GridErrorCode.Forbidden, "the token has expired")
-            : Task.CompletedTask;
+        cluster.Service.OnGetDecision = _ => throw new GridException(GridErrorCode.Forbidden, "the token has expired");
         using var folder = new TempFolder();
         Assert.NotEqual(ExitCode.Ok, (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Exit);
 

@@ -214,7 +214,7 @@ public sealed class TacticStepTests
     [Fact]
     public void A_tactic_that_breaks_a_stress_case_is_also_tried_in_the_base_case()
     {
-        var swept = Sweep(Read("uncertainties={pump.severity: [1.5]}", "paths=8"));
+        var swept = Sweep(Read("current={twap.window: 2m}", "uncertainties={pump.severity: [1.5]}", "paths=8"));
         var missed = new TacticSearchResult(Cell: 0, "pump", StressCase: null, TacticsTried: 60);
         var state = swept.With(new DecisionEvidence { TacticSearches = [missed] });
 
