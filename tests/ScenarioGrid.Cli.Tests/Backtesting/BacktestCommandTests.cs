@@ -7,6 +7,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 /// <summary>Backtests of the example campaign on generated events.</summary>
 [Collection(SmallRun.Collection)]
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class BacktestCommandTests : IDisposable
 {
     private const string PooledCampaign = """

@@ -7,6 +7,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 /// <summary>Backtests of bad debt on generated events.</summary>
 [Collection(SmallRun.Collection)]
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class BadDebtBacktestTests : IDisposable
 {
     private const string FixedOracle = """

@@ -7,6 +7,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 
 /// <summary>The fit of borrower behaviour to generated events, and the checks of event folders.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Run", "Nightly")]
 public sealed class BehaviourCalibrationTests : IDisposable
 {
     private static readonly double[] Prices = [1300, 1200, 1000, 900, 800];

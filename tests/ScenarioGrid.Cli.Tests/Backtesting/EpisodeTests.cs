@@ -6,6 +6,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 /// <summary>Replays of real events whose bad debt is recorded. See docs/validation.md.</summary>
 [Collection(SmallRun.Collection)]
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class EpisodeTests
 {
     private const string LendingCascade = "aave-crv-short-2022-11";

@@ -5,6 +5,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 
 /// <summary>The example campaign against 14 falls of ETH in Maker's ETH-B vaults. See docs/validation.md.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Run", "Nightly")]
 public sealed class MakerBacktestTests
 {
     /// <summary>The debt that passive borrowers lose in each event, from an independent computation.</summary>

@@ -6,6 +6,7 @@ namespace ScenarioGrid.Cli.Tests.DevCluster;
 
 /// <summary>The steps of docs/how-to/run-on-a-cluster.md, with real processes.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class ClusterWalkTests
 {
     private static readonly string[] Work = ["--paths", "256"];

@@ -11,6 +11,7 @@ using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.LocalMonitors;
 
+[Trait("Run", "Nightly")]
 public sealed class LocalMonitoringTests : IDisposable
 {
     private const string Pool = "kind: constant-product-venue, liquidity: 40M USD, fee: 30 bps";

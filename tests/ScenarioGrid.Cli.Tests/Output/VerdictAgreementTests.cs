@@ -5,6 +5,7 @@ namespace ScenarioGrid.Cli.Tests.Output;
 
 /// <summary>The comparison of all outputs for the gate's cases and the examples.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class VerdictAgreementTests : IDisposable
 {
     private readonly TempFolder _folder = new();

@@ -7,6 +7,7 @@ using ScenarioGrid.Web.Endpoints;
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>Live updates of the cluster page.</summary>
+[Trait("Run", "Nightly")]
 public sealed partial class ClusterPageTests : IAsyncLifetime
 {
     private readonly FakeCampaignService _service = new();

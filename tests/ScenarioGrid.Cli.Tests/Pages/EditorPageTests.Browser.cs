@@ -7,6 +7,7 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>A campaign is edited, corrected and run in a browser.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Run", "Nightly")]
 public class EditorPageTests
 {
     [SkippableTheory]

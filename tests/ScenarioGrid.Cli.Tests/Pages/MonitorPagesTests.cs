@@ -6,6 +6,7 @@ using ScenarioGrid.Web.Pages.Monitors;
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>Tests the pages of monitors and registered instances.</summary>
+[Trait("Run", "Nightly")]
 public sealed partial class MonitorPagesTests : IAsyncLifetime
 {
     private readonly FakeMonitors _monitors = new(DateTimeOffset.UtcNow);

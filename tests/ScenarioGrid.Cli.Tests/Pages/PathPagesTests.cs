@@ -5,6 +5,7 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>The page that replays one path.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Run", "Nightly")]
 public sealed partial class PathPagesTests : IAsyncLifetime
 {
     /// <summary>A name that would run a script if a page failed to encode it.</summary>

@@ -8,6 +8,7 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>Tests of the HTML report in Chromium.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class ReportPageTests
 {
     /// <summary>

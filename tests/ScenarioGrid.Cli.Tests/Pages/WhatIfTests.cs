@@ -14,6 +14,7 @@ using ScenarioGrid.Web.Pages;
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>The page on which a campaign or a book is changed, estimated and started.</summary>
+[Trait("Run", "Nightly")]
 public sealed partial class WhatIfTests : IDisposable
 {
     private static readonly string Crash =

@@ -13,6 +13,7 @@ namespace ScenarioGrid.Cli.Tests.Plugins;
 
 /// <summary>A client and a silo that have the same plug-in, another build of it, or none.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Run", "Nightly")]
 public sealed class PluginClusterTests : IDisposable
 {
     private static readonly ComponentCatalog WithPlugin =

@@ -435,6 +435,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
+    [Trait("Run", "Nightly")]
     public async Task A_registered_system_fails_until_its_bridge_limits_the_outflow()
     {
         var owner = _system.Owner;

@@ -124,6 +124,7 @@ public sealed class MarketEventTests : IAsyncLifetime
     [InlineData("compound-lending", TwoFactors, 2)]
     [InlineData("maker-lending", Pair, 3)]
     [InlineData("liquity-lending", Pair, 4)]
+    [Trait("Run", "Nightly")]
     public async Task A_monitor_agrees_with_fresh_runs_on_200_random_snapshots(string kind, string slots, int seed)
     {
         var owner = TestSnapshots.CreateUser();

@@ -13,6 +13,7 @@ namespace ScenarioGrid.Import.Tests.Contracts;
 
 /// <summary>Imports of the makers' own pools, Safes, governors and feed on anvil.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class RealContractImportTests(RealContractImportTests.Chain chain)
     : IClassFixture<RealContractImportTests.Chain>
 {

@@ -10,6 +10,7 @@ namespace ScenarioGrid.Import.Tests.Lenders;
 /// <summary>The modes and the exact figures of an imported book, compared with what Aave's contracts do.</summary>
 [Trait("Length", "Long")]
 [Collection(nameof(LenderChain))]
+[Trait("Run", "Nightly")]
 public sealed class AaveReserveTests(LenderChain chain)
 {
     private const string SetCollateral = "configureReserveAsCollateral(address,uint256,uint256,uint256)";

@@ -17,6 +17,7 @@ public sealed class LenderChainUsers : ICollectionFixture<LenderChain>;
 /// <summary>Imports of the lenders' real contracts.</summary>
 [Trait("Length", "Long")]
 [Collection(nameof(LenderChain))]
+[Trait("Run", "Nightly")]
 public sealed class LenderContractTests(LenderChain chain)
 {
     [SkippableTheory]

@@ -10,6 +10,7 @@ using ScenarioGrid.Import.Tests.Nodes;
 namespace ScenarioGrid.Import.Tests.Providers;
 
 /// <summary>Imports from providers that limit, fail or lie.</summary>
+[Trait("Run", "Nightly")]
 public sealed class ProviderTests : IDisposable
 {
     private readonly FakeAave _aave = new();

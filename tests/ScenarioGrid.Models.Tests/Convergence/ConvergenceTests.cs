@@ -3,6 +3,7 @@ using ScenarioGrid.Testing.Convergence;
 namespace ScenarioGrid.Models.Tests.Convergence;
 
 /// <summary>Checks that no built-in component depends on the tick, except for the known failures.</summary>
+[Trait("Run", "Nightly")]
 public class ConvergenceTests
 {
     private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;

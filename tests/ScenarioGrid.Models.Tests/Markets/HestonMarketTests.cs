@@ -2,6 +2,7 @@ using ScenarioGrid.Models.Markets;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 
+[Trait("Run", "Nightly")]
 public class HestonMarketTests
 {
     private const double Quarter = 0.25 * 31_536_000;

@@ -4,6 +4,7 @@ using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 
+[Trait("Run", "Nightly")]
 public class DeltaHedgerTests
 {
     private const double Hour = 3600;

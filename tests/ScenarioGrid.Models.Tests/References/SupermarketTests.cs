@@ -5,6 +5,7 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>
 /// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/queueing.txt.
 /// </summary>
+[Trait("Run", "Nightly")]
 public class SupermarketTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Services;
 
+[Trait("Run", "Nightly")]
 public class ServicePoolTests
 {
     [Fact]

@@ -136,6 +136,7 @@ public class GroupDecisionTests
     [InlineData("lending.reserveLoss.WETH", "lending.assets.rsETH.supplyCap: 600000 rsETH")]
     [InlineData("lending.haircut.USDC", "lending.assets.WETH.liquidationBonus: 6 %")]
     [InlineData("sale.lenderLoss + sale.liquidityLoss", "bridge.detectionTime: 10m")]
+    [Trait("Run", "Nightly")]
     public void The_losses_of_reserves_and_of_a_theft_do_not_depend_on_the_stored_measures(string sum, string change)
     {
         var file = Path.Combine(ChangeSummaryTests.Folder, "campaign.yaml");

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Tests.Bands;
 
 /// <summary>Consistency checks of simulations, with enough trials to detect small differences.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class ConsistencyTests
 {
     private const int Trials = 1_000_000;

@@ -6,6 +6,7 @@ namespace ScenarioGrid.Tests.Bands;
 /// Replays of historical oracle attacks, and the windows, liquidity and borrowing limits that make them unprofitable.
 /// </summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class OracleAttackBandsTests
 {
     /// <summary>The published costs assume that every block reverses the whole push.</summary>

@@ -27,6 +27,7 @@ public sealed class RecordingTests
     /// <summary>.ci/nightly installs the packages, and fails unless this test has passed.</summary>
     [SkippableFact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public async Task The_contracts_give_the_recorded_answers_again()
     {
         var isInstalled = Directory.Exists(Path.Combine(Recordings.ScriptFolder, "node_modules"));

@@ -8,6 +8,7 @@ using static ScenarioGrid.Tests.ModelChecking.ReferenceFormula;
 namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>The compiled checker against <see cref="ReferenceChecker"/> on random models.</summary>
+[Trait("Run", "Nightly")]
 public class RandomModelTests(ITestOutputHelper output)
 {
     private const int MaxStates = 300;

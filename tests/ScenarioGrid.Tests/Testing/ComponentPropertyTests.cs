@@ -20,6 +20,7 @@ public class ComponentPropertyTests
     [Theory]
     [MemberData(nameof(Components))]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Every_component_satisfies_every_property(string kind)
     {
         // One of the first scenarios of the service pool overloads its request-by-request simulation with millions of

@@ -9,6 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 /// <summary>The exposure, the starter and the verdicts of books of perpetuals in <c>tests/cases/perpetuals</c>.
 /// </summary>
 /// <remarks>The expected figures come from an independent calculation, account by account.</remarks>
+[Trait("Run", "Nightly")]
 public sealed class ExchangeBookTests : IDisposable
 {
     private const string Crash =

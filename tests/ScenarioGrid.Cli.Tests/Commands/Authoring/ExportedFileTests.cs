@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>Files in the layouts that protocols and their APIs export.</summary>
+[Trait("Run", "Nightly")]
 public sealed class ExportedFileTests : IDisposable
 {
     private const string Totals = "asset,price,threshold,bonus,follows,supplied,borrowed";

@@ -12,6 +12,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>Tests <c>init --from</c> on the folders that the importers write.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class ImportedSystemTests : IDisposable
 {
     private const long Unit = 1_000_000;

@@ -13,6 +13,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 /// All loans are invented. The terms of restaked-cap, staked-loop, yield-dollar and pegged-market are those of rsETH on
 /// Aave and of wstETH, sdeUSD and wstUSR on Morpho. The book thin-whale resembles the CRV loans of June 2024.
 /// </remarks>
+[Trait("Run", "Nightly")]
 public sealed class LendingRuleTests : IDisposable
 {
     private const string HarmlessCap = "aave-v3 --change WETH.supplyCap=1100";

@@ -7,6 +7,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
+[Trait("Run", "Nightly")]
 public sealed class LiquidityCalibrationTests : IDisposable
 {
     private const int Start = 1_700_000_000;

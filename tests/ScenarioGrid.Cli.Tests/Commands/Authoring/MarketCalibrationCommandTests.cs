@@ -5,6 +5,7 @@ using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
+[Trait("Run", "Nightly")]
 public sealed class MarketCalibrationCommandTests : IDisposable
 {
     private const int Bars = 400;

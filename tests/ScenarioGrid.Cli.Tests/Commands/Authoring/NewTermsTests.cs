@@ -13,6 +13,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>Changes that create a mode or an asset, replace a price or close a cap.</summary>
 /// <remarks>The terms are those of Aave's payload OnBoardPTsrUSDe22Oct2026. The loans are invented.</remarks>
+[Trait("Run", "Nightly")]
 public sealed class NewTermsTests : IDisposable
 {
     private const string ModeTerms = "modes.e48.ltv=91.06% modes.e48.threshold=93.06% modes.e48.bonus=2.68%";

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>The verdicts of starter campaigns on real books, with what was known beforehand.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class StarterHistoryTests : IDisposable
 {
     private const string CompoundCollaterals = "AAVE BAT COMP DAI LINK SUSHI UNI WBTC-old YFI ZRX";

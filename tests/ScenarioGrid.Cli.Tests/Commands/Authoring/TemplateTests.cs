@@ -6,6 +6,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>The templates of <c>init</c>, with and without a book.</summary>
+[Trait("Run", "Nightly")]
 public sealed class TemplateTests : IDisposable
 {
     private readonly TempFolder _folder = new();

@@ -20,6 +20,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 /// </remarks>
 [Collection(SmallRun.Collection)]
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 {
     private const string OtherEngine = "9.0.0+upgraded";

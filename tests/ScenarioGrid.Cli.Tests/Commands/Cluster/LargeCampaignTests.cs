@@ -18,6 +18,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 /// SCENARIOGRID_TEST_CELLS sets another size; 1000000 takes a few minutes.
 /// </summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class LargeCampaignTests
 {
     private const int MaxMemoryMegabytes = 300;

@@ -13,6 +13,7 @@ using ScenarioGrid.Web.Endpoints;
 namespace ScenarioGrid.Cli.Tests.Commands.Inputs;
 
 /// <summary>Campaigns whose price files are larger than a campaign file may be.</summary>
+[Trait("Run", "Nightly")]
 public sealed class PriceTableTests : IDisposable
 {
     private const int MinutesPerYear = 525_600;

@@ -5,6 +5,7 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 
 /// <summary>The work that a run records in its manifest.</summary>
+[Trait("Run", "Nightly")]
 public sealed class WorkTests : IDisposable
 {
     private readonly TempFolder _folder = new();

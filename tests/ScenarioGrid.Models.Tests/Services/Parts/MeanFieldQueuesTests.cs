@@ -5,6 +5,7 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 namespace ScenarioGrid.Models.Tests.Services.Parts;
 
 /// <summary>Tests of the mean-field queue model.</summary>
+[Trait("Run", "Nightly")]
 public class MeanFieldQueuesTests
 {
     private static readonly ServicePool.Parameters LargePool =

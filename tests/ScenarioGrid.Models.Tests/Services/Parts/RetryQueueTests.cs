@@ -5,6 +5,7 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Services.Parts;
 
+[Trait("Run", "Nightly")]
 public class RetryQueueTests
 {
     private static readonly RetryLoad Server = new(100, 0.1, 3);

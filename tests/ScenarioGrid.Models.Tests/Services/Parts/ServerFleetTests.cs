@@ -4,6 +4,7 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 namespace ScenarioGrid.Models.Tests.Services.Parts;
 
 /// <summary>Tests of failures, health checks, compromises, failover and autoscaling.</summary>
+[Trait("Run", "Nightly")]
 public class ServerFleetTests
 {
     /// <summary>All servers fail at once. They must leave rotation within threshold * interval + timeout.</summary>

@@ -6,6 +6,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Analysis.Calibration;
 
+[Trait("Run", "Nightly")]
 public class MarketCalibratorTests
 {
     private static readonly double[] Normal = SimulatedPrices.Simulate("gbm", 100);

@@ -13,6 +13,7 @@ namespace ScenarioGrid.Tests.Analysis.Convergence;
 /// current one, or else the middle cell.
 /// </summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class ExampleConvergenceTests(ITestOutputHelper output)
 {
     private const int Paths = 32;

@@ -24,6 +24,7 @@ public sealed class ConfirmationCheckTests(ITestOutputHelper output)
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Twenty_alternatives_that_breach_a_limit_rarely_give_a_recommendation()
     {
         var runs = Decide(Breaching, seeds: 400);
@@ -37,6 +38,7 @@ public sealed class ConfirmationCheckTests(ITestOutputHelper output)
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void A_sound_candidate_is_rarely_lost()
     {
         var confirmed = Decide(Sound, seeds: 100).Count(state => FindFirst(state) is { Rejection: null });

@@ -39,6 +39,7 @@ public sealed class MorePathsStepTests
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Repeated_tests_add_few_false_passes_at_the_limit()
     {
         var campaign = Create("eth.price.mean < 1000 USD");
@@ -95,6 +96,7 @@ public sealed class MorePathsStepTests
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void A_percentile_at_its_limit_passes_no_more_often_than_a_single_test_allows()
     {
         // The exact p95 is 1000 * exp(1.644854 * s - s * s / 2), with s = sqrt(88 / 8760).

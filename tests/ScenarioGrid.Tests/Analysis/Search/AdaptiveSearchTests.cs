@@ -10,6 +10,7 @@ using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Tests.Analysis.Search;
 
 /// <summary>Tests of the adaptive search against exhaustive evaluation, with formulas instead of simulations.</summary>
+[Trait("Run", "Nightly")]
 public class AdaptiveSearchTests
 {
     private static readonly Campaign Campaign = TestCampaigns.Parse("""

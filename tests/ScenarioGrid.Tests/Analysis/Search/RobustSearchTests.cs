@@ -8,6 +8,7 @@ using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 
 namespace ScenarioGrid.Tests.Analysis.Search;
 
+[Trait("Run", "Nightly")]
 public sealed class RobustSearchTests
 {
     /// <summary>The tactic in the file is harmless everywhere, so a shallow pool is the first choice.</summary>

@@ -58,6 +58,7 @@ public class StressTimesTests
     /// </summary>
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void A_shock_with_an_exponential_wait_occurs_on_the_expected_share_of_paths()
     {
         var campaign = TestCampaigns.Parse("""

@@ -29,6 +29,7 @@ public partial class CrisisLibraryTests
     [Theory]
     [MemberData(nameof(Names))]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void A_crisis_applied_to_a_full_scenario_matches_the_published_figures(string name)
     {
         var (hours, gas, drawdown, depth) = Published.GetValueOrDefault(name, (24, 0, 0, 0));

@@ -8,6 +8,7 @@ using ScenarioGrid.Tests.Engine.Yaml;
 namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <summary>Fuzz tests that parse mutated campaign files. A failure prints the input that reproduces it.</summary>
+[Trait("Run", "Nightly")]
 public class SpecFuzzTests
 {
     private const string OneLine = @"\Afuzz\.yaml:[1-9]\d*:[1-9]\d*: [A-Z0-9_]+: [^\p{Cc}\u2028\u2029]+\z";

@@ -1,6 +1,7 @@
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Order and request volumes that exceed the capacity of the chain and the gateway.</summary>
+[Trait("Run", "Nightly")]
 public class BurstScenarioTests
 {
     [Fact]

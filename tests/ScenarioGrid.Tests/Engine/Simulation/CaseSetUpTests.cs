@@ -11,6 +11,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Tests that a case which is built only once has the ticks that it needs, and the same results.</summary>
+[Trait("Run", "Nightly")]
 public sealed class CaseSetUpTests
 {
     private const int Paths = 8;

@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Simulation;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Tests of an option vault and its hedger in a market without costs or jumps.</summary>
+[Trait("Run", "Nightly")]
 public class HedgeScenarioTests
 {
     private const double Volatility = 0.8;

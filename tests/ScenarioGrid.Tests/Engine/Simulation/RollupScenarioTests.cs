@@ -2,6 +2,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A rollup, its prover and the council that may change its contracts.</summary>
 /// <remarks>Bugs are off where designs are compared, because they add the same loss to each.</remarks>
+[Trait("Run", "Nightly")]
 public class RollupScenarioTests
 {
     /// <summary>

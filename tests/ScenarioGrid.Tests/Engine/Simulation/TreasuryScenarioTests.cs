@@ -8,6 +8,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// Source: research.lido.fi, "Treasury diversification 2" (2022). The probabilities were computed independently, for a
 /// log-normal ether price with 85 % annual volatility, no drift and monthly payments.
 /// </remarks>
+[Trait("Run", "Nightly")]
 public class TreasuryScenarioTests
 {
     [Theory]

@@ -9,6 +9,7 @@ namespace ScenarioGrid.Tests.Models.Lending;
 
 /// <summary>The release of unbacked rsETH and the run on Aave that followed. See docs/validation.md.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class April2026ReplayTests : IDisposable
 {
     private const string Ethereum = "ethereum";

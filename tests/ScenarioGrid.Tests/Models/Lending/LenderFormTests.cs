@@ -8,6 +8,7 @@ using static System.FormattableString;
 namespace ScenarioGrid.Tests.Models.Lending;
 
 /// <summary>Comparisons of a lender with oracle and router against the same lender with oracles and routers.</summary>
+[Trait("Run", "Nightly")]
 public sealed class LenderFormTests : IDisposable
 {
     private const string Passive = "policy: passive";

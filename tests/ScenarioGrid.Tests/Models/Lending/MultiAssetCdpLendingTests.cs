@@ -112,6 +112,7 @@ public class MultiAssetCdpLendingTests
     [InlineData("cdp-lending")]
     [InlineData("compound-lending")]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void The_lender_satisfies_the_common_properties(string name)
     {
         BookAccount mixed = new(

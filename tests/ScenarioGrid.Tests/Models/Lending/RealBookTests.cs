@@ -13,6 +13,7 @@ namespace ScenarioGrid.Tests.Models.Lending;
 /// <summary>
 /// The lender against values computed account by account for two real books. See docs/reference/positions.md.
 /// </summary>
+[Trait("Run", "Nightly")]
 public class RealBookTests(ITestOutputHelper output)
 {
     private const string Compound = "compound-v2-2023-05-09";

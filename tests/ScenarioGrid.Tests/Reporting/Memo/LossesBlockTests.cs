@@ -8,6 +8,7 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Memo;
 
+[Trait("Run", "Nightly")]
 public class LossesBlockTests
 {
     private const string Limit = "limits: [lend-0-0.badDebt.p50 < 1B USD]\n";

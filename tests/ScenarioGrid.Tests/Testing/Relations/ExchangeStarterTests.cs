@@ -12,6 +12,7 @@ namespace ScenarioGrid.Tests.Testing.Relations;
 
 /// <summary>The relations of the gate, on the starter for an exchange's book.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class ExchangeStarterTests : IDisposable
 {
     private static readonly string Cases = Path.Combine(Corpus.Root, "tests", "cases", "perpetuals", "small");
