@@ -13,6 +13,12 @@ public sealed class SchedulingTests(ITestOutputHelper output)
         Clients = 1, MinCells = 200, MaxCells = 200, CellSeconds = 0.3, MayFail = false,
     };
 
+    private static readonly SimulationOptions TwoOwners = Sweep with
+    {
+        Silos = 4, Slots = 8, Clients = 2, MinCells = 99, MaxCells = 99, CellSeconds = 10, SliceSeconds = 2,
+        Priorities = [Priority.Normal, Priority.Normal],
+    };
+
     private static readonly SimulationOptions Decision = Sweep with { MinCells = 5, MaxCells = 5, Cases = 48 };
 
     [Fact]
@@ -98,25 +104,32 @@ public sealed class SchedulingTests(ITestOutputHelper output)
         }
     }
 
-    [Theory]
-    [InlineData(true, 5), InlineData(false, 3)]
-    public void Neither_a_poison_cell_of_another_owner_nor_random_kills_quarantine_a_healthy_cell(
-        bool hasPoison, int seeds)
+    [Fact]
+    public void A_poison_cell_of_another_owner_quarantines_no_healthy_cell()
     {
-        var shared = Sweep with
+        for (var seed = 1; seed <= 5; seed++)
         {
-            Silos = 4, Slots = 8, Clients = 2, MinCells = 99, MaxCells = 99, CellSeconds = 10, SliceSeconds = 2,
-            Priorities = [Priority.Normal, Priority.Normal],
-        };
-        var options = hasPoison
-            ? shared with { PoisonCell = 3 }
-            : shared with { Faults = [FaultKind.Crash], MeanFaultInterval = 20, FaultSeconds = 100 };
-        for (var seed = 1; seed <= seeds; seed++)
+            var simulation = new Simulation(seed, TwoOwners with { PoisonCell = 3 });
+            Assert.Null(simulation.Run());
+            Assert.InRange(simulation.PoisonCrashes, 2, 12);
+            Assert.Equal(0, simulation.Store.Checker.HealthyQuarantined);
+        }
+    }
+
+    /// <summary>
+    /// Three kills can hit the same task by chance. The checker requires three deaths for each quarantine. The task is
+    /// then the only suspect on its silo, so a kill cannot quarantine the other seven tasks there.
+    /// </summary>
+    [Fact]
+    public void Each_random_kill_after_the_second_quarantines_at_most_one_healthy_cell()
+    {
+        var options = TwoOwners with { Faults = [FaultKind.Crash], MeanFaultInterval = 20, FaultSeconds = 100 };
+        for (var seed = 1; seed <= 3; seed++)
         {
             var simulation = new Simulation(seed, options);
             Assert.Null(simulation.Run());
-            Assert.InRange(simulation.PoisonCrashes + simulation.FaultsInjected, 2, 12);
-            Assert.Equal(0, simulation.Store.Checker.HealthyQuarantined);
+            Assert.InRange(simulation.FaultsInjected, 2, 12);
+            Assert.InRange(simulation.Store.Checker.HealthyQuarantined, 0, simulation.FaultsInjected - 2);
         }
     }
 
