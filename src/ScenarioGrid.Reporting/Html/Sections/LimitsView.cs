@@ -21,11 +21,12 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
     {
         var limitRows = VerdictText.GetLimitRows(data, cell);
         var total = data.Cells.Count;
+        BadgeView GetBadge(LimitRow line) => BadgeView.FromLimit(data, cell, line.Verdict);
         var rows = limitRows.Zip(data.Campaign.Limits, (line, limit) => new Row(
             DefinitionsView.LinkTo(data.Campaign, limit.Measure, limit.Statistic),
             line.Text,
             new EstimateView(line.Value, line.Interval),
-            BadgeView.FromLimit(data, cell, line.Verdict),
+            GetBadge(line),
             $"{line.Passing} of {total}"));
         return new Table($"In {cell.Title}: {data.FormatSettings(cell.Settings)}.", [.. rows]);
     }
