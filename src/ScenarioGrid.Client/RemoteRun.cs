@@ -178,11 +178,14 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             _ => "interrupted",
         };
         folder.Work.Reset(status.GetPhases());
-        folder.End(state, _clock.Elapsed.TotalSeconds, status.DisputedCells);
+
+        // Only a completed campaign has a hash, which shows that the disputed results were replaced here too.
+        long? disputedCells = status.State == CampaignState.Completed ? status.DisputedCells : null;
+        folder.End(state, _clock.Elapsed.TotalSeconds, disputedCells);
     }
 
     /// <summary>Records in the manifest that the download was interrupted or has failed.</summary>
-    public void RecordInterruption() => folder.End("interrupted", _clock.Elapsed.TotalSeconds, _sink.DisputedCells);
+    public void RecordInterruption() => folder.End("interrupted", _clock.Elapsed.TotalSeconds);
 
     private static async Task<Campaign> ReadCampaignAsync(RemoteCluster cluster, CampaignStatus status, string text)
     {
@@ -224,10 +227,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     {
         public long Count => folder.Count;
 
-        /// <summary>The disputed cells in the latest status, which an interruption must not lose.</summary>
-        public long? DisputedCells { get; private set; }
-
-        public void Observe(CampaignStatus status) => DisputedCells = status.DisputedCells;
+        public void Observe(CampaignStatus status) => folder.RecordDispute(status.DisputedCells);
 
         public bool IsSettled(int shard) => folder.IsSettled(shard);
 

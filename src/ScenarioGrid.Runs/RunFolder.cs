@@ -230,6 +230,19 @@ public sealed class RunFolder : IDisposable
         }
     }
 
+    /// <summary>Records disputed cells at once, so that no interruption loses them. It never lowers their number.
+    /// </summary>
+    public void RecordDispute(long cells)
+    {
+        lock (_manifestLock)
+        {
+            if (cells > Manifest.DisputedCells)
+            {
+                Save(Manifest with { DisputedCells = cells });
+            }
+        }
+    }
+
     /// <summary>Records the end of the current attempt in the manifest.</summary>
     /// <param name="state">interrupted, cancelled or completed.</param>
     /// <param name="seconds">How long the attempt ran.</param>

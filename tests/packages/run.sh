@@ -96,7 +96,7 @@ get() { curl --fail --silent --show-error --location --noproxy '*' --cookie cook
 site=${login_url%%/\?*}
 quietly get "$login_url"
 quietly get "$site/what-if/completions.json"
-expect_output "constant proportion portfolio insurance"
+expect_output "A vault that protects a floor value"
 quietly get "$site/runs/alone/report"
 expect_output "vault.multiplier"
 

@@ -121,7 +121,7 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     /// then the only suspect on its silo, so a kill cannot quarantine the other seven tasks there.
     /// </summary>
     [Fact]
-    public void Each_random_kill_after_the_second_quarantines_at_most_one_healthy_cell()
+    public void Random_kills_quarantine_no_more_healthy_cells_than_there_are_kills_after_the_second()
     {
         var options = TwoOwners with { Faults = [FaultKind.Crash], MeanFaultInterval = 20, FaultSeconds = 100 };
         for (var seed = 1; seed <= 3; seed++)

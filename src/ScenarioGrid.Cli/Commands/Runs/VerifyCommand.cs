@@ -61,20 +61,19 @@ internal static class VerifyCommand
             var isDecisionEqual = parsed.GetValue(cells) == "all" ? CheckDecision(folder, stop) : null;
             terminal.HideProgress();
             Print(folder, sample.Count, different, isDecisionEqual, parsed.GetValue(output)!);
-            return different.Count > 0 || isDecisionEqual == false ? ExitCode.Failed : ExitCode.Ok;
+            var lacksDecision = parsed.GetValue(cells) == "all" && StoredDecision.IsLost(folder);
+            return different.Count > 0 || isDecisionEqual == false || lacksDecision ? ExitCode.Failed : ExitCode.Ok;
         });
         return command;
     }
 
-    /// <summary>Returns true if the stored evidence is reproduced, or null if the run is unfinished.</summary>
+    /// <summary>Returns true if the stored evidence of the decision is reproduced, or null if there is none.</summary>
     private static bool? CheckDecision(RunFolder folder, CancellationToken stop)
     {
         var hash = folder.ResultHash;
         if (StoredDecision.Read(folder, hash) is not { } stored)
         {
-            return folder.Manifest.IsFinished
-                ? throw new CommandException(ExitCode.Failed, $"the decision of {folder.Id} cannot be verified")
-                : null;
+            return null;
         }
 
         var options = new ParallelOptions

@@ -112,6 +112,9 @@ public class RemoteFailureTests(SmallRun run)
         using var folder = new TempFolder();
         Assert.NotEqual(ExitCode.Ok, (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Exit);
 
+        // The cluster settles the dispute, but that download fails too.
+        campaign.Status = campaign.Status with { Counts = [] };
+        Assert.NotEqual(ExitCode.Ok, (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Exit);
         var resumed = await ConsoleRun.RunAsync("resume", "small-01", "--runs", folder.Path, "-o", "json");
 
         Assert.Equal("disputed", (string?)JsonNode.Parse(resumed.Expect(ExitCode.Failed).Out)!["status"]);
