@@ -13,6 +13,7 @@ using Role = ScenarioGrid.Client.Contracts.Role;
 namespace ScenarioGrid.Hosting.Tests;
 
 /// <summary>Tests that run the silo as a separate process.</summary>
+[Trait("Run", "Nightly")]
 public sealed class SiloProgramTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("scenariogrid-silo-").FullName;

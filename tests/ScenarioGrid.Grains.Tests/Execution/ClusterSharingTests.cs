@@ -10,6 +10,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Tests that silos, which share work between cells, give the results of a run without sharing.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class ClusterSharingTests
 {
     private const int BlockPaths = 16;

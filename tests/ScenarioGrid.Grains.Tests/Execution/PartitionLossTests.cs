@@ -9,6 +9,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Tests of partitioned scenarios when a silo that hosts partitions leaves the cluster.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class PartitionLossTests
 {
     private const int Cells = 40;

@@ -15,6 +15,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 /// The faulty silo makes the same error in every partition that it hosts. Two partitioned computations of a cell would
 /// therefore agree on the wrong result.
 /// </remarks>
+[Trait("Run", "Nightly")]
 public sealed class PartitionVerificationTests
 {
     private const int Cells = 4;

@@ -7,6 +7,7 @@ using ScenarioGrid.Grains.Tests.JobStore;
 namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Tests of the effect on cells when a silo cannot reach the store.</summary>
+[Trait("Run", "Nightly")]
 public sealed class StoreLossTests
 {
     private const int Cells = 12;

@@ -9,6 +9,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Tests of a worker whose compute thread hangs.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class StuckThreadTests
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)

@@ -33,6 +33,7 @@ public sealed class MarketEventTests : IAsyncLifetime
     [Theory]
     [InlineData(Pair)]
     [InlineData(Factors)]
+    [Trait("Run", "Nightly")]
     public async Task Each_event_gives_the_expected_verdict(string slots)
     {
         Task ExpectAsync(RunStatus status, string reason, Action<TestMarket> change) =>

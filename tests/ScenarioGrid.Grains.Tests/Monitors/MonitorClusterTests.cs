@@ -19,6 +19,7 @@ namespace ScenarioGrid.Grains.Tests.Monitors;
 
 /// <summary>Tests monitors with their grains, the registry and real runs.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 {
     private const string Scenario = """

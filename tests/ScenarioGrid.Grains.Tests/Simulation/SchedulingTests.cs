@@ -22,6 +22,7 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     private static readonly SimulationOptions Decision = Sweep with { MinCells = 5, MaxCells = 5, Cases = 48 };
 
     [Fact]
+    [Trait("Run", "Nightly")]
     public void A_thousand_workers_are_nearly_as_fast_as_a_perfect_queue_and_need_few_store_requests()
     {
         var simulation = new Simulation(1, Sweep with

@@ -64,6 +64,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void The_same_seed_gives_the_same_trace()
     {
         for (var seed = 1; seed <= 5; seed++)

@@ -16,6 +16,7 @@ namespace ScenarioGrid.Grains.Tests.Splitting;
 
 /// <summary>Tests of one large cell on silos. The owner is held back until the other silos take part.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class SplitRunTests : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);

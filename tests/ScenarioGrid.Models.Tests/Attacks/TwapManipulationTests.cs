@@ -8,6 +8,7 @@ using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 namespace ScenarioGrid.Models.Tests.Attacks;
 
 /// <summary>Tests the attack with an oracle and a venue, connected as the engine connects them.</summary>
+[Trait("Run", "Nightly")]
 public partial class TwapManipulationTests
 {
     internal const double Price = 2000;

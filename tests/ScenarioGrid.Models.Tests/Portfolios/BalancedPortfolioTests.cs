@@ -3,6 +3,7 @@ using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 
+[Trait("Run", "Nightly")]
 public class BalancedPortfolioTests
 {
     private const double Day = 86_400;

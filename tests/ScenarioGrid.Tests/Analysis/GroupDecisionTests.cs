@@ -63,6 +63,7 @@ public class GroupDecisionTests
     [InlineData("presets={proposal: {lend-*.supplyCap: 2x}}")]
     [InlineData("presets={proposal: {slow.deviation: 0.1 %}}")]
     [InlineData("sweep={lend-*.supplyCap: [1x, 2x, 400x]}")]
+    [Trait("Run", "Nightly")]
     public void The_choice_of_stored_measures_changes_neither_the_verdict_nor_the_memo(string question)
     {
         const string Stress = "uncertainties={pool-*.liquidity: [0.5x]}";

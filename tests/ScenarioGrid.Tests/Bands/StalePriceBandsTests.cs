@@ -2,6 +2,7 @@ namespace ScenarioGrid.Tests.Bands;
 
 /// <summary>Replays of a token falling below the minimum price that its feed can report.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class StalePriceBandsTests
 {
     private const double LoanToValue = 0.55;

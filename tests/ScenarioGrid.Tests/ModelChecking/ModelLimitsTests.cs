@@ -4,6 +4,7 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>Short files that would expand to enormous models.</summary>
+[Trait("Run", "Nightly")]
 public class ModelLimitsTests
 {
     private const string Head = "variables: {v: 0..1}\nactions:\n  a: v = 0 -> v = 1\n";

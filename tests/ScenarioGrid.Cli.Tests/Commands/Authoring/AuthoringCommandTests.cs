@@ -9,6 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>Commands that need no run: plan, explain, init, completion and version.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Run", "Nightly")]
 public class AuthoringCommandTests(SmallRun run)
 {
     public static TheoryData<string> Kinds =>

@@ -11,6 +11,7 @@ using ScenarioGrid.Starters.Lending;
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>The option --change of <c>exposure</c> and <c>init</c>.</summary>
+[Trait("Run", "Nightly")]
 public sealed class ChangeOptionTests : IDisposable
 {
     private readonly TempFolder _folder = new();

@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 /// <summary>The campaign that <c>init</c> writes for a book.</summary>
+[Trait("Run", "Nightly")]
 public sealed class StarterCampaignTests : IDisposable
 {
     private readonly TempFolder _folder = new();

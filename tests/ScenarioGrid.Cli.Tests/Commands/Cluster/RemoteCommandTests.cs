@@ -9,6 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 /// <summary>The output and exit codes of commands that act on campaigns of a cluster.</summary>
 [Collection(SmallRun.Collection)]
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public class RemoteCommandTests(SmallRun run)
 {
     [Fact]

@@ -10,6 +10,7 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Cli.Tests.Commands.Inputs;
 
 /// <summary>Campaigns that read a book of positions.</summary>
+[Trait("Run", "Nightly")]
 public sealed class PositionTableTests : IDisposable
 {
     private readonly TempFolder _folder = new();

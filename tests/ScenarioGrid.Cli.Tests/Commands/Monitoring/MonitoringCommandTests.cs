@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Monitoring;
 namespace ScenarioGrid.Cli.Tests.Commands.Monitoring;
 
 /// <summary>Tests the commands <c>instance</c> and <c>monitor</c>, and <c>from:</c>, on a state folder.</summary>
+[Trait("Run", "Nightly")]
 public sealed class MonitoringCommandTests : IDisposable
 {
     private const string Contract = "0x00000000000000000000000000000000000000aa";

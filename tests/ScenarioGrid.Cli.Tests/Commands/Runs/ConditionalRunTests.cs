@@ -9,6 +9,7 @@ using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 
+[Trait("Run", "Nightly")]
 public sealed class ConditionalRunTests : IDisposable
 {
     private readonly TempFolder _folder = new();

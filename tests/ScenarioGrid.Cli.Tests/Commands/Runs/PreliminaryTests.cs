@@ -9,6 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 
 /// <summary>The figures that a run shows before its checks.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class PreliminaryTests : IDisposable
 {
     private readonly TempFolder _folder = new();

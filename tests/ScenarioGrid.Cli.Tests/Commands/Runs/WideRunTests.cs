@@ -11,6 +11,7 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 
 /// <summary>A run of 336 instances, whose table of cells has tens of thousands of columns.</summary>
+[Trait("Run", "Nightly")]
 public sealed class WideRunTests : IDisposable
 {
     private const int Markets = 112;

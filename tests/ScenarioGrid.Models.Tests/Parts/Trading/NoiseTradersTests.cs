@@ -6,6 +6,7 @@ using Book = ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
 /// <summary>Tests of noise traders at pools and order books.</summary>
+[Trait("Run", "Nightly")]
 public partial class NoiseTradersTests
 {
     private const int Paths = 4000;

@@ -5,6 +5,7 @@ using ScenarioGrid.Models.Venues.Parts;
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
 /// <summary>Tests that compare long and short ticks with ticks of one block, for every kind of venue.</summary>
+[Trait("Run", "Nightly")]
 public class PoolImpactTests
 {
     private const double Price = 2000;

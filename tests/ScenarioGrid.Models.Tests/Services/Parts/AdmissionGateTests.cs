@@ -7,6 +7,7 @@ namespace ScenarioGrid.Models.Tests.Services.Parts;
 /// <summary>
 /// Tests of admission control. The reference case Q20 is in src/ScenarioGrid.Models/References/queueing.txt.
 /// </summary>
+[Trait("Run", "Nightly")]
 public class AdmissionGateTests
 {
     [Fact]

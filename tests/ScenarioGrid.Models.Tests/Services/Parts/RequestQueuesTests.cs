@@ -6,6 +6,7 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 namespace ScenarioGrid.Models.Tests.Services.Parts;
 
 /// <summary>Compares the request-by-request simulation with known results of queueing theory.</summary>
+[Trait("Run", "Nightly")]
 public class RequestQueuesTests
 {
     private static void AssertMeanRequests(double expected, ServicePool.Parameters p)

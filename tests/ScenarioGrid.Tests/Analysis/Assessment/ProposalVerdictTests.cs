@@ -36,6 +36,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     [InlineData("capo", "Adopt", "11.17")]
     [InlineData("ltv-zero", "Adopt", "existing loans still breach")]
     [InlineData("rseth-attack", "Do not adopt", "breaches")]
+    [Trait("Run", "Nightly")]
     public async Task A_real_proposal_gets_its_verdict(string name, string label, string phrase)
     {
         var campaign = Load(Path.Combine(Corpus.Root, "tests", "cases", "proposals", $"{name}.yaml"));

@@ -329,6 +329,7 @@ public sealed class TacticStepTests
     }
 
     [Fact]
+    [Trait("Run", "Nightly")]
     public void A_larger_push_than_the_written_one_breaks_a_five_minute_window_on_Black_Thursday()
     {
         var campaign = ReadText(TestCampaigns.ReadCase("attacker-pushes-harder"), "paths=32");

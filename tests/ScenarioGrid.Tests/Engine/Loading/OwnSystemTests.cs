@@ -8,6 +8,7 @@ using ScenarioGrid.Tests.Engine.Simulation;
 namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <summary>Tests that variants of a hand-written system either mean what they state or are rejected.</summary>
+[Trait("Run", "Nightly")]
 public class OwnSystemTests
 {
     private const string NoLimit = "limit: none, ";

@@ -11,6 +11,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Tests.Engine.Sharing;
 
 /// <summary>Tests that replaying recorded instances gives the same bits as stepping them.</summary>
+[Trait("Run", "Nightly")]
 public sealed class SharingTests
 {
     private const long AmpleCapacity = 1 << 28;

@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Tests.Engine.Yaml;
 
+[Trait("Run", "Nightly")]
 public class SpecReaderTests
 {
     [Fact]

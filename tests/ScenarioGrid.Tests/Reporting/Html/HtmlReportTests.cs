@@ -11,6 +11,7 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Html;
 
+[Trait("Run", "Nightly")]
 public partial class HtmlReportTests
 {
     public static TheoryData<string> Outcomes { get; } = [.. Samples.All.Keys];
