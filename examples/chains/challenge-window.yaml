@@ -23,7 +23,9 @@ scenario:
       moves: 37
       stallTime: 10m
       watchers: 3
-      availability: 75 %
+      # The watchers are assumed to be unpaid, and each misses one whole window in four. This is not an uptime, and it
+      # decides the advice: two such watchers both miss 6 % of windows, but two at 95 % would miss 0.25 %.
+      watcherPresence: 75 %
       detectionTime: 12h
       censorshipOnset: 0.0005
       censorshipEnd: 0.002

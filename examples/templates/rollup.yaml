@@ -22,7 +22,7 @@ scenario:
       tvl: 1500M USD                  # REPLACE: the canonically bridged value, from the rollup's page on l2beat.com
       bond: 7M USD                    # REPLACE: the bond for a state root, under "State validation" on that page
       airgap: 12h                     # REPLACE: the execution delay after a dispute, from the same section
-      availability: 90 %              # REPLACE: the share of time that a watcher is online, from your monitoring
+      watcherPresence: 90 %           # REPLACE: the probability that a watcher runs at all in a window, not its uptime
       detectionTime: 6h
       stallTime: 10m
       council: owner

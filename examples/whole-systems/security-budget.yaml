@@ -14,7 +14,7 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 2700 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
-    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 500M USD, fraudRate: 0.03 /yr, availability: 75 %,
+    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 500M USD, fraudRate: 0.03 /yr, watcherPresence: 75 %,
              airgap: 3.5d, council: owner}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, tvl: 200M USD, signers: 9, threshold: 6,
              largestOrganisation: 3, council: owner, keyCompromise: 0.1 /yr, detectionTime: 6h, outflow: 60 USD/s,

@@ -37,7 +37,7 @@ namespace ScenarioGrid.Models.Bridges;
 [Slot("chain", "Chain that carries the deposits and the challenges of claims.")]
 [NeedsFirstHost]
 [MainParameters(
-    "tvl", "window", "watchers", "bond", "challengeBond", "availability", "detectionTime", "fraudRate", "limit",
+    "tvl", "window", "watchers", "bond", "challengeBond", "watcherPresence", "detectionTime", "fraudRate", "limit",
     "dailyLimit")]
 [MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
 [HasOneOwner]

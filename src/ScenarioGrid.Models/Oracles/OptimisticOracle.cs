@@ -45,7 +45,7 @@ namespace ScenarioGrid.Models.Oracles;
 [Slot("lenders", "Lenders that use the price. Their cash is the prize for a false one.")]
 [Slot("market", "Market whose price honest proposers assert.")]
 [MainParameters(
-    "window", "bond", "challengeBond", "watchers", "availability", "detectionTime", "fraudRate", "falseMultiple",
+    "window", "bond", "challengeBond", "watchers", "watcherPresence", "detectionTime", "fraudRate", "falseMultiple",
     "disputeErrorProbability", "griefBudget")]
 [MainMeasures("falseAccepted", "stolen", "lag", "staleTime")]
 public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component

@@ -46,8 +46,8 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain.")]
 [NeedsFirstHost]
 [MainParameters(
-    "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "availability", "forcedDelay", "sequencerUptime",
-    "sequencerRepair")]
+    "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "watcherPresence", "forcedDelay",
+    "sequencerUptime", "sequencerRepair")]
 [MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "lockedCost")]
 [HasOneOwner]
 public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component

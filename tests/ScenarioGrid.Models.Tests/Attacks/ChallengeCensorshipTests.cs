@@ -87,10 +87,10 @@ public class ChallengeCensorshipTests
     [Theory]
     [InlineData(1, false)]
     [InlineData(0.5, true)]
-    public void A_rational_attacker_takes_offline_watchers_into_account(double availability, bool claims)
+    public void A_rational_attacker_takes_offline_watchers_into_account(double presence, bool claims)
     {
         var run = new Scenario(
-            new() { Claim = new(3e8), Budget = new(1e6), HonestIncluders = new(0.05) }, 10, true, availability);
+            new() { Claim = new(3e8), Budget = new(1e6), HonestIncluders = new(0.05) }, 10, true, presence);
         run.Play();
         Assert.All(run.Attack.Cost.Span.ToArray(), cost => Assert.Equal(claims, cost > 0));
     }
@@ -99,7 +99,7 @@ public class ChallengeCensorshipTests
     public void An_attacker_who_cannot_profit_from_censorship_claims_without_it()
     {
         var p = new ChallengeCensorship.Parameters { Claim = new(3e8), Budget = new(1e9), PaymentPerBlock = new(1e6) };
-        var attack = new Scenario(p, 10, isRational: true, availability: 0.5).Play().Attack;
+        var attack = new Scenario(p, 10, isRational: true, presence: 0.5).Play().Attack;
         Assert.Equal((1, 0, 7e6), (attack.Attempted.Span[0], attack.Paid.Span[0], attack.Capital.Span[0]));
     }
 
@@ -107,7 +107,7 @@ public class ChallengeCensorshipTests
     public void The_bond_deters_a_claim_that_is_almost_always_refuted()
     {
         var p = new ChallengeCensorship.Parameters { Claim = new(3e8), Budget = new(0) };
-        Assert.Equal(0, new Scenario(p, 10, isRational: true, availability: 0.99).Play().Attack.Attempted.Span[0]);
+        Assert.Equal(0, new Scenario(p, 10, isRational: true, presence: 0.99).Play().Attack.Attempted.Span[0]);
     }
 
     /// <summary>Censorship costs 1M USD, and the claim is worth 0.9M USD.</summary>
@@ -146,7 +146,7 @@ public class ChallengeCensorshipTests
         private readonly Harness _attack;
 
         public Scenario(
-            ChallengeCensorship.Parameters p, int blocksPerTick, bool isRational = false, double availability = 1,
+            ChallengeCensorship.Parameters p, int blocksPerTick, bool isRational = false, double presence = 1,
             bool repeats = false, double resourceRatio = Quantity.None)
         {
             Rollup = new OptimisticRollup(new()
@@ -158,7 +158,7 @@ public class ChallengeCensorshipTests
                     ClockExtension = new(0),
                     StallTime = new(0),
                     Watchers = new(1),
-                    Availability = new(availability),
+                    WatcherPresence = new(presence),
                     CommonCause = new(0),
                     DetectionTime = new(0),
                     DisputeErrorProbability = new(0),

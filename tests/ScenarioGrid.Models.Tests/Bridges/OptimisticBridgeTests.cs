@@ -22,7 +22,8 @@ public class OptimisticBridgeTests
         {
             var disputes = Quiet.Disputes with
             {
-                Watchers = new(watchers), Availability = new(1), CommonCause = new(0), DisputeErrorProbability = new(0),
+                Watchers = new(watchers), WatcherPresence = new(1), CommonCause = new(0),
+                DisputeErrorProbability = new(0),
                 DetectionTime = new(0), WaitsForCensorship = false, CensorshipOnset = new(0),
             };
             var (bridge, harness) = Run(Quiet with { Disputes = disputes });
@@ -62,7 +63,7 @@ public class OptimisticBridgeTests
                 FraudRate = new(365),
                 Rationality = new(0),
                 Watchers = new(1),
-                Availability = new(0.9),
+                WatcherPresence = new(0.9),
                 CommonCause = new(0),
                 DisputeErrorProbability = new(0),
                 DetectionTime = new(0),

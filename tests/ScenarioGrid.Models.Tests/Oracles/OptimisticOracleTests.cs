@@ -15,7 +15,8 @@ public class OptimisticOracleTests
     {
         Disputes = new()
         {
-            Window = new(10 * Minute), Moves = new(1), Watchers = new(1), Availability = new(1), CommonCause = new(0),
+            Window = new(10 * Minute), Moves = new(1), Watchers = new(1), WatcherPresence = new(1),
+            CommonCause = new(0),
             DetectionTime = new(0), DisputeErrorProbability = new(0), CensorshipOnset = new(0),
             FraudRate = new(0), GriefRate = new(0),
         },

@@ -17,7 +17,7 @@ public class OptimisticRollupTests
             ClockExtension = new(0),
             StallTime = new(0),
             Watchers = new(1),
-            Availability = new(1),
+            WatcherPresence = new(1),
             CommonCause = new(0),
             DetectionTime = new(0),
             DisputeErrorProbability = new(0),
@@ -79,7 +79,7 @@ public class OptimisticRollupTests
                     Disputes = new()
                     {
                         Window = new(window), FraudRate = new(rate), GriefRate = new(rate), ClaimShare = new(share),
-                        Rationality = new(1), Watchers = new(1), Availability = new(0.5), GriefBudget = new(1e9),
+                        Rationality = new(1), Watchers = new(1), WatcherPresence = new(0.5), GriefBudget = new(1e9),
                     },
                     Exits = new() { ExitRate = new(rate) },
                 };
@@ -292,7 +292,7 @@ public class OptimisticRollupTests
                 FraudRate = new(3000),
                 GriefRate = new(200),
                 Watchers = new(1),
-                Availability = new(0.5),
+                WatcherPresence = new(0.5),
                 ClaimShare = new(0.05),
             },
         };

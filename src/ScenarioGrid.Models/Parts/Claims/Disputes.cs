@@ -32,8 +32,11 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     [RiskTerm(Looser.Lower)]
     [Bounds(0, 1000, IsInteger = true)] public Quantity<Count> Watchers { get; init; } = new(5);
 
-    /// <summary>Share of time each watcher is online (unverified).</summary>
-    [Bounds(0, 1)] public Quantity<Fraction> Availability { get; init; } = new(0.95);
+    /// <summary>
+    /// Probability that a watcher is present at all during a challenge window (unverified). It is not an uptime.
+    /// Outages that are shorter than the window belong in detectionTime.
+    /// </summary>
+    [Bounds(0, 1)] public Quantity<Fraction> WatcherPresence { get; init; } = new(0.95);
 
     /// <summary>
     /// Probability that all watchers are offline together when a fraudulent claim is made (unverified).
@@ -129,11 +132,11 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// W is the window, V the value claimed and r the cost of capital. There are n watchers, each online for a share a of
-/// the time. P is the probability that a fraudulent claim succeeds without censorship.
+/// W is the window, V the value claimed and r the cost of capital. There are n watchers, each present during the window
+/// with probability a. P is the probability that a fraudulent claim succeeds without censorship.
 /// </para>
 /// <code>
-/// missed     = (1 - a + a * exp(-W / detectionTime))^n        every watcher is offline or too slow
+/// missed     = (1 - a + a * exp(-W / detectionTime))^n        every watcher is absent or too slow
 /// P          = 1 - (1 - commonCause) * (1 - missed) * (1 - disputeErrorProbability)
 /// cost       = (1 - P) * bond + r * bond * W
 /// claim rate = fraudRate / (1 + (cost / (P * V))^rationality)
@@ -327,7 +330,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var watcherDraws = tick.Words(3, i);
         var outcomeDraws = tick.Words(4, i);
         var censorshipDraws = tick.Words(5, i);
-        var online = Counts.Binomial(p.Watchers, p.Availability, watcherDraws.Uniform0);
+        var online = Counts.Binomial(p.Watchers, p.WatcherPresence, watcherDraws.Uniform0);
         online = Vec.Where(!(watcherDraws.Uniform1 < p.CommonCause), online);
         var detectionTime = -LaneMath.Log(outcomeDraws.Uniform0) * p.DetectionTime / Vec.Max(online, 1);
         var wait = Vec.Select(online > 0, Vec.Min(detectionTime, Never), Never);
@@ -474,7 +477,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     private static double ComputeFraudProbability(DisputesParameters p)
     {
         var tooSlow = p.DetectionTime > 0 ? LaneMath.Exp(-p.Window.Value / p.DetectionTime.Value) : 0;
-        var missed = LaneMath.Pow(1 - p.Availability + p.Availability * tooSlow, p.Watchers);
+        var missed = LaneMath.Pow(1 - p.WatcherPresence + p.WatcherPresence * tooSlow, p.Watchers);
         return 1 - (1 - p.CommonCause) * (1 - missed) * (1 - p.DisputeErrorProbability);
     }
 }

@@ -9,8 +9,10 @@ public class DisputesProbabilityTests
     /// <summary>
     /// Watchers that are always online and detect fraud immediately, and a dispute game without errors.
     /// </summary>
-    private static readonly DisputesParameters Perfect =
-        new() { Availability = new(1), CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(0) };
+    private static readonly DisputesParameters Perfect = new()
+    {
+        WatcherPresence = new(1), CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(0),
+    };
 
     [Theory]
     [InlineData(0.05, 0.559873331348)]
@@ -24,10 +26,10 @@ public class DisputesProbabilityTests
     [InlineData(3, 0.9, 0.01, 0.98901)]
     [InlineData(5, 0.95, 0.001, 0.998999687812)]
     public void Common_cause_outages_limit_the_watchers(
-        int watchers, double availability, double common, double expected) =>
+        int watchers, double presence, double common, double expected) =>
         AssertClose(expected, 1 - FraudProbability(Perfect with
         {
-            Watchers = new(watchers), Availability = new(availability), CommonCause = new(common),
+            Watchers = new(watchers), WatcherPresence = new(presence), CommonCause = new(common),
         }));
 
     [Fact]
@@ -71,20 +73,20 @@ public class DisputesProbabilityTests
     [InlineData(20, 0.1, 10)]
     [InlineData(5, 1, 1)]
     public void The_fraud_probability_is_the_mean_over_the_number_of_online_watchers(
-        int watchers, double availability, double window)
+        int watchers, double presence, double window)
     {
         var missed = 0.0;
         var combinations = 1.0;
         for (var online = 0; online <= watchers; online++)
         {
-            var weight = combinations * Math.Pow(availability, online) * Math.Pow(1 - availability, watchers - online);
+            var weight = combinations * Math.Pow(presence, online) * Math.Pow(1 - presence, watchers - online);
             missed += weight * Math.Exp(-online * window);
             combinations *= (watchers - online) / (online + 1.0);
         }
 
         AssertClose(1 - 0.99 * (1 - missed) * 0.999, FraudProbability(new()
         {
-            Watchers = new(watchers), Availability = new(availability), CommonCause = new(0.01), DetectionTime = new(1),
+            Watchers = new(watchers), WatcherPresence = new(presence), CommonCause = new(0.01), DetectionTime = new(1),
             Window = new(window), DisputeErrorProbability = new(0.001),
         }));
     }

@@ -15,7 +15,7 @@ public class DisputesTests
         ClockExtension = new(0),
         StallTime = new(0),
         Watchers = new(1),
-        Availability = new(1),
+        WatcherPresence = new(1),
         CommonCause = new(0),
         DetectionTime = new(0),
         DisputeErrorProbability = new(0),
@@ -107,7 +107,7 @@ public class DisputesTests
         // DisputesProbabilityTests checks the same expected value against the closed form.
         var p = Bare with
         {
-            Window = new(1000 * Slot), Watchers = new(3), Availability = new(0.9), CommonCause = new(0.01),
+            Window = new(1000 * Slot), Watchers = new(3), WatcherPresence = new(0.9), CommonCause = new(0.01),
             DisputeErrorProbability = new(0.001),
         };
         new Run(p, seconds: 6000, inclusion: 0.01, paths: 8192).Attack(1e6).Resolve().AssertFraud(0.0120216640986);
