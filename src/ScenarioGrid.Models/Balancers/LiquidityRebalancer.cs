@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// The equations apply per path and tick of h seconds, over the n venues that are up. T(v) is the value of the reserves
 /// of venue v. Its demand f(v) is its trading volume per demandInterval, smoothed with the half-life
 /// demandHalfLife. The root-mean-square target smooths the squared volume and takes the root. The equal target gives
-/// every venue the weight 1/n.
+/// every venue the weight 1/n. Under the other targets, nothing is withdrawn until there has been demand.
 /// </para>
 /// <code>
 /// weight(v)    = minShare / n + (1 - minShare) * f(v) / sum of f
@@ -28,8 +28,9 @@ namespace ScenarioGrid.Models.Balancers;
 /// </para>
 /// <para>
 /// Liquidity in flight is unavailable for trading. It is held as a dollar value, so price moves do not affect it.
-/// Transfers that leave within 1/47 of maxDelay are batched, and arrive with the first of them. The model assumes at
-/// most one rebalancer per venue.
+/// Transfers that leave within 1/47 of maxDelay are batched, and arrive with the first of them. Without maxDelay, the
+/// longer of delay and four hours takes its place, and older transfers arrive together when their mean age is due. The
+/// model assumes at most one rebalancer per venue.
 /// </para>
 /// <para>
 /// Orders are routed to liquidity and liquidity follows demand, so random fluctuations could empty one venue after
@@ -62,9 +63,11 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
 {
     private const int MaxVenues = 16;
     private const int BatchCount = 48;
+    private const double MinBatchedSeconds = 14_400;
     private const double StopBandShare = 0.1;
 
-    private readonly double _batchSeconds = p.MaxDelay / (BatchCount - 1);
+    private readonly double _batchSeconds =
+        (p.MaxDelay.IsNone ? Math.Max(p.Delay, MinBatchedSeconds) : p.MaxDelay.Value) / (BatchCount - 1);
 
     private double _closeShare;
     private double _outflowShare;
@@ -111,9 +114,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         [DelaysNoLosses]
         [Bounds(0, 2_592_000)] public Quantity<Second> Delay { get; init; } = new(900);
 
-        /// <summary>Cap on the total transfer time, including the delay of the bridge.</summary>
+        /// <summary>Cap on the total transfer time, including the delay of the bridge. Use none for no cap.</summary>
         [DelaysNoLosses] [RiskTerm(Looser.Neither)]
-        [Bounds(1, 2_592_000)] public Quantity<Second> MaxDelay { get; init; } = new(14_400);
+        [Bounds(1, 2_592_000, AllowsNone = true)] public Quantity<Second> MaxDelay { get; init; } = new(Quantity.None);
 
         /// <summary>Highest rate at which a venue's liquidity is withdrawn. Use none for no limit.</summary>
         [Bounds(0, 1e6, AllowsNone = true)] [RiskTerm(Looser.Neither)]
@@ -189,6 +192,12 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Value in transit, grouped by departure time.</summary>
     public RingBuffer<Usd> InTransit { get; } = new(BatchCount);
 
+    /// <summary>Value in transit that left before the oldest batch.</summary>
+    public Lane<Usd> Delayed { get; } = Lane.State<Usd>();
+
+    /// <summary>Mean time since that value left.</summary>
+    public Lane<Second> DelayedAge { get; } = Lane.State<Second>();
+
     /// <summary>True while liquidity is being moved.</summary>
     public FlagLane IsMoving { get; } = FlagLane.State();
 
@@ -237,7 +246,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         Span<Vec> value = stackalloc Vec[venues];
         Span<Vec> gap = stackalloc Vec[venues];
         Span<Vec> squaredDemand = stackalloc Vec[venues];
-        Offered[i] = Receive(i);
+        Offered[i] = Receive(tick, i);
         UpdateDemand(tick, i);
         ObserveVenues(i, value, squaredDemand);
         ComputeGaps(i, value, squaredDemand, gap);
@@ -247,7 +256,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>
     /// Records the withdrawals and deposits of the previous tick. Returns the value that has arrived.
     /// </summary>
-    private Vec Receive(int i)
+    private Vec Receive(in Tick tick, int i)
     {
         Vec totalWithdrawn = 0;
         Vec totalDeposited = 0;
@@ -267,11 +276,12 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
             return 0;
         }
 
-        // Amounts that a venue rejected are offered again together with the new arrivals.
-        var arrived = Vec.Max(Offered[i] - totalDeposited, 0) + InTransit.Open(i, 0);
-        InTransit[0, i] += totalWithdrawn - MovingCost[i];
         var delay = Vec.Min(p.Delay + Vec.Max(BridgeDelay[i], 0), p.MaxDelay);
-        var inTransit = Vec.Zero;
+
+        // Amounts that a venue rejected are offered again together with the new arrivals.
+        var arrived = Vec.Max(Offered[i] - totalDeposited, 0) + ReceiveDelayed(tick, i, delay);
+        InTransit[0, i] += totalWithdrawn - MovingCost[i];
+        var inTransit = Delayed[i];
         for (var row = 0; row < BatchCount; row++)
         {
             ref var batch = ref InTransit.Slots[row, i];
@@ -283,6 +293,18 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
 
         InFlight[i] = inTransit + arrived;
         return arrived;
+    }
+
+    /// <summary>Adds the oldest batches to the delayed value, and returns that value if it has arrived.</summary>
+    private Vec ReceiveDelayed(in Tick tick, int i, Vec delay)
+    {
+        var oldest = InTransit.Open(i, 0);
+        var total = Delayed[i] + oldest;
+        var ageOfOldest = Math.Max(BatchCount * _batchSeconds, tick.Seconds) + tick.Seconds;
+        var weightedAge = Delayed[i] * (DelayedAge[i] + tick.Seconds) + oldest * ageOfOldest;
+        DelayedAge[i] = Vec.Where(total > 0, weightedAge / total);
+        Delayed[i] = Vec.Where(DelayedAge[i] < delay, total);
+        return total - Delayed[i];
     }
 
     /// <summary>Adds the previous tick's volume, and updates the smoothed demand if that tick ended a period.</summary>
@@ -350,7 +372,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         // Cap the relative gap, which is unbounded when a target is near 0.
         maxRelativeGap = Vec.Min(maxRelativeGap, 100);
         Imbalance[i] = maxRelativeGap;
-        var starts = maxRelativeGap > p.Band;
+        var starts = (weights > 0) & (maxRelativeGap > p.Band);
         IsMoving[i] = starts | (IsMoving[i] & (maxRelativeGap > StopBandShare * p.Band));
     }
 

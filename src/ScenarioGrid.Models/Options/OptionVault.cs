@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Options;
 /// The options settle at expiry, or are bought back rollTime earlier at their value plus the spread. New options are
 /// sold in an auction, unless the bid is below reservePrice. The vault buys back options to keep gamma within
 /// gammaLimit. It is ruined once its equity is below the maintenance margin, and then buys back all options and sells
-/// no more.
+/// no more. The first auction is at the start of the run, and none is held at its end.
 /// </para>
 /// <para>The exchange settles expired options and checks the margin at the oracle price. The vault trades, hedges and
 /// is valued at the market price P. At the end it also counts as ruined if it is below the margin at P.</para>
@@ -60,6 +60,7 @@ namespace ScenarioGrid.Models.Options;
 public sealed class OptionVault(OptionVault.Parameters p) : Component
 {
     private const int AuctionFailureDraw = 0;
+    private const int FirstAuctionFailureDraw = 1;
     private const int OnlyExpiry = 0;
 
     /// <summary>Weights of the put and the call: 1 if the vault sells that type, and 0 otherwise.</summary>
@@ -269,8 +270,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         }
 
         Book.Open(tick, i, MarketPrice(i));
-        var allPaths = Vec.Zero <= 0;
-        RunAuction(i, isOpen: allPaths, isCompetitive: allPaths);
+        RunAuction(i, isOpen: true, tick.Uniform(FirstAuctionFailureDraw, i));
         Publish(tick, i);
     }
 
@@ -305,7 +305,10 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
             BuyBack(i, Size[i], isBoughtBack ? p.Spread : 0);
             Book.List(i, OnlyExpiry, marketPrice);
             Book.Value(i, OnlyExpiry, marketPrice);
-            RunAuction(i, isOpen, isCompetitive: tick.Uniform(AuctionFailureDraw, i) >= p.FailedAuctionShare);
+            if (!tick.IsLast)
+            {
+                RunAuction(i, isOpen, tick.Uniform(AuctionFailureDraw, i));
+            }
         }
 
         Book.Value(i, OnlyExpiry, OraclePrice[i]);
@@ -390,7 +393,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     {
         var equity = Cash[i] - Size[i] * SumOverLegs(i, Book.Mark);
         var margin = p.MaintenanceMargin * (_legWeights[0] + _legWeights[1]) * Size[i] * price;
-        return (Size[i] > 0) & (equity < margin);
+        return equity < margin;
     }
 
     /// <summary>Sums a per-contract quantity over the option types that the vault sells.</summary>
@@ -407,8 +410,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// Sells as many options as the leverage allows, unless the bid is below the reserve price. If trading is closed at
     /// the roll, the old options still settle, but nothing is sold until the next roll.
     /// </summary>
-    private void RunAuction(int i, Mask isOpen, Mask isCompetitive)
+    private void RunAuction(int i, Mask isOpen, Vec uniform)
     {
+        var isCompetitive = uniform >= p.FailedAuctionShare;
         var bid = Vec.Select(isCompetitive, 1 - p.Spread, Math.Min(p.FailedAuctionPriceRatio, 1 - p.Spread));
         var offered = Vec.Where(!IsRuined[i] & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
         var isSold = isOpen & (bid >= p.ReservePrice);

@@ -42,7 +42,7 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("balanced-portfolio", Family.Portfolios)]
 [SameInstance("oracle/market", "router/market")]
 [Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("oracle", "Source of the price by which the portfolio decides to rebalance.")]
+[Slot("oracle", "Source of the price by which lenders decide to liquidate the portfolio.")]
 [Slot("router", "Venue or router at which the portfolio trades the token.")]
 [MainParameters(
     "value", "weight", "rule", "width", "interval", "targetVolatility", "floor", "multiplier", "leverageLimit",

@@ -10,9 +10,9 @@ namespace ScenarioGrid.Models.Portfolios;
 /// unhedged delta = delta of the book - tokens held - pending orders
 /// </code>
 /// <para>
-/// The book starts hedged, and the hedge is valued at the same market price as the book. Rules with a no-trade band
-/// tolerate an unhedged delta up to a share of the book's size. For the optimal rule, this share depends on the book's
-/// gamma per option.
+/// The book starts hedged, and that hedge is traded at the venue in the first tick, at its usual cost. The hedge is
+/// valued at the same market price as the book. Rules with a no-trade band tolerate an unhedged delta up to a share of
+/// the book's size. For the optimal rule, this share depends on the book's gamma per option.
 /// </para>
 /// <para>
 /// The hedge can be short, through borrowing or a perpetual. Source: A. E. Whalley and P. Wilmott, "An asymptotic
@@ -96,6 +96,6 @@ public sealed class DeltaHedger : QuotingComponent
         var unhedgedDelta = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
         HasPositions[i] = BookSize[i] > 0;
         OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(unhedgedDelta) / BookSize[i], 10));
-        Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], BookRelativeGamma[i]), price);
+        HedgeAccount.Trade(tick, i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], BookRelativeGamma[i]));
     }
 }

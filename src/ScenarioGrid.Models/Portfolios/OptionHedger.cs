@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>
 /// Three options are never cheaper, because a linear programme with two equality constraints has an optimal solution
 /// with at most two non-zero variables. If an order exceeds the quoted size, both orders are scaled down equally and
-/// the remainder waits for the next trading time. The book starts hedged: the first options are bought at the start, at
+/// the remainder waits for the next trading time. The book starts hedged: the first options and tokens are traded at
 /// their usual cost. The hedge is valued at the same instant as the book.
 /// </para>
 /// <para>Source: J. C. Hull, "Options, Futures, and Other Derivatives", chapter on the Greek letters.</para>
@@ -172,6 +172,7 @@ public sealed class OptionHedger : QuotingComponent
         for (var c = 0; c < Held.Rows; c++)
         {
             Held[c, i] = 0;
+            Order[c, i] = 0;
         }
 
         TradeOptions(i, isOpen: true);
@@ -190,7 +191,9 @@ public sealed class OptionHedger : QuotingComponent
         {
             Rebalancer.Cash[i] += HasExpired[c, i].ToIndicator() * Held[c, i] * SettlementValue[c, i];
             Held[c, i] *= (!HasExpired[c, i]).ToIndicator();
-            Order[c, i] = 0;
+
+            // The initial orders reach the desk in the first tick.
+            Order[c, i] = tick.IsFirst ? Order[c, i] : 0;
         }
 
         HedgeAccount.Revalue(i, SumHeld(i, Mark));
@@ -211,7 +214,7 @@ public sealed class OptionHedger : QuotingComponent
         var netGamma = bookGamma - SumHeld(i, ContractRelativeGamma);
         var unhedgedDelta = BookDelta[i] - SumHeld(i, ContractDelta) - Rebalancer.TokensAfterOpenOrders(i, price);
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
-        Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], gammaPerOption), price);
+        HedgeAccount.Trade(tick, i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], gammaPerOption));
         HasGamma[i] = Vec.Abs(bookGamma) > 0;
         OpenGamma[i] = Vec.Where(HasGamma[i], Vec.Min(Vec.Abs(netGamma / bookGamma), 10));
     }
@@ -257,20 +260,21 @@ public sealed class OptionHedger : QuotingComponent
             }
         }
 
+        Span<Vec> orders = stackalloc Vec[Held.Rows];
         Vec fillShare = 1;
         for (var c = 0; c < Held.Rows; c++)
         {
             var chosen = Vec.Where(Vec.Equal(bestA, c), bestAmountA) + Vec.Where(Vec.Equal(bestB, c), bestAmountB);
-            Order[c, i] = Vec.Where(isOpen, Vec.Select(BookSize[i] > 0, chosen, -Held[c, i]));
-            var wanted = Vec.Abs(Order[c, i]);
+            orders[c] = Vec.Where(isOpen, Vec.Select(BookSize[i] > 0, chosen, -Held[c, i]));
+            var wanted = Vec.Abs(orders[c]);
             fillShare = Vec.Select(wanted > Offered[c, i], Vec.Min(fillShare, Offered[c, i] / wanted), fillShare);
         }
 
         var gas = Rebalancer.GasCost.Compute(i, _p.OptionGas);
         for (var c = 0; c < Held.Rows; c++)
         {
-            Order[c, i] *= fillShare;
-            var order = Order[c, i];
+            var order = orders[c] * fillShare;
+            Order[c, i] += order;
             var cost = Vec.Abs(order) * Cost[c, i] + Vec.Where(Vec.Abs(order) > 0, gas);
             Held[c, i] += order;
             Rebalancer.Cash[i] -= order * Mark[c, i] + cost;

@@ -190,6 +190,13 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     /// <summary>Annual volatility of each market from systemic jumps.</summary>
     public LaneList<Number> SystemicRisks { get; } = Lane.Inputs<Number>("venues/market.systemicRisk?", fallback: 0);
 
+    /// <summary>Lasting change of each log price per dollar of net purchases.</summary>
+    public LaneList<Number> ImpactsPerDollar { get; } =
+        Lane.Inputs<Number>("venues/market.impactPerDollar?", fallback: 0);
+
+    /// <summary>Change of each log price that the portfolio's trades have caused.</summary>
+    public Lane<Number> OwnImpacts { get; } = Lane.State<Number>(rows: MaxTokens);
+
     /// <summary>Holding of each token.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>(rows: MaxTokens);
 
@@ -218,7 +225,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     [DisplayName("largest risk contribution of one token")]
     [Bounds(0)] public Lane<Fraction> LargestRisk { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
-    /// <summary>Cost of trades relative to the market price, including fees.</summary>
+    /// <summary>Cost of trades relative to the market price without their impact, including fees.</summary>
     [DisplayName("cost of rebalancing")]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -390,7 +397,9 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             var (spent, bought) = Purchases.Filled(a, i);
             Tokens[a, i] += bought - sold;
             Cash[i] += proceeds - spent;
-            TradingCost[i] += (sold - bought) * PreviousPrices[a, i] + (spent - proceeds);
+            var unaffectedPrice = ExecutionCost.RemoveImpact(PreviousPrices[a, i], OwnImpacts[a, i]);
+            TradingCost[i] += (sold - bought) * unaffectedPrice + (spent - proceeds);
+            OwnImpacts[a, i] += (spent - proceeds) * ImpactsPerDollar[a][i];
             PreviousPrices[a, i] = Prices[a][i];
         }
     }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;
@@ -9,10 +10,13 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <remarks>
 /// <code>
 /// expenses    are due at the end of every paymentInterval
-/// native      the share saleShare of the native tokens is sold evenly over saleTime
+/// native      the share saleShare of the native tokens is sold evenly over saleTime.
+///             If the venue is closed or fills too little, the sale continues at that pace until it is complete.
 /// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
-///             A sale for a bill is 2 % larger than the bill. Proceeds arrive after the bridge delay.
+///             A sale for a bill is 2 % larger than the bill. Proceeds arrive after the bridge delay on average.
 /// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
+/// holdings    are valued at the venue's price, or at the market price while the venue is closed or empty
+/// saleCost    = tokens sold * market price without the lasting impact of the treasury's sales - proceeds
 /// </code>
 /// <para>
 /// Source: derived for this model from protocol treasuries in 2022 (Lido: expenses of 17M USD per year, 158M USD in
@@ -42,6 +46,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     /// <summary>Extra ether that is sold to pay a bill, for the fee, the price impact and a fall (assumed).</summary>
     private const double SaleMargin = 0.02;
+
+    /// <summary>Share of the native tokens below which the rest of the planned sale is a rounding error.</summary>
+    private const double MinSaleShare = 1e-10;
 
     private double _expensesDue;
     private double _saleShareInTick;
@@ -77,10 +84,22 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     }
 
     /// <summary>Sales of ether.</summary>
-    public PricedOrders<Token> EtherSales { get; } = new("router");
+    public Orders<Token> EtherSales { get; } = new("router");
 
     /// <summary>Sales of native tokens.</summary>
-    public PricedOrders<Token> NativeSales { get; } = new("ownRouter");
+    public Orders<Token> NativeSales { get; } = new("ownRouter");
+
+    /// <summary>Cost of the sales of ether.</summary>
+    public ExecutionCost EtherCost { get; } = new("router");
+
+    /// <summary>Cost of the sales of native tokens.</summary>
+    public ExecutionCost NativeCost { get; } = new("ownRouter");
+
+    /// <summary>Market price of ether.</summary>
+    public Lane<UsdPerToken> EtherMarketPrice { get; } = Lane.Input<UsdPerToken>("router/market.price");
+
+    /// <summary>Market price of the native token.</summary>
+    public Lane<UsdPerToken> NativeMarketPrice { get; } = Lane.Input<UsdPerToken>("ownRouter/market.price");
 
     /// <summary>Time that sale proceeds need to cross the bridge.</summary>
     public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
@@ -123,7 +142,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     [DisplayName("time that dollars and ether last")]
     [Bounds(0)] public Lane<Second> SurvivalTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
-    /// <summary>Value of the tokens sold, at the venue's price when they were sent, less the proceeds.</summary>
+    /// <summary>
+    /// Value of the ether and native tokens sold, at the prices that the markets would have had without these sales,
+    /// less the proceeds. It excludes other price moves, and the fall in value of the tokens that are kept.
+    /// </summary>
     [DisplayName("cost of selling")]
     public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -131,9 +153,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     [Peak(IsLowest = true)]
     public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Value of dollars and ether, less the expenses due. It excludes native tokens.</summary>
+    /// <summary>Value of dollars and of ether at its venue's price, less the expenses due. It can be negative.</summary>
     [Peak(IsLowest = true)]
-    [Bounds(0)] public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Expenses * horizon;
@@ -150,17 +172,19 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     protected override void BeginTick(in Tick tick)
     {
         _expensesDue = tick.CountIntervals(p.PaymentInterval) * p.Expenses * p.PaymentInterval;
-        var shareOfTickInSale = Math.Clamp((p.SaleTime - tick.Start) / tick.Seconds, 0, 1);
-        _saleShareInTick = p.SaleShare * shareOfTickInSale * tick.Seconds / p.SaleTime;
+        _saleShareInTick = p.SaleShare * tick.Seconds / p.SaleTime;
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var (etherSold, etherProceeds, etherCost) = EtherSales.Settle(i);
-        var (nativeSold, nativeProceeds, nativeCost) = NativeSales.Settle(i);
+        var (etherSold, etherProceeds, _) = EtherSales.Settle(i);
+        var (nativeSold, nativeProceeds, _) = NativeSales.Settle(i);
         EtherHeld[i] = Vec.Max(EtherHeld[i] - etherSold, 0);
         NativeHeld[i] = Vec.Max(NativeHeld[i] - nativeSold, 0);
-        SaleCost[i] = etherCost + nativeCost;
+        SaleCost[i] = EtherCost.Settle(i, EtherSales, etherSold, etherProceeds)
+            + NativeCost.Settle(i, NativeSales, nativeSold, nativeProceeds);
+        EtherCost.Record(i, EtherMarketPrice[i]);
+        NativeCost.Record(i, NativeMarketPrice[i]);
         InTransit[i] += etherProceeds + nativeProceeds;
         var arrivedShare = Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
         var arrived = InTransit[i] * arrivedShare;
@@ -171,7 +195,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
         Sell(tick, i);
         var netReserves = Cash[i] + GetExpectedDollars(i) - Owed[i];
-        LiquidReserves[i] = Vec.Max(netReserves, 0);
+        LiquidReserves[i] = netReserves;
         NetAssetValue[i] = netReserves + NativeHeld[i] * GetNativePrice(i);
     }
 
@@ -184,7 +208,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Owed[i] = due - paid;
 
         // A sale takes one tick, or two at a router, so even a solvent treasury without dollars pays that late.
-        var newBills = _expensesDue + Vec.Where(EtherSales.Orders.Latency[i] > 1, PreviousBill[i]);
+        var newBills = _expensesDue + Vec.Where(EtherSales.Latency[i] > 1, PreviousBill[i]);
         var earlierBills = Vec.Max(Owed[i] - newBills, 0);
         PreviousBill[i] = _expensesDue;
         var uncovered = Owed[i] - GetExpectedDollars(i);
@@ -198,28 +222,37 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     {
         var isOpen = !Halted.IsOn(i);
         var etherPrice = GetEtherPrice(i);
-        var openEther = EtherSales.Orders.Open[i];
+        var openEther = EtherSales.Open[i];
         var expectedCash = Cash[i] + InTransit[i] + openEther * etherPrice;
         var buffer = p.Expenses * p.Runway;
         var refill = Vec.Where(expectedCash - Owed[i] < 0.5 * buffer, buffer);
         var shortfall = (1 + SaleMargin) * Owed[i] + refill - expectedCash;
-        EtherSales.Send(i, Vec.Where(isOpen, Vec.Min(shortfall / etherPrice, EtherHeld[i] - openEther)), etherPrice);
+        EtherSales.Send(i, Vec.Where(isOpen, Vec.Min(shortfall / etherPrice, EtherHeld[i] - openEther)));
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
         var nativePrice = GetNativePrice(i);
-        var openNative = NativeSales.Orders.Open[i];
+        var openNative = NativeSales.Open[i];
         var uncovered = Owed[i] - GetExpectedDollars(i);
         var forced = Vec.Where(IsInsolvent[i], Vec.Max(uncovered / nativePrice - openNative, 0));
-        var planned = _saleShareInTick * InitialNativeTokens[i];
+        var unsoldShare = (NativeHeld[i] - openNative) / InitialNativeTokens[i] - (1 - p.SaleShare);
+        var plannedShare = Vec.Where(unsoldShare > MinSaleShare, Vec.Min(unsoldShare, _saleShareInTick));
+        var planned = plannedShare * InitialNativeTokens[i];
         var order = Vec.Where(isOpen, Vec.Min(planned + forced, NativeHeld[i] - openNative));
-        var sent = NativeSales.Send(i, order, nativePrice);
-        NativeSales.Orders.SetSteady(tick, i, Vec.Min(planned, sent));
+        if (tick.IsFirst && p.SaleTime < tick.Seconds)
+        {
+            NativeSales.SendOver(tick, i, order, p.SaleTime);
+        }
+        else
+        {
+            var sent = NativeSales.Send(i, order);
+            NativeSales.SetSteady(tick, i, Vec.Min(planned, sent));
+        }
     }
 
     /// <summary>Returns the proceeds in transit plus the value of the ether.</summary>
     private Vec GetExpectedDollars(int i) => InTransit[i] + EtherHeld[i] * GetEtherPrice(i);
 
-    private Vec GetEtherPrice(int i) => Vec.Max(EtherSales.Orders.Spot[i], MinPrice);
+    private Vec GetEtherPrice(int i) => Vec.Max(EtherSales.ValuationPrice(i, EtherMarketPrice[i]), MinPrice);
 
-    private Vec GetNativePrice(int i) => Vec.Max(NativeSales.Orders.Spot[i], MinPrice);
+    private Vec GetNativePrice(int i) => Vec.Max(NativeSales.ValuationPrice(i, NativeMarketPrice[i]), MinPrice);
 }

@@ -141,8 +141,8 @@ public class BalancedPortfolioTests
     /// <summary>Configures a venue that fills every order at its price without a fee.</summary>
     private static Harness SetVenue(BalancedPortfolio portfolio, Harness harness, double price)
     {
-        var sales = portfolio.Rebalancer.Sales.Orders;
-        var purchases = portfolio.Rebalancer.Purchases.Orders;
+        var sales = portfolio.Rebalancer.Sales;
+        var purchases = portfolio.Rebalancer.Purchases;
         foreach (var lane in new Lane[]
             { portfolio.OraclePrice, sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {
@@ -170,8 +170,8 @@ public class BalancedPortfolioTests
                 price *= Math.Exp(volatility * Math.Sqrt(Hour / Tick.SecondsPerYear) * z);
             }
 
-            var sales = portfolio.Rebalancer.Sales.Orders;
-            var purchases = portfolio.Rebalancer.Purchases.Orders;
+            var sales = portfolio.Rebalancer.Sales;
+            var purchases = portfolio.Rebalancer.Purchases;
             foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
             {
                 portfolio.OraclePrice.Span.CopyTo(lane.Span);

@@ -211,18 +211,18 @@ public class DeltaHedgerTests
         {
             for (var path = 0; path < Paths; path++)
             {
-                ref var price = ref rebalancer.Sales.Orders.Spot.Span[path];
-                rebalancer.Sales.Orders.AveragePrice.Span[path] = price * (1 - cost);
-                rebalancer.Purchases.Orders.AveragePrice.Span[path] = price * (1 + cost);
+                ref var price = ref rebalancer.Sales.Spot.Span[path];
+                rebalancer.Sales.AveragePrice.Span[path] = price * (1 - cost);
+                rebalancer.Purchases.AveragePrice.Span[path] = price * (1 + cost);
                 var z = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
                 price *= k == 0 || k > hedges ? 1 : Math.Exp(stepStdDev * z + drift);
-                rebalancer.Purchases.Orders.Spot.Span[path] = price;
+                rebalancer.Purchases.Spot.Span[path] = price;
                 hedger.HedgeAccount.MarketPrice.Span[path] = price;
             }
 
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
-                var price = rebalancer.Sales.Orders.Spot[i];
+                var price = rebalancer.Sales.Spot[i];
                 var years = Math.Max(hedges - k, 1e-9) * call.Years / hedges;
                 var greeks = OptionGreeks.Compute(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
                 hedger.BookDelta[i] = k < hedges ? greeks.Delta : 0;
@@ -236,7 +236,7 @@ public class DeltaHedgerTests
         var premium = OptionGreeks.Compute(100, call.PresentStrike, call.Years, call.Volatility, 0, 0, 1).Value[0];
         double FinalProfit(double cash, double price) =>
             Math.Exp(call.Rate * call.Years) * (premium + cash - Math.Max(price - call.PresentStrike, 0));
-        var prices = rebalancer.Sales.Orders.Spot.Span.ToArray();
+        var prices = rebalancer.Sales.Spot.Span.ToArray();
         double[] profit = [.. rebalancer.Cash.Span.ToArray().Zip(prices, FinalProfit)];
         var mean = profit.Average();
         return (mean, Math.Sqrt(profit.Average(x => (x - mean) * (x - mean))), trades);
@@ -254,8 +254,8 @@ public class DeltaHedgerTests
     /// <summary>Configures a venue that fills every order at its price.</summary>
     private static Harness SetUpVenue(DeltaHedger hedger, int paths, double seconds, double price, double fee)
     {
-        var sales = hedger.Rebalancer.Sales.Orders;
-        var purchases = hedger.Rebalancer.Purchases.Orders;
+        var sales = hedger.Rebalancer.Sales;
+        var purchases = hedger.Rebalancer.Purchases;
         var harness = new Harness(hedger, paths, seconds).Set(hedger.HedgeAccount.MarketPrice, price);
         foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {

@@ -17,7 +17,7 @@ public class OptionHedgerTests
         var (hedger, _) = Run(FullHedge);
         Assert.Equal([400, 6000, 0, 0], Rows(hedger.Held), Near);
         Assert.Equal([400, 6000, 0, 0], Rows(hedger.Order), Near);
-        Assert.Equal(3240, hedger.Rebalancer.Sales.Orders.Order.Span[0], 1e-9);
+        Assert.Equal(3240, hedger.Rebalancer.Sales.Order.Span[0], 1e-9);
         Assert.Equal(0, hedger.OpenGamma.Span[0], 1e-12);
     }
 
@@ -90,8 +90,8 @@ public class OptionHedgerTests
         var hedger = new OptionHedger(p);
         var rebalancer = hedger.Rebalancer;
         var harness = new Harness(hedger, paths: 8, seconds: 3600).Set(hedger.DeskIsUp, 1).Set(rebalancer.ChainIsUp, 1);
-        harness.Set(rebalancer.Sales.Orders.IsUp, 1).Set(rebalancer.Purchases.Orders.IsUp, 1);
-        harness.Set(rebalancer.Sales.Orders.Spot, 100);
+        harness.Set(rebalancer.Sales.IsUp, 1).Set(rebalancer.Purchases.IsUp, 1);
+        harness.Set(rebalancer.Sales.Spot, 100);
         harness.Set(hedger.HedgeAccount.MarketPrice, 100);
         harness.Set(hedger.Volatility, 10).Set(hedger.Mark, 10).Set(hedger.Cost, 1).Set(hedger.Offered, 1e9);
         harness.Set(hedger.ContractRelativeGamma, 0, 0.5).Set(hedger.ContractVega, 0, 2)

@@ -39,7 +39,7 @@ public class TreasuryTests
         double SurvivalDays(double runway)
         {
             var (treasury, harness) = Run(LowReserves with { Ether = new(12e6), Runway = new(runway) });
-            var sales = treasury.EtherSales.Orders;
+            var sales = treasury.EtherSales;
             harness.Step(30).Set(sales.Spot, 0.3).Set(sales.AveragePrice, 0.3).Step(330);
             return Value(treasury.SurvivalTime) / Day;
         }
@@ -64,7 +64,7 @@ public class TreasuryTests
     {
         var treasury = new Treasury(p);
         var harness = new Harness(treasury, seconds: Day);
-        foreach (var orders in new[] { treasury.EtherSales.Orders, treasury.NativeSales.Orders })
+        foreach (var orders in new[] { treasury.EtherSales, treasury.NativeSales })
         {
             harness.Set(orders.Spot, 1).Set(orders.AveragePrice, 1).Set(orders.Fill, 1).Set(orders.IsUp, 1)
                 .Set(orders.Latency, 1).Set(orders.Reserve, 1e12);

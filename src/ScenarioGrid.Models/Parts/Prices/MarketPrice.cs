@@ -225,6 +225,9 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Sum of the changes of the log price that trades have caused so far.</summary>
     public Lane<Number> TotalImpact { get; } = Lane.Output<Number>();
 
+    /// <summary>Lasting change of the log price per dollar of net purchases by orders.</summary>
+    public Lane<Number> ImpactPerDollar { get; } = Lane.Output<Number>();
+
     /// <summary>Initial depth of all venues per 1 % of price impact.</summary>
     public Lane<Usd> InitialDepth { get; } = Lane.Inbox<Usd>();
 
@@ -403,9 +406,11 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         VolatilityStress[i] = multiple;
         var logPriceBeforeImpact = logPrice;
         logPrice += multiple * _impact * NetFlow[i];
+        ImpactPerDollar[i] = multiple * _impact;
         if (_hasLastingImpact)
         {
-            logPrice += GetLastingImpact(i);
+            logPrice += GetLastingImpact(i, OrderFlow[i]);
+            ImpactPerDollar[i] += GetLastingImpact(i, purchases: 1);
         }
 
         TotalImpact[i] += logPrice - logPriceBeforeImpact;
@@ -438,16 +443,16 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         Drawdown[i] = 1 - price / peak;
     }
 
-    /// <summary>Returns the lasting change of the log price that the previous tick's orders cause.</summary>
-    private Vec GetLastingImpact(int i)
+    /// <summary>Returns the lasting change of the log price that net purchases in dollars cause.</summary>
+    private Vec GetLastingImpact(int i, Vec purchases)
     {
         const double OnePercent = 0.01;
 
         // A venue may have no quotes within 1 %, and a market may have no venue.
         const double MinDepth = 100;
         return p.UsesVenueDepth
-            ? OnePercent * p.LastingShare * OrderFlow[i] / Vec.Max(InitialDepth[i], MinDepth)
-            : OnePercent / p.ImpactDepth * OrderFlow[i];
+            ? OnePercent * p.LastingShare * purchases / Vec.Max(InitialDepth[i], MinDepth)
+            : OnePercent / p.ImpactDepth * purchases;
     }
 
     /// <summary>Returns the change of the shocks' shift if it is a step, and 0 if it continues a trend.</summary>

@@ -20,7 +20,7 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
     /// <summary>Market price at the latest valuation.</summary>
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Opens the hedge with tokens that were acquired at the market price before the start.</summary>
+    /// <summary>Opens the hedge with tokens at the market price. The first trade pays for their execution.</summary>
     public void Start(int i, Vec tokens)
     {
         rebalancer.Tokens[i] = tokens;
@@ -28,12 +28,25 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
         PreviousPrice[i] = MarketPrice[i];
     }
 
+    /// <summary>Buys tokens, or sells if the number is negative. The first trade includes the initial hedge.</summary>
+    public void Trade(in Tick tick, int i, Vec tokens)
+    {
+        if (tick.IsFirst)
+        {
+            tokens += rebalancer.Tokens[i];
+            rebalancer.Cash[i] += rebalancer.Tokens[i] * MarketPrice[i];
+            rebalancer.Tokens[i] = 0;
+        }
+
+        rebalancer.Trade(i, tokens, MarketPrice[i]);
+    }
+
     /// <summary>Settles earlier orders and publishes the profit, given the value of any options held.</summary>
     public void Revalue(int i, Vec optionValue)
     {
         var price = MarketPrice[i];
-        var purchases = rebalancer.Purchases.Orders.Open[i] - rebalancer.Purchases.Orders.Due(i);
-        var sales = rebalancer.Sales.Orders.Open[i] - rebalancer.Sales.Orders.Due(i);
+        var purchases = rebalancer.Purchases.Open[i] - rebalancer.Purchases.Due(i);
+        var sales = rebalancer.Sales.Open[i] - rebalancer.Sales.Due(i);
         var unreportedGain = (purchases / PreviousPrice[i] - sales) * (price - PreviousPrice[i]);
         rebalancer.Settle(i);
         var value = rebalancer.Cash[i] + rebalancer.Tokens[i] * price + unreportedGain + optionValue;

@@ -61,10 +61,13 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     private bool _isDue;
 
     /// <summary>Sell orders.</summary>
-    public PricedOrders<Token> Sales { get; } = new("router");
+    public Orders<Token> Sales { get; } = new("router");
 
     /// <summary>Buy orders.</summary>
-    public PricedOrders<Usd> Purchases { get; } = new("router");
+    public Orders<Usd> Purchases { get; } = new("router");
+
+    /// <summary>Fees and price impact of the trades.</summary>
+    public ExecutionCost ExecutionCost { get; } = new("router");
 
     /// <summary>Gas cost of the trades.</summary>
     public GasCost GasCost { get; } = new();
@@ -87,13 +90,13 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <summary>Number of trades.</summary>
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
-    /// <summary>Cost of the filled trades relative to the market price when they were sent, plus gas.</summary>
+    /// <summary>Cost of the filled trades relative to the market price without their impact, plus gas.</summary>
     [DisplayName("cost of rebalancing")]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the token balance after all open orders have been filled.</summary>
     public Vec TokensAfterOpenOrders(int i, Vec price) =>
-        Tokens[i] - Sales.Orders.Open[i] + Purchases.Orders.Open[i] / price;
+        Tokens[i] - Sales.Open[i] + Purchases.Open[i] / price;
 
     /// <summary>The limit that lets every check take place.</summary>
     public TickLimit TickLimit => new(p.Interval, "it checks its position once per interval");
@@ -104,11 +107,11 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <summary>Updates the balances with the results of earlier orders.</summary>
     public void Settle(int i)
     {
-        var (sold, proceeds, saleCost) = Sales.Settle(i);
-        var (spent, bought, purchaseCost) = Purchases.Settle(i);
+        var (sold, proceeds, _) = Sales.Settle(i);
+        var (spent, bought, _) = Purchases.Settle(i);
         Tokens[i] += bought - sold;
         Cash[i] += proceeds - spent;
-        TradingCost[i] = saleCost + purchaseCost;
+        TradingCost[i] = ExecutionCost.Settle(i, Sales, sold - bought, proceeds - spent);
     }
 
     /// <summary>
@@ -126,7 +129,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         var width = size * p.Rule switch
         {
             RebalancingRule.Interval => Vec.Zero,
-            RebalancingRule.Optimal => OptimalBandWidth(Sales.Orders.Fee[i], sensitivity, p.RiskAversion),
+            RebalancingRule.Optimal => OptimalBandWidth(Sales.Fee[i], sensitivity, p.RiskAversion),
             _ => p.Width,
         };
         return p.Rule is RebalancingRule.Threshold
@@ -149,8 +152,9 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     public void Trade(int i, Vec tokens, Vec price)
     {
         var tradeSize = Vec.Where(ChainIsUp[i] & !Halted.IsOn(i), tokens);
-        Sold[i] = Sales.Send(i, -tradeSize, price) * price;
-        var spent = Purchases.Send(i, tradeSize * price, price);
+        Sold[i] = Sales.Send(i, -tradeSize) * price;
+        var spent = Purchases.Send(i, tradeSize * price);
+        ExecutionCost.Record(i, price);
         Trades[i] = (Sold[i] + spent > 0).ToIndicator();
         var gas = Trades[i] * GasCost.Compute(i, p.TradeGas);
         TradingCost[i] += gas;

@@ -23,7 +23,7 @@ public partial class RebalancerTests
     public void The_optimal_band_depends_on_the_fee()
     {
         var (rebalancer, harness) = Open(new() { Rule = RebalancingRule.Optimal, RiskAversion = new(2) });
-        harness.Set(rebalancer.Sales.Orders.Fee, Fee);
+        harness.Set(rebalancer.Sales.Fee, Fee);
         Assert.Equal(500 - 1000 * Math.Cbrt(1.5 * Fee * 0.25 * 0.25 / 2), Due(rebalancer, 500), 1e-9);
     }
 
@@ -46,12 +46,12 @@ public partial class RebalancerTests
     {
         var (rebalancer, harness) = Open(new());
         harness.Set(rebalancer.GasCost.GasPrice, 10).Set(rebalancer.GasCost.NativePrice, 2000);
-        harness.Set(rebalancer.Purchases.Orders.Fee, Fee);
+        harness.Set(rebalancer.Purchases.Fee, Fee);
         rebalancer.Trade(0, 10, 100);
         Assert.Equal(
             (10, 0, 1), (rebalancer.TokensAfterOpenOrders(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
         Assert.Equal((4, -4), (rebalancer.TradingCost[0][0], rebalancer.Cash[0][0]), Near);
-        harness.Set(rebalancer.Purchases.Orders.Fill, 1).Set(rebalancer.Purchases.Orders.AveragePrice, 100 / (1 - Fee));
+        harness.Set(rebalancer.Purchases.Fill, 1).Set(rebalancer.Purchases.AveragePrice, 100 / (1 - Fee));
         rebalancer.Settle(0);
         Assert.Equal((9.97, -1004), (rebalancer.Tokens[0][0], rebalancer.Cash[0][0]), Near);
         Assert.Equal(3, rebalancer.TradingCost[0][0], 1e-9);
@@ -80,14 +80,14 @@ public partial class RebalancerTests
         var trader = new Trader(p);
         var harness = new Harness(trader);
         var rebalancer = trader.Rebalancer;
-        Lane[] flags = [rebalancer.Sales.Orders.IsUp, rebalancer.Purchases.Orders.IsUp, rebalancer.ChainIsUp];
+        Lane[] flags = [rebalancer.Sales.IsUp, rebalancer.Purchases.IsUp, rebalancer.ChainIsUp];
         foreach (var lane in flags)
         {
             harness.Set(lane, 1);
         }
 
-        harness.Set(rebalancer.Sales.Orders.Reserve, 1e15).Set(rebalancer.Purchases.Orders.Reserve, 1e15);
-        harness.Set(rebalancer.Sales.Orders.Spot, 100).Set(rebalancer.Purchases.Orders.Spot, 100);
+        harness.Set(rebalancer.Sales.Reserve, 1e15).Set(rebalancer.Purchases.Reserve, 1e15);
+        harness.Set(rebalancer.Sales.Spot, 100).Set(rebalancer.Purchases.Spot, 100);
         rebalancer.Begin(new Tick(0, 10, 86_400, 0, 1, default, default));
         return (rebalancer, harness);
     }

@@ -15,7 +15,7 @@ scenario:
   tick: 12h
   instances:
     eth: {kind: gbm-market, volatility: 20 %/yr}
-    feed: {kind: push-feed, market: eth, nodes: 1, nodeAvailability: 100 %, nodeBias: 0, nodeNoise: 0, deviation: 0 %}
+    feed: {kind: push-feed, market: eth, nodes: 1, nodeAvailability: 100 %, nodeBias: 0, nodeNoise: 0}
     surface: {kind: volatility-surface, market: eth, premium: 300 %, curvature: 0, fallResponse: 0 /yr}
     vault: {kind: option-vault, oracle: feed, surface: surface, capital: 10M USD, sells: puts, strikeDistance: 0,
             tenor: 30d, rollTime: 0s, leverage: 1, failedAuctionShare: 0 %}

@@ -1,9 +1,9 @@
 # What does a gamma hedge cost if the desk quotes less than the hedger wants?
-# The hedger wants options on 10M USD, but gets one put and one call on 1M each, which are not replenished. A 30-day
-# option at the money is worth 5.7 % of that at a volatility of 50 %. It pays 2 % more and a fee of 3 bps: 2M * (0.00114
-# + 0.0003) = 2,880.
-# shortage: hedger.optionCost 2700 3050
-# shortage: desk.traded 1950000 2050000
+# The hedger wants options on 10M USD. Its chosen contract is quoted for 1M and is not replenished, so the rest waits.
+# A 30-day option at the money is worth 5.7 % of that at a volatility of 50 %. The hedger pays 2 % more and a fee of
+# 3 bps: 1M * (0.00114 + 0.0003) = 1,440.
+# shortage: hedger.optionCost 1350 1525
+# shortage: desk.traded 975000 1025000
 version: 1
 campaign: gamma-hedge-small-quotes
 paths: 8

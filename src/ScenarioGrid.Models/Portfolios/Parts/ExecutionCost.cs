@@ -1,0 +1,52 @@
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Portfolios.Parts;
+
+/// <summary>The cost of one trader's fills, relative to the price that the market would have without them.</summary>
+/// <remarks>
+/// <code>
+/// own impact        = sum over earlier fills of net dollars spent * lasting impact per dollar
+/// unaffected price  = market price at the fill * exp(-own impact)
+/// cost              = net dollars spent - net tokens bought * unaffected price
+/// </code>
+/// <para>
+/// The cost contains the fee, the venue's distance from the market and the trader's lasting impact on its own later
+/// fills. Other moves of the market do not count, even while an order waits. Nor does a change in the value of the
+/// tokens that the trader keeps. A venue whose price is stale can make the cost negative.
+/// </para>
+/// </remarks>
+/// <param name="slot">Slot that names the venue or router.</param>
+public sealed class ExecutionCost(string slot) : Part
+{
+    /// <summary>Bound that keeps the unaffected price finite.</summary>
+    private const double MaxLogImpact = 100;
+
+    /// <summary>Lasting change of the log market price per dollar of net purchases.</summary>
+    public Lane<Number> ImpactPerDollar { get; } = Lane.Input<Number>(slot + "/market.impactPerDollar?", fallback: 0);
+
+    /// <summary>Change of the log market price that the settled fills have caused.</summary>
+    public Lane<Number> OwnImpact { get; } = Lane.State<Number>();
+
+    /// <summary>Market prices of the latest two ticks. A router reports a fill one tick later than a venue.</summary>
+    public Lane<UsdPerToken> RecentPrices { get; } = Lane.State<UsdPerToken>(rows: 2);
+
+    /// <summary>Returns the price that the market would have without the given change of its log price.</summary>
+    public static Vec RemoveImpact(Vec price, Vec impact) =>
+        (Vec.Abs(impact) > 0).Any ? price * LaneMath.Exp(Vec.Clamp(-impact, -MaxLogImpact, MaxLogImpact)) : price;
+
+    /// <summary>Records this tick's market price. Call it once per tick, after <see cref="Settle"/>.</summary>
+    public void Record(int i, Vec marketPrice)
+    {
+        RecentPrices[1, i] = RecentPrices[0, i];
+        RecentPrices[0, i] = marketPrice;
+    }
+
+    /// <summary>Returns the cost of the net sales that the venue reports in this tick.</summary>
+    public Vec Settle(int i, Orders<Token> venue, Vec sold, Vec proceeds)
+    {
+        var marketPrice = Vec.Select(venue.Latency[i] > 1, RecentPrices[1, i], RecentPrices[0, i]);
+        var cost = sold * RemoveImpact(marketPrice, OwnImpact[i]) - proceeds;
+        OwnImpact[i] -= proceeds * ImpactPerDollar[i];
+        return cost;
+    }
+}
