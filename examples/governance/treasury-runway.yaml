@@ -4,8 +4,8 @@ campaign: treasury-runway
 description: >-
   How much of its own token should a protocol's treasury sell, and how much runway should it hold in dollars? It spends
   17M USD a year and holds 39M USD of ether, 230M USD of its own token and no dollars. The token is illiquid and falls
-  with ether, so late sales fetch low prices. The cost of selling is the fee and the slippage of each sale. It excludes
-  the lasting fall in price that the sales cause, and any later rise that the treasury forgoes.
+  with ether, so late sales fetch low prices. The cost of selling covers fees, slippage and the lower prices that
+  earlier sales leave for later ones. It excludes the fall in value of the tokens that are kept, and a forgone rise.
 seed: 20220706
 paths: 512
 scenario:

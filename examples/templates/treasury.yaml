@@ -5,8 +5,8 @@ campaign: treasury
 draft: true                           # Delete this line when the values are your own.
 description: >-
   How much of its own token should a treasury sell, and how much runway should it hold in dollars, to pay its expenses
-  through a bear market? The cost of selling covers fees and slippage, but not a lasting fall in price or a forgone
-  rise.
+  through a bear market? The cost of selling covers fees, slippage and the lower prices that earlier sales leave for
+  later ones. It excludes the fall in value of the tokens that are kept, and a forgone rise.
 paths: 256
 scenario:
   horizon: 730d

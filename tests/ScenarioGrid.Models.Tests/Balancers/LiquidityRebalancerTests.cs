@@ -181,7 +181,7 @@ public class LiquidityRebalancerTests
     {
         var fixture = new Fixture(new() { MinShare = new(0) }, 4e6, 2e6, 1e6) { Demand = [1e5, 3e5, 2e5] };
         fixture.Step(500);
-        Assert.Equal([1705401.0039947191, 3143966.6168753738, 2016935.6299025638], fixture.Values);
+        Assert.Equal([1710692.2482116232, 3140478.1244551032, 2013834.2436935655], fixture.Values);
     }
 
     /// <summary>A rebalancer with stub venues that execute the requested deposits and withdrawals.</summary>

@@ -26,8 +26,7 @@ public class OptionVaultTests
         var (vault, harness) = Run(Ribbon, price: 2900, volatility: 0.725, seconds: 6.87 * Day);
         Assert.Equal(560_052, Value(vault.Premium) + Value(vault.AuctionDiscountLoss), 0.01 * 560_052);
 
-        // The first auction succeeds, and all later ones fail.
-        Assert.Equal(0, Value(vault.AuctionDiscountLoss));
+        Assert.Equal(363_170, Value(vault.AuctionDiscountLoss), 0.01 * 363_170);
         harness.Step(2);
         Assert.Equal(363_170 / 560_052.0, DiscountShare(vault), 1e-3);
         Assert.Equal(0.546, ImpliedVolatilityAt(vault, 0.3515), 1e-3);

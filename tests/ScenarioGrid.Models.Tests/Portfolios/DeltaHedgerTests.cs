@@ -25,12 +25,12 @@ public class DeltaHedgerTests
     }
 
     [Fact]
-    public void The_book_starts_hedged()
+    public void The_book_starts_hedged_and_trades_that_hedge_in_the_first_tick()
     {
         var (hedger, harness) = Run(IntervalRule);
         harness.Start().Set(hedger.HedgeAccount.MarketPrice, 2100).Step();
         Assert.Equal(100 * 100, Value(hedger.HedgeAccount.Profit), 1e-6);
-        Assert.Equal(0, Value(hedger.Rebalancer.Trades));
+        Assert.Equal(100 * 2100, Value(hedger.Rebalancer.Purchases.Order), 1e-6);
     }
 
     [Fact]

@@ -58,6 +58,16 @@ public class TreasuryTests
         Assert.InRange(Value(treasury.Cash), 0.5e6, 3e6);
     }
 
+    /// <summary>Of five blocks with 2M each, four follow the first.</summary>
+    [Fact]
+    public void A_sale_of_one_minute_is_not_spread_over_a_longer_tick()
+    {
+        var (treasury, harness) = Run(LowReserves with { SaleShare = new(0.1), SaleTime = new(60) });
+        harness.Set(treasury.NativeSales.BlockInterval, 12).Set(treasury.NativeSales.RefillTime, 60).Step();
+        Assert.Equal(8e6, Value(treasury.NativeSales.Paced), 1.0);
+        Assert.Equal(0, Value(treasury.NativeSales.Steady));
+    }
+
     private static double Value(Lane lane) => lane.Span[0];
 
     private static (Treasury Treasury, Harness Harness) Run(Treasury.Parameters p)

@@ -19,6 +19,6 @@ scenario:
     levered: {kind: option-vault, oracle: feed, surface: surface, capital: 10M USD, sells: puts, strikeDistance: 0,
               tenor: 30d, rollTime: 0s, leverage: 3, failedAuctionShare: 0 %}
   stress:
-    - {at: 719h, shock: price-jump, market: eth, size: -50 %, fall: 0s, recovery: 0s}
+    - {at: 708h, shock: price-jump, market: eth, size: -50 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise vault.premium.mean
