@@ -1,0 +1,25 @@
+# What do traders pay to liquidators if the price falls by 15 % during a pause?
+# Longs of 99M USD have posted 20 % to 25 %, and keep 5M to 10M of equity against a maintenance margin of 16.8M.
+# Liquidators take the share x at a tenth of its margin, until the rest has 115 % of its own: equity - 1.68M x = 19.3M
+# (1 - x). So x is 0.53 to 0.81, and the discount is 0.89M to 1.37M.
+# shortage: exchange.liquidationLoss 890000 1370000
+version: 1
+campaign: portfolio-liquidation-discount
+paths: 8
+scenario:
+  horizon: 1h
+  tick: 1m
+  stressTick: 1m
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 10 %/yr}
+    feed: {kind: push-feed, market: eth, deviation: 0 %, latency: 0s, nodeDelay: 0s, nodeBias: 0, nodeNoise: 0}
+    venue: {kind: aggregator-venue, market: eth, depthAt2Percent: 100B USD, depthPower: 1, fee: 0 %}
+    surface: {kind: volatility-surface, market: eth, fallResponse: 0 /yr}
+    exchange: {kind: portfolio-margin, oracle: feed, router: venue, surface: surface, openInterest: 100M USD, levels: 1,
+               bufferSpread: 0, expiries: 1, strikes: 4, marginModel: grid-35, priceRange: 20 %, optionShare: 1 %,
+               buffer: 0 %}
+  stress:
+    - {name: exchange-pause, at: 5m, shock: pause, target: exchange, for: 15m}
+    - {name: gap, at: 10m, shock: price-jump, market: eth, size: -15 %, fall: 0s, recovery: 0s}
+objectives:
+  answer: minimise exchange.liquidationLoss.mean
