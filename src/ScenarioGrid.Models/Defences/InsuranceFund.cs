@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// <code>
 /// theta             = (1 + loading) * (1 - exp(-min(limit, capital) / meanClaim)) - 1
-/// premium           = (1 + theta) * claimRate * meanClaim * dt
+/// premium           = (1 + theta) * claimRate * meanClaim * dt * share of the protocols that have cover left
 /// due per protocol  = min(shortfall, limit - paid so far)
 /// paid              = due * min(1, V / total due), received in the next tick
 /// next V            = V * (1 + tokenShare * token return) + premium - paid
@@ -111,7 +111,10 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// <summary>Gain or loss from the change in the token price in this tick.</summary>
     [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
-    /// <summary>Premiums paid by the protocols.</summary>
+    /// <summary>
+    /// Premiums that the protocols pay in equal shares until their cover is used up, priced on the part of an
+    /// exponential claim that the initial capital and the limit can pay.
+    /// </summary>
     [Inflow("usd")] [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Remaining capital of the fund.</summary>
@@ -207,7 +210,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     {
         Revalued[i] = Funds[i] * p.TokenShare * (Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1);
         PreviousPrice[i] = Price[i];
-        Premium[i] = _annualPremium * tick.Years;
+        Premium[i] = _annualPremium * tick.Years * GetCoveredShare(i);
         var available = Vec.Max(Funds[i] + Revalued[i] + Premium[i], 0);
 
         Vec shortfall = 0;
@@ -231,7 +234,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         }
 
         Paid[i] = paid;
-        Funds[i] = Vec.Max(available - paid, 0);
+        Funds[i] = Vec.Max(available - due, 0);
         AvailableCover[i] = Funds[i];
         for (var protocol = 0; protocol < RemainingCover.Count; protocol++)
         {
@@ -255,6 +258,18 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     public static double ComputeRequiredCapital(double probability, double claim, double loading) => loading > 0
         ? Math.Max(-LaneMath.Log(probability * (1 + loading)) * (1 + loading) * claim / loading, 0)
         : double.PositiveInfinity;
+
+    /// <summary>Returns the share of the protocols to which the fund could still pay a claim.</summary>
+    private Vec GetCoveredShare(int i)
+    {
+        Vec covered = 0;
+        for (var protocol = 0; protocol < PaidTo.Count; protocol++)
+        {
+            covered += (PaidTo[protocol][i] < p.Limit).ToIndicator();
+        }
+
+        return Vec.Where(Funds[i] > 0, covered / Math.Max(PaidTo.Count, 1));
+    }
 
     /// <summary>Returns the amount that a protocol can claim now.</summary>
     private Vec Due(int protocol, int i) =>

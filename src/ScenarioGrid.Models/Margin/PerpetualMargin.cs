@@ -43,10 +43,9 @@ namespace ScenarioGrid.Models.Margin;
 /// A bankrupt position for which the vault has no room is deleveraged at once.
 /// </para>
 /// <para>
-/// Bankrupt positions that the fund cannot cover are auto-deleveraged (ADL). They are closed at the bankruptcy price
-/// against profitable positions, in descending order of leverage * profit / entry value. The gain of the liquidation
-/// feedback loop is 2 * q / (w * x), where a relative price move of w makes q tokens liquidatable and x is the venue's
-/// token reserve.
+/// Each bankrupt position in turn reserves its whole deficit in the fund and the vault. The share that they cannot
+/// cover is auto-deleveraged (ADL) at once, even if the venue is down. It is closed at the bankruptcy price against
+/// profitable positions, in descending order of leverage * profit / entry value.
 /// </para>
 /// <para>
 /// The venue is the contract's order book. Closing a long sells the base token there, closing a short buys it, and the

@@ -18,13 +18,19 @@ namespace ScenarioGrid.Models.Margin;
 /// demand        = volume * exp(-tradeFee / feeTolerance) * dt * exp(s * Z - s^2 / 2)
 /// s^2           = ln(1 + (exp(minuteBurst^2) - 1) * 1 minute / dt)
 /// opened        = min(the side's share of demand, openInterestCap - C, reserveFactor * pool - q * P)
-/// share closed  = 1 - exp(-dt / holdingTime), or 1 once its equity is at most maintenanceMargin * q * P
+/// share closed  = min(dt / holdingTime, 1), or 1 once its equity is at most maintenanceMargin * q * P
 /// long profit   = max(q * P - C, -C / leverage)
 /// short profit  = max(C - q * P, -C / leverage)
-/// arbitrage     = min(informedVolume, openInterestCap / 12 s) * dt * max(|M / P - 1| - 2 * tradeFee, 0)
+/// arbitrage     = min(informedVolume * dt, min(openInterestCap, reserveFactor * pool) - A)
+///                 * max(|M / P - 1| - 2 * tradeFee, 0)
 /// fees          = tradeFee * (opened + closed) + borrowFee * q * P * dt
 /// next pool     = pool + fees - profits paid - arbitrage - manipulators' profit
 /// </code>
+/// <para>
+/// Without a file of positions, each side starts with its mean demand of one holdingTime, as far as the caps allow.
+/// Arbitrageurs hold positions of A dollars until the oracle catches up. They close the same share of them as P has
+/// covered of its distance from M, and all of them when the two prices cross.
+/// </para>
 /// <para>If the pool cannot pay all claims in a tick, it pays them pro rata. The remainder counts as unpaid.</para>
 /// <para>
 /// Positions from a file are simulated row by row, in addition to this flow. They count towards the caps, pay the
@@ -241,6 +247,12 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// <summary>Market price in the previous tick.</summary>
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
+    /// <summary>Market price less the oracle price in the previous tick.</summary>
+    public Lane<UsdPerToken> PreviousGap { get; } = Lane.State<UsdPerToken>();
+
+    /// <summary>Entry value of the positions that latency arbitrageurs hold.</summary>
+    public Lane<Usd> ArbitragePosition { get; } = Lane.State<Usd>();
+
     /// <summary>Capital of the liquidity pool.</summary>
     [CreditLoss] [PaidFrom("pool", "unpaid")]
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> Pool { get; } = Lane.Output<Usd>(0, Aggregation.Min);
@@ -271,21 +283,22 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// <summary>Value of the positions that traders requested to open.</summary>
     [Bounds(0)] public Lane<Usd> RequestedVolume { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Share of the requested volume that was rejected because of the caps.</summary>
+    /// <summary>Share of the requested volume that was rejected because of the caps or while trading stopped.</summary>
     [DisplayName("share of trades rejected")] [MeanOver(nameof(RequestedVolume))]
     [Bounds(0, 1)] public Lane<Fraction> RejectedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
-    /// <summary>Fees that the pool earned.</summary>
+    /// <summary>Trading and borrowing fees that the pool earned, except from arbitrageurs and manipulators.</summary>
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value that the pool paid to traders who manipulated the price.</summary>
+    /// <summary>Value that the pool paid to traders who manipulated the price, net of their fees.</summary>
     [PaidFrom("pool", "unpaid")]
     [BorneBy("liquidity providers", "providerLoss", "pool", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value taken by manipulation")]
     [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
-    /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did.
+    /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did, net of their
+    /// fees.
     /// </summary>
     [BorneBy("liquidity providers", "providerLoss", "pool")] [PaidFrom("pool", "unpaid")]
     [Loss] [DisplayName("loss to latency arbitrage")]
@@ -327,11 +340,16 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         PoolPositions.Start(OraclePrice[i], i);
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
         OpenInterestLimit[i] = MaxOpenInterest(i);
+        for (var side = Long; side <= Short && p.Positions is null; side++)
+        {
+            Entry[side, i] = Vec.Min(0.5 * _volume * p.HoldingTime, OpenInterestLimit[i]);
+            Size[side, i] = Entry[side, i] / OraclePrice[i];
+        }
     }
 
     protected override void BeginTick(in Tick tick)
     {
-        _closedShare = -LaneMath.Expm1(-tick.Seconds / p.HoldingTime);
+        _closedShare = Math.Min(tick.Seconds / p.HoldingTime, 1);
         _trendDecay = LaneMath.Exp(-tick.Seconds / 86_400);
         _burst = Math.Sqrt(LaneMath.Log(1 + LaneMath.Expm1(p.MinuteBurst * p.MinuteBurst) * 60 / tick.Seconds));
     }
@@ -341,7 +359,6 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var price = OraclePrice[i];
         var marketPrice = Valuation.MarketPrice(price, i);
         Trend[i] = Trend[i] * _trendDecay + LaneMath.Log(marketPrice / PreviousPrice[i]);
-        PreviousPrice[i] = marketPrice;
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
@@ -349,7 +366,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
             * LaneMath.Exp(_burst * tick.Normal(DemandDraw, i) - 0.5 * _burst * _burst);
         var longShare = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
-        RequestedVolume[i] = Vec.Where(isOpen, demand);
+        RequestedVolume[i] = demand;
         var (traderProfit, closingFees) = PoolPositions.Liquidate(price, marketPrice, isOpen, ForcedClosures, i);
         Fees[i] = closingFees + PoolPositions.ChargeFee(price, p.BorrowFee * tick.Years, i);
         Vec rejected = 0;
@@ -364,20 +381,32 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
             ForcedClosures.Record(liquidatedValue, marketEquity - Vec.Max(equity, 0), isHealthyAtMarket, i);
             traderProfit += Close(i, side, price, Vec.Select(hasLostMargin, 1, Vec.Where(isOpen, _closedShare)));
             var requested = RequestedVolume[i] * (side == Long ? longShare : 1 - longShare);
-            var opened = Vec.Min(requested, RemainingCapacity(i, side));
+            var opened = Vec.Where(isOpen, Vec.Min(requested, RemainingCapacity(i, side)));
             rejected += requested - opened;
             Size[side, i] += opened / price;
             Entry[side, i] += opened;
             Fees[i] += opened * p.TradeFee + Size[side, i] * price * (p.BorrowFee * tick.Years);
         }
 
-        var arbitrageMargin = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
-        var arbitrageRate = Vec.Min(p.InformedVolume, MaxOpenInterest(i) / Keepers.DefaultBlockSeconds);
-        var arbitrageVolume = arbitrageRate * tick.Seconds;
-        var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
         RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
-        Settle(i, traderProfit, arbitrageProfit);
+        Settle(i, traderProfit, Arbitrage(tick, i, marketPrice, isOpen));
         Publish(tick, i, marketPrice);
+        PreviousPrice[i] = marketPrice;
+        PreviousGap[i] = marketPrice - price;
+    }
+
+    /// <summary>Closes and opens the latency arbitrageurs' positions, and returns the profit on the new ones.</summary>
+    private Vec Arbitrage(in Tick tick, int i, Vec marketPrice, Mask isOpen)
+    {
+        var price = OraclePrice[i];
+        var isStillLagging = (marketPrice - price) * PreviousGap[i] > 0;
+        ArbitragePosition[i] *= Vec.Where(isStillLagging, Vec.Clamp((PreviousPrice[i] - price) / PreviousGap[i], 0, 1));
+
+        var profitRate = Vec.Max(Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee, 0);
+        var room = Vec.Max(MaxOpenInterest(i) - ArbitragePosition[i], 0);
+        var opened = Vec.Where(isOpen & (profitRate > 0), Vec.Min(p.InformedVolume * tick.Seconds, room));
+        ArbitragePosition[i] += opened;
+        return opened * profitRate;
     }
 
     /// <summary>Closes a share of one side and returns the traders' profit, which the pool must pay.</summary>

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Margin;
 /// </code>
 /// <para>
 /// The auction takes over a share of the account in every block, so that the hedges of a long tick are spread over the
-/// venue's refills.
+/// venue's refills. It ends when E reaches (1 + liquidationBuffer) * M.
 /// </para>
 /// <para>
 /// The insurance fund pays a negative bid. At the end of the run, accounts with V below 0 are taken over in full, even
@@ -96,6 +96,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         PriceCheck = new(p.PriceCheck);
         OptionAccounts = new(p.Accounts, _traders, _accountsPerKind);
         Maintenance = Lane.State<Usd>(0, _traders.Kinds * _accountsPerKind);
+        IsInAuction = FlagLane.State(false, Maintenance.Rows);
     }
 
     public sealed record Parameters
@@ -169,17 +170,20 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     /// <summary>Maintenance margin of each account at its full size, before any liquidation.</summary>
     public Lane<Usd> Maintenance { get; }
 
+    /// <summary>True for each account whose auction has begun and not ended.</summary>
+    public FlagLane IsInAuction { get; }
+
     /// <summary>Initial equity of the market makers.</summary>
     public Lane<Usd> InitialMakerEquity { get; } = Lane.State<Usd>(1);
 
     /// <summary>Initial collateral plus insurance fund, per dollar of open interest.</summary>
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
-    /// <summary>Notional value of the positions taken over by liquidators.</summary>
+    /// <summary>Notional value at the market price of the positions taken over, or bankrupt at the end.</summary>
     [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Share of the market makers' positions taken over by liquidators.</summary>
+    /// <summary>Share of the market makers' positions that are taken over by liquidators, or bankrupt at the end.</summary>
     [DisplayName("share of makers closed")] [CreditLoss]
     [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -259,7 +263,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         for (var a = 0; a < collateral.Length; a++)
         {
             capital += collateral[a];
-            makerEquity += a < _accountsPerKind ? collateral[a] : 0;
+            makerEquity += IsMakerAccount(a) ? collateral[a] : 0;
         }
 
         InitialMakerEquity[i] = Vec.Max(makerEquity, 1);
@@ -308,9 +312,9 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
         Haircut[i] = Vec.Clamp(uninsuredLoss / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
         var makerEquity = Vec.Zero;
-        for (var a = 0; a < _accountsPerKind; a++)
+        for (var a = 0; a < Maintenance.Rows; a++)
         {
-            makerEquity += OptionAccounts.MarketEquity(i, a);
+            makerEquity += IsMakerAccount(a) ? OptionAccounts.MarketEquity(i, a) : 0;
         }
 
         MakersLoss[i] = 1 - makerEquity / InitialMakerEquity[i];
@@ -382,6 +386,8 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
 
         UpdateMargins(0, new Vec[collateral.Length]);
     }
+
+    private bool IsMakerAccount(int account) => _traders.GetOwner(account / _accountsPerKind) == 0;
 
     private Vec GetOwnerEquity(int owner, int level) => Enumerable.Range(0, _traders.Kinds)
         .Where(kind => _traders.GetOwner(kind) == owner)
@@ -536,8 +542,9 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var kind = account / _accountsPerKind;
         var share = OptionAccounts.Share[account, i];
         var requiredMargin = share * Maintenance[account, i];
+        var reward = _p.Discount * requiredMargin;
         var targetShare = Margin.GetLiquidationShare(
-            i, equity, requiredMargin, _p.Discount * requiredMargin, share * _traders.Size(kind));
+            i, equity, requiredMargin, reward, share * _traders.Size(kind), IsInAuction[account, i]);
         var auctionedShare = Vec.Where(isOpen & (share > 1e-6), _auctionProgress * targetShare);
         return Vec.Select(IsWrittenOff(i, account), 1, auctionedShare);
     }
@@ -553,6 +560,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         for (var a = 0; a < takenShares.Length; a++)
         {
             takenShares[a] = GetTakenShare(i, a, isOpen);
+            IsInAuction[a, i] = (takenShares[a] > 0) | (IsInAuction[a, i] & !isOpen);
             isWritingOff |= IsWrittenOff(i, a);
             isLiquidating |= (takenShares[a] > 0).Any;
             tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
@@ -574,23 +582,24 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var blocks = Vec.Select(isWritingOff, 1, CountBlocks(i, _auctionSeconds));
         var costRate = TradingCostRate(tick, i, tokensBought, boughtByMakers, blocks);
         var costPerToken = costRate * OptionAccounts.MarketPrice(i);
-        var loss = Vec.Zero;
+        var loss = default(TakeoverLoss);
         for (var a = 0; a < takenShares.Length; a++)
         {
             if ((takenShares[a] > 0).Any)
             {
-                loss += TakeOver(i, a, takenShares[a], costPerToken, marketMaintenance[a]);
+                TakeOver(i, a, takenShares[a], costPerToken, marketMaintenance[a], ref loss);
             }
         }
 
-        return (loss > 0).Any ? tokensBought + OptionAccounts.AllocateLoss(i, loss, Liquidated[i]) : tokensBought;
+        return (loss.Amount > 0).Any ? tokensBought + OptionAccounts.AllocateLoss(i, loss, tick.IsLast) : tokensBought;
     }
 
     /// <summary>
     /// Transfers a share of an account's positions and balance to liquidators, and credits their bid to the account.
+    /// A negative bid is added to <paramref name="loss"/> instead.
     /// </summary>
-    /// <returns>The amount that liquidators must be paid to take the share, if their bid is negative.</returns>
-    private Vec TakeOver(int i, int account, Vec takenShare, Vec costPerToken, Vec marketMaintenance)
+    private void TakeOver(
+        int i, int account, Vec takenShare, Vec costPerToken, Vec marketMaintenance, ref TakeoverLoss loss)
     {
         var kind = account / _accountsPerKind;
         var share = OptionAccounts.Share[account, i];
@@ -608,10 +617,12 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var transferred = takenShare * OptionAccounts.Balance[account, i];
         OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - transferred;
         OptionAccounts.CounterpartyBalance[i] += transferred - bid;
-        Liquidated[i] += notional;
+        Liquidated[i] += marketValue;
         var isMarketMaker = kind == 0;
         MakersClosed[i] = Vec.Min(MakersClosed[i] + (isMarketMaker ? takenShare * share / _accountsPerKind : 0), 1);
         OptionAccounts.Share[account, i] -= takenShare * share;
-        return Vec.Max(-bid, 0);
+        loss.Amount += Vec.Max(-bid, 0);
+        loss.Charges += Vec.Max(takenShare * Vec.Min(marketEquity, 0) - bid, 0);
+        loss.Notional += Vec.Where(bid < 0, marketValue);
     }
 }

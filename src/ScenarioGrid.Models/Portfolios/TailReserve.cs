@@ -95,7 +95,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     /// <summary>Number of periods in which the loss exceeded the reserve.</summary>
     [Bounds(0)] public Lane<Count> Breaches { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
-    /// <summary>Losses in excess of the reserve.</summary>
+    /// <summary>Losses in excess of the reserve at the end of each period. The last one ends with the run.</summary>
     [BorneBy("the reserve's owner")]
     [Loss] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -108,7 +108,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i) => StartPeriod(i);
 
-    protected override void BeginTick(in Tick tick) => _isEndOfPeriod = tick.CompletesInterval(p.Period);
+    protected override void BeginTick(in Tick tick) => _isEndOfPeriod = tick.CompletesInterval(p.Period) || tick.IsLast;
 
     protected override void Step(in Tick tick, int i)
     {

@@ -24,7 +24,7 @@ public partial class PerpetualMarginTests
                 var parameters = new PerpetualMargin.Parameters
                 {
                     Leverage = new(8), MaintenanceFraction = new(0.3), InitialInsuranceFund = new(fund),
-                    Backstop = new() { InitialBackstop = new(fund / 2) },
+                    Backstop = new() { InitialBackstop = new(fund / 2), BackstopMaxLeverage = new(0) },
                 };
                 var rig = new MarginRig(parameters, depth: depth, slippage: slippage);
                 rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 100);
@@ -37,7 +37,8 @@ public partial class PerpetualMarginTests
                 }
 
                 var losses = rig.ClearingHouse.LossAllocation;
-                var allocated = losses.Waterfall.InsuranceDraw.Span[0] + losses.AdlLoss.Span[0]
+                var paidByVault = fund / 2 - losses.Waterfall.Fund.Span[0];
+                var allocated = losses.Waterfall.InsuranceDraw.Span[0] + paidByVault + losses.AdlLoss.Span[0]
                     + losses.SocialisedLoss.Span[0] + losses.UnpaidLoss.Span[0];
                 Assert.Equal(losses.Waterfall.BadDebt.Span[0], allocated, tolerance: 1e-3);
             }, iter: 200);

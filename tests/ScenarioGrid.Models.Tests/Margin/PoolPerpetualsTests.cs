@@ -100,6 +100,8 @@ public class PoolPerpetualsTests
     {
         var exchange = new PoolPerpetuals(p);
         var harness = new Harness(exchange, seconds: Hour).Set(exchange.OraclePrice, 1);
-        return (exchange, harness.Start());
+
+        // A cap of 0 at the start leaves the book empty.
+        return (exchange, harness.Set(exchange.CapMultiple, 0).Start().Set(exchange.CapMultiple, 1));
     }
 }

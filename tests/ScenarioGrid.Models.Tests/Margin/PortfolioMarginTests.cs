@@ -97,6 +97,19 @@ public class PortfolioMarginTests
         Assert.True(Loss(60) < 0.6 * Loss(2400), $"{Loss(60)} against {Loss(2400)}");
     }
 
+    [Fact]
+    public void The_loss_of_market_makers_includes_a_hedge_in_a_separate_account()
+    {
+        static double DollarsLost(MarginModel model)
+        {
+            var (exchange, harness) = Run(new() { Margin = new() { MarginModel = model } });
+            Step(exchange, harness, ticks: 1, 0.98 * InitialPrice);
+            return Value(exchange.MakersLoss) * Value(exchange.InitialMakerEquity);
+        }
+
+        Assert.Equal(DollarsLost(MarginModel.Cross), DollarsLost(MarginModel.Isolated), 1.0);
+    }
+
     /// <summary>At expiry, the payoff moves from writers to buyers and the total is unchanged.</summary>
     [Fact]
     public void Option_settlements_conserve_dollars()

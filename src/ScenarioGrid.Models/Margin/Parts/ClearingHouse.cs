@@ -57,8 +57,8 @@ public sealed class ClearingHouse : Part
     [Bounds(0)] public Lane<Fraction> MarginPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
-    /// Total capital per dollar of initial positions: traders' margin plus the initial insurance fund and backstop
-    /// vault.
+    /// Total capital per dollar of initial positions, long and short together: the margin that traders have posted so
+    /// far, plus the initial insurance fund and backstop vault.
     /// </summary>
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 

@@ -81,8 +81,9 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     [Bounds(0.001, 1)] public Quantity<Fraction> ClosePerBlock { get; init; } = new(0.1);
 
     /// <summary>
-    /// Multiple of the maintenance margin that a partial liquidation restores. A large value closes almost the
-    /// whole position (assumed).
+    /// Multiple of the maintenance margin that a partial liquidation would restore without its fee and slippage
+    /// (assumed). A large value closes almost the whole position. If closePerBlock binds, the liquidation stops as
+    /// soon as the maintenance margin is met.
     /// </summary>
     [Bounds(1.01, 100)] public Quantity<Number> RestoredMargin { get; init; } = new(1.2);
 

@@ -202,7 +202,7 @@ public sealed class Liquidations(
 
     /// <summary>
     /// Places liquidation orders on the paths where the prices are accepted, the chain and the venue are up, and the
-    /// liquidation fee covers the gas. The backstop vault needs neither the venue nor the fee.
+    /// liquidation fee covers the gas. The backstop vault and deleveraging need neither the venue nor the fee.
     /// </summary>
     private void Liquidate(in KeeperRounds rounds, int i)
     {
@@ -350,24 +350,25 @@ public sealed class Liquidations(
         var canTrade = state.CanAct & pass.CoversGas & accounts.Markets[factor].Sales.IsUp[i];
         var waiting = accounts.OrderedEarlier[leg, i];
         var needed = held * Vec.Min(1 - state.Health / p.RestoredMargin, 1) - waiting;
-        var wanted = Vec.Where(isLiquidatable & canTrade, Vec.Max(Vec.Min(needed, held * pass.MaxShare), 0));
 
-        var loss = Vec.Where(wanted > 0, wanted / held * Vec.Max(-equity, 0));
-        var uncovered = loss;
+        // The funds are reserved for the whole deficit, however little of the leg the venue can take in this pass.
+        var deficit = Vec.Where(isLiquidatable & state.CanAct & (needed > 0), needed / held * Vec.Max(-equity, 0));
+        var uncovered = deficit;
         pass.FreeFunds -= Waterfall.Pay(ref uncovered, pass.FreeFunds);
-        var deleveraged = Vec.Where(uncovered > 0, wanted * (uncovered / loss));
+        var deleveraged = Vec.Where(uncovered > NegligibleShare * deficit, needed * (uncovered / deficit));
+        var wanted = Vec.Where(canTrade, Vec.Min(needed - deleveraged, held * pass.MaxShare));
 
         var size = isLong ? held : -held;
         var limitPrice = PerpetualLiquidation.FillablePrice(
             size, size * accounts.MarkPrices.Gross[factor], maintenance, equity, maintenance, spread: p.FillSpread);
         var capacity = _orders[factor].GetCapacity(ladder, limitPrice, isSale: isLong, i) - earlierOrders;
-        var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - deleveraged, capacity), 0));
+        var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted, capacity), 0));
         var late = Vec.Where(isLiquidatable, Vec.Max(held - waiting - ordered - deleveraged, 0));
         var isUnabsorbed = isLiquidatable & state.CanAct & (needed - ordered - deleveraged > NegligibleShare * held);
         if (backstop.TakesPositions && isUnabsorbed.Any)
         {
             // The money set aside for tokens that were not ordered can pay for their takeover.
-            var setAside = Vec.Where(loss > 0, loss * ((wanted - ordered - deleveraged) / wanted));
+            var setAside = Vec.Where(deficit > 0, deficit * ((needed - ordered - deleveraged) / needed));
             var budget = pass.FreeFunds + Vec.Max(setAside, 0);
             late -= backstop.TakeOver(leg, Vec.Where(isUnabsorbed, late), ref budget, i);
             pass.FreeFunds = Vec.Min(pass.FreeFunds, budget);
@@ -442,7 +443,7 @@ public sealed class Liquidations(
         /// <summary>Change in the insurance fund that the fills of this tick's earlier orders will cause.</summary>
         public Vec FundChange;
 
-        /// <summary>Money in the fund and the vault that no order will need.</summary>
+        /// <summary>Money in the fund and the vault that no order or bankrupt leg will need.</summary>
         public Vec FreeFunds;
 
         /// <summary>Paths on which the pass takes place.</summary>

@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// <param name="accounts">Accounts of the exchange.</param>
 public sealed class LossAllocation(Accounts accounts) : Part
 {
-    /// <summary>Reserve and insurance fund, which absorb losses before profitable traders do.</summary>
+    /// <summary>Bad debt and the draw on the insurance fund. The waterfall's own fund is the backstop vault.</summary>
     [PaidFrom("insuranceFund", "backstopLoss", "adlLoss", "socialisedLoss", "unpaidLoss",
         Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
@@ -75,7 +75,10 @@ public sealed class LossAllocation(Accounts accounts) : Part
         }
 
         Waterfall.BadDebt[i] += loss;
-        Waterfall.AllocateLoss(ref loss, ref InsuranceFund[i], 1, i);
+        var drawn = Waterfall.Pay(ref loss, InsuranceFund[i]);
+        InsuranceFund[i] -= drawn;
+        Waterfall.InsuranceDraw[i] += drawn;
+        Waterfall.Fund[i] -= Waterfall.Pay(ref loss, Waterfall.Fund[i]);
         if ((loss > 0).None)
         {
             return;
@@ -210,7 +213,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
     internal void PublishMeasures(Vec positiveEquity, Vec openLoss, int i)
     {
         Waterfall.RecordPeak(openLoss, i);
-        var uninsuredLoss = Vec.Max(Waterfall.BadDebt[i] - Waterfall.InsuranceDraw[i], 0);
+        var uninsuredLoss = AdlLoss[i] + SocialisedLoss[i] + UnpaidLoss[i];
         Haircut[i] = Vec.Where(uninsuredLoss > 0, uninsuredLoss / (uninsuredLoss + positiveEquity));
     }
 
@@ -218,7 +221,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
     internal void PublishPeaks(int i)
     {
         Waterfall.RecordPeak(openLoss: 0, i);
-        var tradersLoss = Waterfall.PublishPeakDraw(InsuranceFund[i] + Waterfall.Fund[i], i);
+        var tradersLoss = Vec.Max(Waterfall.PublishPeakDraw(InsuranceFund[i], i) - Waterfall.Fund[i], 0);
         PeakAdlLoss[i] = AdlLoss[i] + tradersLoss;
         PeakSocialisedLoss[i] = SocialisedLoss[i] + tradersLoss;
     }

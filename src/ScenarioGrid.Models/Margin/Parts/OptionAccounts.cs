@@ -45,11 +45,12 @@ public sealed record OptionAccountParameters : PartParameters
 /// <para>
 /// A loss is paid by the insurance fund's tokens, then by its cash, then pro rata by all accounts. With
 /// auto-deleveraging, profitable perpetuals pay from their gains before the other accounts do, and are closed to match
-/// the positions taken over.
+/// the share of the bankrupt positions that the fund cannot pay for. That share needs no liquidator, so it costs
+/// neither a discount nor a hedge.
 /// </para>
 /// <para>
 /// The exchange settles, computes margin and allocates losses at P. Traders hedge and bid at the market price, which
-/// the measures also use.
+/// the measures and the socialised loss of the last tick also use.
 /// </para>
 /// </remarks>
 public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int accountsPerKind) : Part
@@ -222,29 +223,29 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     }
 
     /// <summary>
-    /// Allocates the loss from liquidating positions of a given notional value. The fund's tokens and cash pay first,
-    /// then profitable perpetuals if deleveraging applies, then all accounts.
+    /// Allocates the loss from takeovers. The fund's tokens and cash pay first, then profitable perpetuals if
+    /// deleveraging applies, then all accounts.
     /// </summary>
     /// <returns>The tokens that liquidators need not sell, because deleveraging has offset them.</returns>
-    public Vec AllocateLoss(int i, Vec loss, Vec liquidatedValue)
+    public Vec AllocateLoss(int i, in TakeoverLoss takeovers, bool isLastTick)
     {
+        var loss = takeovers.Amount;
         Waterfall.BadDebt[i] += loss;
         var fundTokenValue = FundTokens[i] * MarketPrice(i);
         var remaining = fundTokenValue;
-        var initialLoss = loss;
         Vec offsetTokens = 0;
         Waterfall.AllocateLoss(ref loss, ref remaining, dollarsPerUnit: 1, i);
         CounterpartyBalance[i] -= fundTokenValue - remaining;
         FundTokens[i] = Vec.Max(FundTokens[i] - (fundTokenValue - remaining) / MarketPrice(i), 0);
         if (p.Shortfall is ShortfallRule.Deleveraged && (loss > 0).Any)
         {
-            offsetTokens = Deleverage(i, Vec.Where(loss > 0, loss / initialLoss) * liquidatedValue, ref loss);
+            offsetTokens = Deleverage(i, takeovers, ref loss);
         }
 
         Span<Vec> equities = stackalloc Vec[Balance.Rows];
         for (var a = 0; a < equities.Length; a++)
         {
-            equities[a] = Vec.Max(Equity(i, a), 0);
+            equities[a] = Vec.Max(isLastTick ? MarketEquity(i, a) : Equity(i, a), 0);
         }
 
         SocialisedLoss[i] += Collect(i, equities, ref loss);
@@ -256,7 +257,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// Deducts a loss from the gains of the perpetuals that are profitable since the start, and closes the same share
     /// of each.
     /// </summary>
-    private Vec Deleverage(int i, Vec value, ref Vec loss)
+    private Vec Deleverage(int i, in TakeoverLoss takeovers, ref Vec loss)
     {
         Span<Vec> gains = stackalloc Vec[Balance.Rows];
         var priceReturn = OraclePrice[i] * TokensPerInitialDollar[i] - 1;
@@ -268,9 +269,14 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             profitableSize += Vec.Where(held * priceReturn > 0, held);
         }
 
+        var profitableValue = Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * MarketPrice(i);
+        var closedValue = Vec.Where(loss > 0, Vec.Min(loss / takeovers.Amount * takeovers.Notional, profitableValue));
+        var share = Vec.Where(closedValue > 0, closedValue / profitableValue);
+        var matchedShare = Vec.Where(closedValue > 0, closedValue / takeovers.Notional);
+        var savedCharges = Waterfall.Pay(ref loss, matchedShare * takeovers.Charges);
+        Waterfall.BadDebt[i] -= savedCharges;
+        CounterpartyBalance[i] -= savedCharges;
         AdlLoss[i] += Collect(i, gains, ref loss);
-        var profitableValue = Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * OraclePrice[i];
-        var share = Vec.Where(profitableValue > 0, Vec.Min(value / profitableValue, 1));
         for (var a = 0; a < gains.Length; a++)
         {
             var held = Share[a, i] * Perpetuals[a / accountsPerKind, i];
@@ -284,7 +290,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             Perpetuals[k, i] *= 1 - Vec.Where(Perpetuals[k, i] * priceReturn > 0, share);
         }
 
-        AdlNotional[i] += share * Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * MarketPrice(i);
+        AdlNotional[i] += closedValue;
         return -share * profitableSize * TokensPerInitialDollar[i];
     }
 

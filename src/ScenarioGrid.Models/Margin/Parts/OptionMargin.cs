@@ -40,7 +40,10 @@ public sealed record OptionMarginParameters : PartParameters
     [Sourced("Derive")]
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
-    /// <summary>Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %).</summary>
+    /// <summary>
+    /// Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %). Accounts without options
+    /// always have an initial margin of 10 % and a maintenance margin of 6.5 %.
+    /// </summary>
     [Sourced("Derive")] [RiskTerm(Looser.Neither)]
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
 
@@ -104,6 +107,9 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     private const double StandardInitialHaircut = 0.25;
     private const double StandardMaintenanceHaircut = 0.2;
 
+    /// <summary>Share of the margin that may still be missing from the buffer when an auction ends.</summary>
+    private const double AuctionTolerance = 0.002;
+
     private static readonly DeriveContingency PortfolioHaircut = new DeriveMarginRules().Underlying;
 
     private readonly StandardMargin _standard = new();
@@ -142,12 +148,13 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <summary>
     /// Returns the share of an under-margined account that liquidators can take over in a tick. They act only if the
     /// reward for the whole account covers their costs. The share is limited by chain capacity and by the amount that
-    /// restores the margin plus the buffer.
+    /// restores the margin plus the buffer. An auction that has begun continues until then.
     /// </summary>
-    public Vec GetLiquidationShare(int i, Vec equity, Vec margin, Vec reward, Vec size)
+    public Vec GetLiquidationShare(int i, Vec equity, Vec margin, Vec reward, Vec size, Mask isInAuction)
     {
-        var isWorthLiquidating = (equity < margin) & (reward >= CostShare[i] * size);
         var deficit = (1 + p.LiquidationBuffer) * margin - equity;
+        var isLiquidatable = (equity < margin) | (isInAuction & (deficit > AuctionTolerance * margin));
+        var isWorthLiquidating = isLiquidatable & (reward >= CostShare[i] * size);
         return Vec.Where(isWorthLiquidating, Vec.Min(Reach[i], ShareToRestoreMargin(deficit, equity - reward)));
     }
 

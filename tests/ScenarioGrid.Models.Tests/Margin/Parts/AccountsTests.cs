@@ -55,7 +55,7 @@ public class AccountsTests
         };
         var rig = new MarginRig(parameters, slippage: 0.08).Step(94, ticks: 10);
         var owed = 90e6 - 94e6 * 0.92;
-        Assert.Equal(1.5e6, rig.ClearingHouse.LossAllocation.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
+        Assert.Equal(1e6, rig.ClearingHouse.LossAllocation.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
         Assert.Equal(owed - 1.5e6, rig.ClearingHouse.LossAllocation.SocialisedLoss.Span[0], tolerance: 1);
         Assert.InRange(rig.ClearingHouse.LossAllocation.Haircut.Span[0], 0.1, 0.15);
         Assert.Equal(0, rig.ClearingHouse.LossAllocation.InsuranceFund.Span[0]);
@@ -112,7 +112,7 @@ public class AccountsTests
     }
 
     /// <summary>
-    /// At 90 the two short cohorts have profits of 100 and 300. The reserve and the fund pay 30 of the loss.
+    /// At 90 the two short cohorts have profits of 100 and 300. The fund pays 20 of the loss, and the vault 10.
     /// </summary>
     [Theory]
     [InlineData(30, 200, 600, 0)]
@@ -127,7 +127,7 @@ public class AccountsTests
         losses.Allocate(loss, accounts.MarkPrices, 0);
         Assert.Equal((firstEquity, secondEquity), (Equity(accounts, 2), Equity(accounts, 3)));
         Assert.Equal(loss, losses.Waterfall.BadDebt.Span[0]);
-        Assert.Equal(30, losses.Waterfall.InsuranceDraw.Span[0]);
+        Assert.Equal(20, losses.Waterfall.InsuranceDraw.Span[0]);
         Assert.Equal(800 - firstEquity - secondEquity, losses.SocialisedLoss.Span[0]);
         Assert.Equal(unpaid, losses.UnpaidLoss.Span[0]);
         Assert.Equal(-unpaid, accounts.TakerBalance.Span[0]);

@@ -31,7 +31,7 @@ public class OptionAccountsTests
         var accounts = Open(new()).Accounts;
         var before = Equity(accounts);
         var total = TotalEquity(accounts);
-        Assert.Equal(0, accounts.AllocateLoss(i: 0, loss: 25e6, liquidatedValue: 100e6)[0]);
+        Assert.Equal(0, Allocate(accounts, loss: 25e6, notional: 100e6));
         Assert.Equal((20e6, 0), (accounts.SocialisedLoss[0][0], accounts.AdlLoss[0][0]));
         var haircuts = Equity(accounts).Zip(before, (now, then) => 1 - now / then).ToArray();
         Assert.All(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
@@ -53,7 +53,7 @@ public class OptionAccountsTests
         const int ShortTraders = 6;
         var hedge = accounts.Perpetuals[MarketMakers, 0][0];
         var shorts = 2 * (hedge + traders.Perpetuals[ShortTraders]) * accounts.TokensPerInitialDollar[0][0];
-        var tokens = accounts.AllocateLoss(i: 0, loss: 25e6, liquidatedValue: 100e6)[0];
+        var tokens = Allocate(accounts, loss: 25e6, notional: 100e6);
         Assert.Equal((20e6, 0), (accounts.AdlLoss[0][0], accounts.SocialisedLoss[0][0]));
         Assert.Equal(80e6, accounts.AdlNotional[0][0], 1e-3);
         Assert.Equal(80e6 / FallenPrice, tokens, 1e-6);
@@ -65,10 +65,13 @@ public class OptionAccountsTests
     public void A_loss_beyond_the_gains_of_profitable_perpetuals_is_socialised()
     {
         var accounts = Open(new() { Shortfall = ShortfallRule.Deleveraged }).Accounts;
-        accounts.AllocateLoss(i: 0, loss: 105e6, liquidatedValue: 1000e6);
+        Allocate(accounts, loss: 105e6, notional: 1000e6);
         Assert.Equal(100e6, accounts.AdlLoss[0][0] + accounts.SocialisedLoss[0][0], 1e-3);
         Assert.InRange(accounts.AdlLoss[0][0], 30e6, 70e6);
     }
+
+    private static double Allocate(OptionAccounts accounts, double loss, double notional) =>
+        accounts.AllocateLoss(i: 0, new TakeoverLoss { Amount = loss, Notional = notional }, isLastTick: false)[0];
 
     private static double[] Equity(OptionAccounts accounts) =>
         [.. Enumerable.Range(0, accounts.Balance.Rows).Select(a => accounts.Equity(0, a)[0])];

@@ -88,7 +88,7 @@ public class OptionMarginTests
         var margin = new OptionMargin(new());
         margin.CreateHarness().Set(margin.Reach, 0.7).Set(margin.CostShare, 0.01);
         double LiquidatedShare(double equity, double reward) =>
-            margin.GetLiquidationShare(i: 0, equity, margin: 100, reward, size: 1000)[0];
+            margin.GetLiquidationShare(i: 0, equity, margin: 100, reward, size: 1000, isInAuction: false)[0];
         Assert.Equal(0.7, LiquidatedShare(equity: 0, reward: 10));
         Assert.Equal(0, LiquidatedShare(equity: 0, reward: 9.9));
         Assert.Equal(0, LiquidatedShare(equity: 100, reward: 10));

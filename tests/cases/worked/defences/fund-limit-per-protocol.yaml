@@ -11,9 +11,9 @@ scenario:
   stressTick: 2h
   instances:
     first: {kind: multisig-bridge, tvl: 10M USD, inflow: 0 USD/s, outflow: 0 USD/s, bugRate: 0 /yr, commonCause: 0 /yr,
-            keyCompromise: 0 /yr, detectionTime: 30d}
+            keyCompromise: 0 /yr, detectionTime: 0s}
     second: {kind: multisig-bridge, tvl: 6M USD, inflow: 0 USD/s, outflow: 0 USD/s, bugRate: 0 /yr, commonCause: 0 /yr,
-             keyCompromise: 0 /yr, detectionTime: 30d}
+             keyCompromise: 0 /yr, detectionTime: 0s}
     fund: {kind: insurance-fund, covered: [first, second], capitalCost: 7.3 %/yr, claimRate: 0.365 /yr,
            meanClaim: 1M USD, capital: 50M USD, limit: 7M USD}
   stress:

@@ -1,8 +1,8 @@
 # Who pays when the price gaps by 20 % through the margin of 500 equal longs?
 # Longs of 10M USD lose 2M against 1M of margin, and are then worth 8M. A fund of 2M pays the missing 1M, and all are
-# sold. A fund of 0.4M pays for 40 % of them (3.2M) and is empty for the last 50 minutes. The other 4.8M are
-# deleveraged, which costs the shorts 0.6M. With a fund of 0.3M and a vault of 0.2M that only pays, half are
-# deleveraged.
+# sold. A fund of 0.4M pays for 40 % of them (3.2M). Selling a tenth per block leaves 1 % after 44 blocks, so the fund
+# is empty for the last 41 minutes. The other 4.8M are deleveraged, which costs the shorts 0.6M. With a fund of 0.3M and
+# a vault of 0.2M that only pays, half are deleveraged.
 # ordinary: large.badDebt 980000 1020000
 # ordinary: large.insuranceDraw 980000 1020000
 # ordinary: large.liquidated 7840000 8160000
@@ -16,7 +16,7 @@
 # shortage: small.adlNotional 4704000 4896000
 # shortage: small.longsClosed 0.99 1
 # shortage: small.capitalPerNotional 0.1176 0.1224
-# shortage: small.fundEmptyTime 2700 3060
+# shortage: small.fundEmptyTime 2380 2540
 # shortage: small.socialisedLoss 0 5000
 # shortage: vault.backstopLoss 196000 204000
 # shortage: vault.insuranceDraw 294000 306000

@@ -1,10 +1,10 @@
 # How much of the longs does a fall of 6 % liquidate on a deep venue, and what does that cost them?
-# Longs of 10M USD with 1M of margin are left with 9.4M and 0.4M, below the 5 % that they must keep. They sell x at a
-# fee of 1 % to restore 6 %: 0.4M - 0.01 x = 0.06 (9.4M - x), so x = 3.28M, or 34.9 %. Nobody else loses. Positions of
-# 20M are backed by 2M of margin, a fund of 0.5M and a vault of 1.5M.
-# ordinary: perps.liquidated 3214400 3345600
-# ordinary: perps.longsClosed 0.34202 0.35598
-# ordinary: perps.liquidationLoss 32144 33456
+# Longs of 10M USD with 1M of margin are left with 9.4M and 0.4M, below the 5 % that they must keep. The order leaves
+# what that equity backs at 6 %, which is 6.667M. So 2.733M, or 29.1 %, are sold at a fee of 1 %. Nobody else loses.
+# Positions of 20M are backed by 2M of margin, a fund of 0.5M and a vault of 1.5M.
+# ordinary: perps.liquidated 2678340 2787660
+# ordinary: perps.longsClosed 0.28518 0.29682
+# ordinary: perps.liquidationLoss 26783.4 27876.6
 # ordinary: perps.capitalPerNotional 0.196 0.204
 # ordinary: perps.badDebt 0 1
 # ordinary: perps.adlLoss 0 1

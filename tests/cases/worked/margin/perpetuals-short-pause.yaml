@@ -1,10 +1,10 @@
 # What does a pause cost traders if the price falls by 6 % and then by another 1 % before it ends?
-# Longs worth 9.4M USD wait. At the reopening they are worth 9.306M and have 0.306M of equity. They sell x at a fee of
-# 1 % to restore 6 %: 0.306M - 0.01 x = 0.06 (9.306M - x), so x = 5.047M, or 54.2 %.
+# Longs worth 9.4M USD wait. At the reopening they are worth 9.306M and have 0.306M of equity. At 6 %, that backs 5.1M.
+# So 4.206M, or 45.2 %, are sold at a fee of 1 %.
 # shortage: perps.lateLiquidations 9212000 9588000
-# shortage: perps.liquidated 4946060 5147940
-# shortage: perps.longsClosed 0.53116 0.55284
-# shortage: perps.liquidationLoss 49460.6 51479.4
+# shortage: perps.liquidated 4121880 4290120
+# shortage: perps.longsClosed 0.44296 0.46104
+# shortage: perps.liquidationLoss 41218.8 42901.2
 version: 1
 campaign: perpetuals-short-pause
 paths: 8

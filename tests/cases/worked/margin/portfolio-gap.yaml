@@ -1,18 +1,18 @@
 # Who pays if the price gaps by 60 % at an exchange that holds almost only perpetuals?
-# Each side of 100M USD posts 10 % for the worst scenario, up to a quarter more as initial margin, and a buffer of 20 %:
-# 12M to 15M. The longs lose 60M, so 45M to 48M are missing, give or take 1M for options and discounts. A fund of 80M
-# pays it all. A fund of 20M leaves the rest to the winners, under either rule. Capital is 24M to 30M and the fund.
-# ordinary: large.badDebt 44000000 49000000
+# Each side of 100M USD posts 10 % and a buffer of a fifth, or 12M. The longs lose 60M, so 48M are missing, give or take
+# 1M for options and discounts. A fund of 80M pays it all. A fund of 20M leaves the rest to the winners, under either
+# rule. Capital is 24M and the fund.
+# ordinary: large.badDebt 47000000 49000000
 # ordinary: large.socialisedLoss 0 1
-# ordinary: large.capitalPerNotional 1.03 1.11
-# shortage: small.badDebt 44000000 49000000
-# shortage: small.socialisedLoss 24000000 29000000
+# ordinary: large.capitalPerNotional 1.03 1.05
+# shortage: small.badDebt 47000000 49000000
+# shortage: small.socialisedLoss 27000000 29000000
 # shortage: small.insuranceDraw 19600000 20400000
-# shortage: small.capitalPerNotional 0.43 0.51
-# shortage: deleveraging.adlLoss 24000000 29000000
+# shortage: small.capitalPerNotional 0.43 0.45
+# shortage: deleveraging.adlLoss 27000000 29000000
 # shortage: deleveraging.insuranceDraw 19600000 20400000
-# shortage: paused.badDebt 44000000 49000000
-# shortage: paused.socialisedLoss 24000000 29000000
+# shortage: paused.badDebt 47000000 49000000
+# shortage: paused.socialisedLoss 27000000 29000000
 version: 1
 campaign: portfolio-gap
 paths: 8

@@ -1,8 +1,9 @@
-# What do traders pay to liquidators if the price falls by 15 % during a pause?
-# Longs of 99M USD have posted 20 % to 25 %, and keep 5M to 10M of equity against a maintenance margin of 16.8M.
-# Liquidators take the share x at a tenth of its margin, until the rest has 115 % of its own: equity - 1.68M x = 19.3M
-# (1 - x). So x is 0.53 to 0.81, and the discount is 0.89M to 1.37M.
-# shortage: exchange.liquidationLoss 890000 1370000
+# What do traders pay to liquidators if the price falls by 6 % during a pause?
+# Longs of 99M USD have posted 10 %. They are left with 93.06M, and 3.96M of equity against a maintenance margin of
+# 6.05M. Liquidators take the share x at a tenth of its margin, until the rest has 115 % of its own: 3.96M - 0.605M x =
+# 6.956M (1 - x). So x is 47.2 %, or 43.9M, and the discount is 285k. Options add at most 2M and 15k.
+# shortage: exchange.liquidationLoss 275000 300000
+# shortage: exchange.liquidated 43000000 46000000
 version: 1
 campaign: portfolio-liquidation-discount
 paths: 8
@@ -16,10 +17,10 @@ scenario:
     venue: {kind: aggregator-venue, market: eth, depthAt2Percent: 100B USD, depthPower: 1, fee: 0 %}
     surface: {kind: volatility-surface, market: eth, fallResponse: 0 /yr}
     exchange: {kind: portfolio-margin, oracle: feed, router: venue, surface: surface, openInterest: 100M USD, levels: 1,
-               bufferSpread: 0, expiries: 1, strikes: 4, marginModel: grid-35, priceRange: 20 %, optionShare: 1 %,
+               bufferSpread: 0, expiries: 1, strikes: 4, marginModel: grid-35, riskInterval: 1m, optionShare: 1 %,
                buffer: 0 %}
   stress:
     - {name: exchange-pause, at: 5m, shock: pause, target: exchange, for: 15m}
-    - {name: gap, at: 10m, shock: price-jump, market: eth, size: -15 %, fall: 0s, recovery: 0s}
+    - {name: gap, at: 10m, shock: price-jump, market: eth, size: -6 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise exchange.liquidationLoss.mean

@@ -1,8 +1,9 @@
 # How much of the bankrupt market makers' book do slow liquidators take over?
 # Makers have sold options with margin for a move of 5 %, and a gap of 60 % takes all their equity. The exchange reopens
-# for the last 30 minutes. A takeover needs an hour on average, so 1 - exp(-0.5) = 39 % are done.
+# 30 minutes before the price recovers. A takeover needs an hour on average, so 1 - exp(-0.5) = 39 % are gone for
+# nothing. The makers have not traded, so the rest regains its equity.
 # shortage: exchange.makersClosed 0.36 0.43
-# shortage: exchange.makersLoss 0.99 1
+# shortage: exchange.makersLoss 0.36 0.43
 version: 1
 campaign: portfolio-slow-auction
 paths: 8
@@ -17,9 +18,10 @@ scenario:
     surface: {kind: volatility-surface, market: eth, fallResponse: 0 /yr}
     exchange: {kind: portfolio-margin, oracle: feed, router: venue, surface: surface, openInterest: 100M USD, levels: 1,
                bufferSpread: 0, expiries: 1, strikes: 4, marginModel: grid-35, priceRange: 5 %, auctionTime: 1h,
-               initialInsuranceFund: 100M USD}
+               makerInterval: 1d, riskInterval: 1m, initialInsuranceFund: 100M USD}
   stress:
-    - {name: exchange-pause, at: 5m, shock: pause, target: exchange, for: 25m}
+    - {name: exchange-pause, at: 5m, shock: pause, target: exchange, for: 15m}
     - {name: gap, at: 10m, shock: price-jump, market: eth, size: -60 %, fall: 0s, recovery: 0s}
+    - {name: rebound, at: 50m, shock: price-jump, market: eth, size: 150 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise exchange.makersClosed.mean
