@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </para>
 /// <code>
 /// allowance     = min(L, remaining allowance + L * h / day)
-/// credited      = min(queue + deposits, allowance)
+/// credited      = min(queue + deposits, allowance)         0 during a pause or a halt of the chain
 /// effort        = z * R * q / (1 - q) * (1 - P)            hash power for z blocks, net of rewards on success
 /// theft rate    = doubleSpends * P / (1 + (effort / (P * L))^4)
 /// undetected    = exp(-z * d / detectionTime)              probability that a fork is still unnoticed
@@ -31,7 +31,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// <para>
 /// A reorg of at least z blocks loses the value that attackers double spent, and deposits are then paused. An
 /// undetected accidental reorg of that depth loses accidentalDoubleSpendShare * L, because some users spend on both
-/// branches.
+/// branches. Random double spends occur at the theft rate. Each takes L and pauses honest deposits, but does not
+/// forestall the scenario's attacks.
 /// </para>
 /// <para>
 /// Deposits are open at the start. A horizon shorter than pauseTime therefore has more thefts per year than the
@@ -60,6 +61,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 {
     private const int DepositDraw = 0;
     private const int NoticeDraw = 1;
+    private const int TheftDraw = 2;
 
     private const double DaySeconds = 86_400;
 
@@ -123,6 +125,12 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <summary>Expected number of random double spends, given the pause after each.</summary>
     public RepeatedThefts RepeatedThefts { get; } = new(p.PauseTime);
 
+    /// <summary>Delays of deposits, and their cost. The mean queue of a tick includes half of each new one.</summary>
+    public Waits Waits { get; } = new(p.CapitalCost, 0.5 * p.DepositSize);
+
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
+
     /// <summary>Time between blocks.</summary>
     public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval");
 
@@ -162,8 +170,14 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <summary>Value that can be credited now.</summary>
     public Lane<Usd> Room { get; } = Lane.State<Usd>(p.DepositLimit);
 
-    /// <summary>Time until deposits resume.</summary>
+    /// <summary>Time until deposits resume after one of the scenario's attacks.</summary>
     public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
+
+    /// <summary>Time until deposits resume after a random double spend.</summary>
+    public Lane<Second> RandomPauseRemaining { get; } = Lane.State<Second>();
+
+    /// <summary>Time until a transaction was in a block when the chain last ran.</summary>
+    public Lane<Second> InclusionTime { get; } = Lane.State<Second>();
 
     /// <summary>Deposits made in the tick.</summary>
     public Lane<Count> Deposits { get; } = Lane.State<Count>();
@@ -185,19 +199,19 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
-    /// Expected cost of the hash power with which a majority attacker reverses a credited deposit, valued at the block
-    /// reward. Smaller deposits are not worth that cost.
+    /// Expected cost of reversing a credited deposit with 1.5 times the honest hash power, valued at the block reward.
+    /// Smaller deposits are not worth that cost.
     /// </summary>
     [Bounds(0)] public Lane<Usd> SecuredValue { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
-    /// <summary>Value of deposits that are waiting because of the limit.</summary>
+    /// <summary>Value of deposits that are waiting because of the limit, a pause or a halt.</summary>
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a deposit is credited.</summary>
     [DisplayName("time until a deposit is credited")] [MeanOver(nameof(Deposits))]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
-    /// <summary>Capital cost of waiting deposits.</summary>
+    /// <summary>Capital cost of deposits that are queued or await confirmation.</summary>
     [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value taken by double spends.</summary>
@@ -220,27 +234,60 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.DepositLimit.Value;
 
+    protected override void Start(in Tick tick, int i) => InclusionTime[i] = ChainDelay[i];
+
     protected override void Step(in Tick tick, int i)
     {
         var scenarioLoss = ApplyReorg(tick, i);
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
-        PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         Prize[i] = Vec.Where(isOpen, p.DepositLimit);
-        EstimateRisk(tick, i, isOpen);
+        var theftsPerSecond = EstimateRisk(tick, i, isOpen & ChainIsUp[i]);
         ExpectedLoss[i] += scenarioLoss;
+        DrawTheft(tick, i, Vec.Where(RandomPauseRemaining[i] <= 0, theftsPerSecond));
+        Credit(tick, i, isOpen & ChainIsUp[i] & (RandomPauseRemaining[i] <= 0));
+        PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
+        RandomPauseRemaining[i] = Vec.Max(RandomPauseRemaining[i] - tick.Seconds, 0);
+    }
 
+    private void DrawTheft(in Tick tick, int i, Vec theftsPerSecond)
+    {
+        if ((theftsPerSecond > 0).None)
+        {
+            return;
+        }
+
+        var succeeds = tick.Uniform(TheftDraw, i) < -LaneMath.Expm1(-theftsPerSecond * tick.Seconds);
+        IsDraining[i] |= succeeds;
+        IsExploited[i] |= succeeds;
+        Stolen[i] += Vec.Where(succeeds, p.DepositLimit);
+        RandomPauseRemaining[i] = Vec.Select(succeeds, p.PauseTime, RandomPauseRemaining[i]);
+    }
+
+    private void Credit(in Tick tick, int i, Mask isOpen)
+    {
         Deposits[i] = Counts.Poisson(p.Inflow * tick.Seconds / p.DepositSize, tick.Uniform(DepositDraw, i));
-        
-        // Deposits that are already waiting use the allowance as it refills, so that part of the refill is not capped.
-        var maxRoom = p.DepositLimit + Vec.Where(isOpen, Queue[i]);
-        Room[i] = Vec.Min(Room[i] + p.DepositLimit * (tick.Seconds / DaySeconds), maxRoom);
-        Queue[i] += Deposits[i] * p.DepositSize;
-        var credited = Vec.Where(isOpen, Vec.Min(Queue[i], Room[i]));
+        var deposited = Deposits[i] * p.DepositSize;
+
+        // A full allowance does not refill until the tick's first deposit arrives.
+        var rate = p.DepositLimit / DaySeconds;
+        var refill = rate * tick.Seconds;
+        var earlyRefill = refill / (Deposits[i] + 1);
+        var room = Vec.Min(Room[i] + earlyRefill, p.DepositLimit + Queue[i]) + (refill - earlyRefill);
+        Queue[i] += deposited;
+        var credited = Vec.Where(isOpen, Vec.Min(Queue[i], room));
         Queue[i] -= credited;
-        Room[i] -= credited;
-        var confirmationTime = ChainDelay[i] + (_depth - 1) * BlockInterval[i];
-        Delay[i] = confirmationTime + PauseRemaining[i] + Queue[i] * (DaySeconds / p.DepositLimit);
-        WaitingCost[i] = (Queue[i] + confirmationTime * p.Inflow) * (p.CapitalCost * tick.Years);
+        Room[i] = Vec.Min(room - credited, p.DepositLimit);
+
+        InclusionTime[i] = Vec.Select(ChainIsUp[i], ChainDelay[i], InclusionTime[i]);
+        var service = new Waits.Service(Room[i], p.DepositLimit, rate)
+        {
+            TransitTime = InclusionTime[i] + (_depth - 1) * BlockInterval[i],
+            IsStopped = !isOpen,
+            Pause = Vec.Max(PauseRemaining[i], RandomPauseRemaining[i]),
+        };
+        var waits = Waits.Step(tick, i, new Waits.Demand(deposited, deposited, Queue[i]), service);
+        Delay[i] = waits.Delay;
+        WaitingCost[i] = waits.Cost;
     }
 
     /// <summary>Records the losses from a reorg that removes credited deposits.</summary>
@@ -271,7 +318,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     private Vec UndetectedProbability(int i) => LaneMath.Exp(BlockInterval[i] * (-_depth / p.DetectionTime));
 
     /// <summary>Computes the expected loss and the cost of a majority attack.</summary>
-    private void EstimateRisk(in Tick tick, int i, Mask isOpen)
+    /// <returns>The rate of random double spends per second.</returns>
+    private Vec EstimateRisk(in Tick tick, int i, Mask isOpen)
     {
         var isReversible = UnfinalisedBlocks[i] > _depth;
         var share = Vec.Min(AttackerBlockShare[i], MajorityHashRatio / (1 + MajorityHashRatio));
@@ -289,5 +337,6 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         var reorgLoss = accidentRate * (p.AccidentalDoubleSpendShare * p.DepositLimit);
         ExpectedLoss[i] = thefts * p.DepositLimit + Vec.Where(isOpen & isReversible, reorgLoss) * tick.Years;
         SecuredValue[i] = reward * _majorityAttackBlocks;
+        return theftsPerSecond;
     }
 }

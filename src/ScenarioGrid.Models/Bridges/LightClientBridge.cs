@@ -9,7 +9,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// <summary>Light client bridge, which accepts any block header signed by the validators of the source chain.</summary>
 /// <remarks>
 /// <para>
-/// One header is submitted per headerInterval. It is verified on chain, or proven by a prover if one is connected.
+/// One header is submitted per headerInterval, except in a pause. It is verified on chain, or proven by a prover if one
+/// is connected.
 /// </para>
 /// <code>
 /// delay = finality of the source chain + headerInterval / 2 + proving time + executionDelay + time in the queue
@@ -137,10 +138,13 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         Theft.StolenFunds.Add(i, stolen);
         Escrow.ScenarioLoss[i] += Vec.Where(corrupted, stolen);
 
-        Escrow.Transfer(tick, i, ArrivalDraw, !ForgedProofs.IsFrozen[i] & Escrow.Hosting.IsUp(i));
         var provingTime = ForgedProofs.RollupTrustAssumptions.ProvingTime[i];
         var verificationTime = 0.5 * p.HeaderInterval + provingTime + p.Forgeries.ExecutionDelay;
-        Escrow.Publish(tick, i, verificationTime, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
+        Escrow.Transfer(tick, i, ArrivalDraw, !ForgedProofs.IsFrozen[i] & Escrow.Hosting.IsUp(i), verificationTime);
+
+        // The slowest transfer has just missed a header.
+        Escrow.DelayMax[i] += 0.5 * p.HeaderInterval;
+        Escrow.Publish(tick, i, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += Gas.Compute(i, 1) * GasUsed[i] + ForgedProofs.RollupTrustAssumptions.ProofCost[i];
         ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Escrow.GetExpectedLoss(tick, i, Theft);
     }

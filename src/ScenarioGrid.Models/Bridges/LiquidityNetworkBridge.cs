@@ -15,15 +15,16 @@ namespace ScenarioGrid.Models.Bridges;
 /// the share k of them is still in transit at its end.
 /// </para>
 /// <code>
-/// due      = queue + outflow h exp(burst Z - burst^2 / 2)    nothing new while the source chain is down
-/// k        = (1 - exp(-h / s)) s / h                         1 while the source chain is down
-/// settled  = in transit k h / s + paid (1 - k)               0 while the source chain is down
-/// paid     = min(due, (liquid + settled) / (1 - fee))        0 while closed
+/// due      = queue + outflow h exp(burst Z - burst^2 / 2)
+/// k        = (1 - exp(-h / s)) s / h                         1 while no block becomes final
+/// settled  = in transit k h / s + paid (1 - k)               0 while no block becomes final
+/// paid     = min(due, (liquid + settled) / (1 - fee))        0 while paused, or while no deposit is confirmed
 /// lost     = in transit, with probability 1 - exp(-failureRate h), and the bridge pauses
 /// queue'   = due - paid,   in transit' = in transit + paid - settled - lost
 /// liquid'  = liquid + settled - paid (1 - fee) - reorg loss  paid for deposits that a reorg removed
 /// </code>
 /// <para>
+/// A queue is served at the rate (liquid + in transit) / s.
 /// Nothing is locked, because users receive native tokens on the destination chain.
 /// Providers are assumed not to add or withdraw liquidity, and to rebalance the pool at no cost.
 /// </para>
@@ -73,7 +74,10 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> BurstInterval { get; init; } = new(3600);
 
-        /// <summary>Mean time until a provider is repaid, in addition to the source chain's finality delay.</summary>
+        /// <summary>
+        /// Mean time until a provider is repaid, in addition to the source chain's finality delay. That is 16 minutes
+        /// without a chain.
+        /// </summary>
         [DelaysNoLosses]
         [Bounds(1, 5_184_000)] public Quantity<Second> SettlementTime { get; init; } = new(7200);
 
@@ -104,6 +108,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
+
+    /// <summary>Delays of transfers, and their cost.</summary>
+    public Waits Waits { get; } = new(p.CapitalCost, ownValue: 0);
 
     /// <summary>Funds lost to settlement failures.</summary>
     public StolenFunds StolenFunds { get; } = new();
@@ -136,13 +143,13 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Time until the pause ends.</summary>
     public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
-    /// <summary>Value that waits for liquidity.</summary>
+    /// <summary>Value that waits for liquidity or for the end of a stoppage.</summary>
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>Time until a transfer is paid out: confirmations, queue over mean outflow, and the pause.</summary>
+    /// <summary>Time until a transfer is paid out, including confirmations, stoppages and queueing.</summary>
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
-    /// <summary>Longest transfer delay on the path.</summary>
+    /// <summary>Longest delay of a transfer, including the foreseeable wait beyond the horizon.</summary>
     [DisplayName("longest delay")]
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
@@ -158,28 +165,32 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Capital cost of the pool.</summary>
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Cumulative capital cost of waiting transfers.</summary>
+    /// <summary>Cumulative capital cost of transfers that are queued or await confirmation.</summary>
     [DisplayName("cost of waiting capital")]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Liquidity.Value;
 
-    protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;
+    protected override void Start(in Tick tick, int i)
+    {
+        Liquid[i] = p.Liquidity;
+        Confirmations.Observe(i, chainIsUp: true);
+    }
 
     protected override void BeginTick(in Tick tick) =>
         _failureProbability = -LaneMath.Expm1(-p.FailureRate * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
-        var isUp = ChainIsUp[i];
-        var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
+        var isSettling = Confirmations.Observe(i, ChainIsUp[i]);
+        var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i) & ChainIsUp[i] & !Confirmations.IsStalled(i);
         var demand = p.Outflow * Vec.Max(OutflowMultiple[i], 0) * DrawDemandSeconds(tick, i);
-        var due = Queue[i] + Vec.Where(isUp, demand);
+        var due = Queue[i] + demand;
 
         var settlements = tick.Seconds / (p.SettlementTime + Confirmations.ChainFinality[i]);
-        var settledShare = Vec.Where(isUp, -LaneMath.Expm1(-settlements));
-        var unsettledShare = Vec.Select(isUp, settledShare / settlements, 1);
+        var settledShare = Vec.Where(isSettling, -LaneMath.Expm1(-settlements));
+        var unsettledShare = Vec.Select(isSettling, settledShare / settlements, 1);
         var settled = InTransit[i] * settledShare;
         var maxPaid = (Liquid[i] + settled) / Vec.Max(unsettledShare - p.Fee, 1e-9);
         var paid = Vec.Where(isOpen, Vec.Min(due, maxPaid));
@@ -197,13 +208,27 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
         Deposited[i] = paid;
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
+        PublishWaits(tick, i, demand, isOpen, isSettling);
         PauseRemaining[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
-        var queueTime = Queue[i] / Math.Max(p.Outflow, 1e-9);
-        Delay[i] = Confirmations.ConfirmationTime(i) + PauseRemaining[i] + queueTime;
-        DelayMax[i] = Delay[i];
-        ExpectedLoss[i] = InTransit[i] * _failureProbability + reorgLoss;
+        ExpectedLoss[i] = inTransit * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
-        LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
+    }
+
+    private void PublishWaits(in Tick tick, int i, Vec requested, Mask isOpen, Mask isSettling)
+    {
+        var pool = Liquid[i] + InTransit[i];
+        var turnover = pool / (p.SettlementTime + Confirmations.UsualFinality[i]);
+        var service = new Waits.Service(Liquid[i], Vec.Select(isSettling, pool, Liquid[i]), turnover)
+        {
+            TransitTime = Confirmations.GetUsualTime(i),
+            IsStopped = !isOpen | (!isSettling & (Queue[i] > 0)),
+            Pause = PauseRemaining[i],
+        };
+        var hold = Confirmations.GetHold(tick, i, service.IsStopped, requested);
+        var waits = Waits.Step(tick, i, new Waits.Demand(requested, requested, Queue[i]), service, hold);
+        Delay[i] = waits.Delay;
+        DelayMax[i] = waits.LongestDelay;
+        LivenessCost[i] += waits.Cost;
     }
 
     private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)

@@ -117,12 +117,9 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         var isStopped = Escrow.Drain(tick, i, Theft, ref isOpen, LostQuorum.GetIntrusion(tick, i, Escrow.Locked[i]));
         KeyHolders.RenewAll(i, isStopped);
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen));
-        var isServed = SignerAvailability.HadQuorum(i, tick.Seconds) & Escrow.Hosting.Agrees(i);
-        Escrow.Transfer(
-            tick, i, draw: 3, isServed, SignerAvailability.StalledSeconds[i], SignerAvailability.StallAge[i]);
-        var stolen = Theft.StolenFunds.Stolen[i];
-        Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], stolen, isHidden: Theft.IsDraining[i]);
-        Escrow.RecordStall(i, SignerAvailability.TimeToQuorum[i], SignerAvailability.LongestStall[i]);
+        var signingTime = SignerAvailability.TimeToQuorum[i];
+        Escrow.Transfer(tick, i, draw: 3, Escrow.Hosting.Agrees(i), signingTime, SignerAvailability);
+        Escrow.Publish(tick, i, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
         var nodeLoss = Escrow.Hosting.DeceptionRate(i) * Escrow.MaxTheft(i);
         var quorumLoss = LostQuorum.GetAnnualLoss(i, Escrow.Locked[i]);

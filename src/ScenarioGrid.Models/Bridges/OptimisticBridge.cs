@@ -130,9 +130,9 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i], stolen);
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen & (stolen <= 0)));
 
-        Escrow.Transfer(tick, i, ArrivalDraw, !Disputes.IsGriefed[i] & Escrow.Hosting.Agrees(i));
+        Escrow.Transfer(tick, i, ArrivalDraw, !Disputes.IsGriefed[i] & Escrow.Hosting.Agrees(i), p.Disputes.Window);
         Disputes.Publish(i);
-        Escrow.Publish(tick, i, p.Disputes.Window, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
+        Escrow.Publish(tick, i, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
         var lossRate = GetFraudRate(maxTheft) * p.Disputes.ClaimShare + Escrow.Hosting.DeceptionRate(i);
         ExpectedLoss[i] = maxTheft * lossRate * tick.Years + Escrow.GetExpectedLoss(tick, i, Theft);

@@ -256,7 +256,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     public Lane<Second> QuorumTime { get; } = Lane.State<Second>();
 
     /// <summary>Seconds by which the last final epoch is older than usual.</summary>
-    public Lane<Second> StallTime { get; } = Lane.State<Second>();
+    [Bounds(0)] public Lane<Second> StallTime { get; } = Lane.Output<Second>();
 
     /// <summary>Fee of blob gas.</summary>
     [Bounds(0)] public Lane<Gwei> BlobFee { get; } = Lane.Output<Gwei>(1e-9);

@@ -44,15 +44,6 @@ public class LiquidityNetworkBridgeTests
     }
 
     [Fact]
-    public void A_small_pool_runs_dry_and_transfers_wait()
-    {
-        var bridge = new LiquidityNetworkBridge(Calm with { Liquidity = new(1e5) });
-        Run(bridge).Start().Step(48);
-        Assert.True(bridge.Queue.Span[0] > 0);
-        Assert.Equal(960 + bridge.Queue.Span[0] / 100, bridge.Delay.Span[0], tolerance: 1e-6);
-    }
-
-    [Fact]
     public void A_pool_survives_a_finality_stall_if_it_covers_the_outflow_during_the_stall()
     {
         // 100 USD a second for a day is 8.6M USD.

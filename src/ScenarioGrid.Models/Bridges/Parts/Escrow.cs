@@ -94,7 +94,6 @@ public sealed record EscrowParameters : PartParameters
 /// paid        = min(queue, allowance of the outflow limits, V)         while the bridge is up
 /// backing     = V / minted
 /// requests    = outflow * (1 + runMultiplier * (1 - known backing - insured share))
-/// runLoopGain = runMultiplier * outflow * transfer delay * (1 - backing) / minted
 /// </code>
 /// <para>
 /// In a run, requests are paid at par, so each dollar withdrawn lowers the backing by (1 - backing) / minted. With pro
@@ -102,8 +101,9 @@ public sealed record EscrowParameters : PartParameters
 /// </para>
 /// <para>
 /// V is the value locked. Locked and minted value are the same asset, so its price moves both. Requested transfers keep
-/// their dollar value. The governor is a limit per 24 hours that also holds large transfers for 24 hours. Its window
-/// advances in whole hours, rounded so that the limit is stricter.
+/// their dollar value. The governor is a limit per 24 hours that also holds large transfers for 24 hours. It releases
+/// any transfer after that time, even above the limit. Its window advances in whole hours, rounded so that the limit is
+/// stricter.
 /// </para>
 /// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
 /// </remarks>
@@ -112,6 +112,9 @@ public sealed record EscrowParameters : PartParameters
 [Slot("rollup", "Source rollup, for whose finality transfers wait.")]
 public sealed class Escrow(EscrowParameters p) : Part
 {
+    private const int HoldHours = 24;
+    private const double Hour = 3600;
+
     // With pro rata loss allocation, withdrawing early gains nothing, so there is no run.
     private readonly double _runMultiplier =
         p.LossAllocation == LossAllocation.FirstComeFirstServed ? p.RunMultiplier : 0;
@@ -134,6 +137,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
+    /// <summary>Delays of withdrawals, and their cost.</summary>
+    public Waits Waits { get; } = new(p.CapitalCost, p.TransferSize);
+
     /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
 
@@ -145,6 +151,9 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Time to finality of the source rollup, if the source is a rollup.</summary>
     public Lane<Second> RollupFinality { get; } = Lane.Input<Second>("rollup.finalityDelay", 0);
+
+    /// <summary>Time to finality of the source rollup when transfers last ran.</summary>
+    public Lane<Second> UsualRollupFinality { get; } = Lane.State<Second>();
 
     /// <summary>Switch with which a shock or a guardian pauses the bridge.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
@@ -192,24 +201,18 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Backing at the start, published for the market of the bridged token.</summary>
     [Bounds(0, 1)] public Lane<Fraction> InitialBacking { get; } = Lane.Output<Fraction>(p.InitialBacking);
 
-    /// <summary>
-    /// Loop gain of a run: the further loss of backing, per unit of initial loss, that informed holders cause by
-    /// withdrawing at par during one transfer delay.
-    /// </summary>
-    [Bounds(0)] public Lane<Number> RunLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
-
     /// <summary>Stolen value divided by the value locked at the start.</summary>
     [Cumulative]
     [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
-    /// <summary>Time until a transfer requested now arrives, including finality, signing and queueing.</summary>
+    /// <summary>Time until a withdrawal arrives, including finality, signing, holds, stoppages and queueing.</summary>
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
-    /// <summary>Longest transfer delay on the path.</summary>
+    /// <summary>Longest delay of a withdrawal, including the foreseeable wait beyond the horizon.</summary>
     [DisplayName("longest delay")]
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
-    /// <summary>Value of waiting transfers, including large transfers on hold.</summary>
+    /// <summary>Value of withdrawals that a limit, a hold or a stoppage keeps waiting.</summary>
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value of large transfers on hold.</summary>
@@ -222,7 +225,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     [DisplayName("share of time paused")]
     public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
-    /// <summary>Cumulative capital cost of waiting transfers.</summary>
+    /// <summary>Cumulative capital cost of withdrawals that are queued, held or in transit.</summary>
     [DisplayName("cost of waiting capital")]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -241,6 +244,8 @@ public sealed class Escrow(EscrowParameters p) : Part
     public void Start(in Tick tick, int i)
     {
         ContractBugs.Start(tick, i);
+        Confirmations.Observe(i, chainIsUp: true);
+        UsualRollupFinality[i] = RollupFinality[i];
         Locked[i] = p.Tvl;
         Minted[i] = p.Tvl / p.InitialBacking;
         Backing[i] = p.InitialBacking;
@@ -265,17 +270,12 @@ public sealed class Escrow(EscrowParameters p) : Part
         ScenarioLoss[i] = 0;
         Locked[i] += InsuranceCover.CoverPaid[i];
         RecentRequests.RemoveExpired(i);
-        Ready[i] += Large.RemoveExpired(i);
         Revalue(i);
         OutflowLimit.Refill(i);
         var isOpen = !(PauseRemaining[i] > 0) & !Halted.IsOn(i);
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         return isOpen;
     }
-
-    /// <summary>Raises the longest delay to that of a transfer that waited for a stall within the tick.</summary>
-    public void RecordStall(int i, Vec verificationTime, Vec stall) => DelayMax[i] =
-        Vec.Max(DelayMax[i], Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + stall);
 
     /// <summary>Removes lost value from the escrow.</summary>
     public void RealiseLoss(int i, Vec value)
@@ -359,53 +359,100 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>
     /// <param name="draw">Draw number of the arrivals.</param>
-    /// <param name="isServed">Paths on which transfers can be verified at some time in the tick.</param>
-    /// <param name="stalled">Seconds of the tick in which they nevertheless cannot be verified.</param>
-    /// <param name="stallAge">Time since they could last be verified. Requests made since then wait.</param>
-    public void Transfer(in Tick tick, int i, int draw, Mask isServed, Vec stalled = default, Vec stallAge = default)
+    /// <param name="isServed">Paths on which the verifiers' infrastructure works.</param>
+    /// <param name="verificationTime">Mean time to verify a transfer.</param>
+    /// <param name="signers">Any signers, without a quorum of whom requests wait.</param>
+    public void Transfer(
+        in Tick tick, int i, int draw, Mask isServed, Vec verificationTime, SignerAvailability? signers = null)
     {
-        var isPaused = (PauseRemaining[i] > 0) | Halted.IsOn(i);
-        var up = !isPaused & ChainIsUp[i] & isServed;
-        IsPaused[i] = isPaused;
-        Downtime[i] = Vec.Select(up, Vec.Min(stalled, tick.Seconds), tick.Seconds);
+        Confirmations.Observe(i, ChainIsUp[i]);
+        IsPaused[i] = (PauseRemaining[i] > 0) | Halted.IsOn(i);
+        var isRunning = !IsPaused[i] & ChainIsUp[i] & isServed & !Confirmations.IsStalled(i);
+        var up = isRunning & (signers?.HadQuorum(i, tick.Seconds) ?? true);
+        var stallAge = signers?.StallAge[i] ?? Vec.Zero;
+        Downtime[i] = Vec.Select(up, Vec.Min(signers?.StalledSeconds[i] ?? Vec.Zero, tick.Seconds), tick.Seconds);
         var arrivals = tick.Words(draw, i);
         var expectedDeposits = (tick.Seconds - Downtime[i]) * p.Inflow / p.TransferSize;
         var arrived = Vec.Where(up, Counts.Poisson(expectedDeposits, arrivals.Uniform0) * p.TransferSize);
         Locked[i] += arrived;
         Minted[i] += arrived;
         Entered[i] += arrived;
+        var openingQueue = Ready[i] + AwaitingLimiter[i];
+        Ready[i] += Large.RemoveExpired(i);
         var coveredShare = InsuranceCover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
         var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
         var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
         var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
         var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
         var requested = Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested);
-        Pay(i, up, Enqueue(i, requested), Vec.Min(stallAge * (1 / tick.Seconds), 1));
+        var notHeld = Enqueue(i, requested);
+        var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
+        var lacksFunds = Pay(i, up, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
         ScenarioLoss[i] += reorgLoss;
+
+        UsualRollupFinality[i] = Vec.Select(isRunning, RollupFinality[i], UsualRollupFinality[i]);
+        var capacity = OutflowLimit.MaxBucketOutflow(0);
+        var allowance = p.Limits.HasBucket ? OutflowLimit.Tokens[i] : capacity;
+        var service = new Waits.Service(allowance, capacity, p.Limits.BucketRate)
+        {
+            TransitTime = Confirmations.GetUsualTime(i) + UsualRollupFinality[i] + verificationTime,
+            IsStopped = !isRunning | lacksFunds,
+            Pause = PauseRemaining[i],
+            StallAge = stallAge,
+            LongestStall = signers?.LongestStall[i] ?? Vec.Zero,
+        };
+        PublishWaits(tick, i, new Waits.Demand(requested, joined, Ready[i] + AwaitingLimiter[i]), service);
     }
 
     /// <summary>
-    /// Publishes the tick's results, given the time to verify a transfer and the cumulative value stolen. A hidden
-    /// theft does not change the publicly known backing.
+    /// Publishes the tick's results, given the cumulative value stolen. A hidden theft does not change the publicly
+    /// known backing.
     /// </summary>
-    public void Publish(in Tick tick, int i, Vec verificationTime, Vec stolen, Mask isHidden = default)
+    public void Publish(in Tick tick, int i, Vec stolen, Mask isHidden = default)
     {
         var minted = Vec.Max(Minted[i], 1e-300);
         Backing[i] = Vec.Select(Minted[i] > 0, Vec.Min(Locked[i] / minted, 1), 1);
         KnownBacking[i] = Vec.Select(isHidden, KnownBacking[i], Backing[i]);
         InsuranceCover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
-        Held[i] = Large.Sum[i];
-        Queue[i] = AwaitingLimiter[i] + Ready[i] + Held[i];
-        var secondsPerDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;
-        var wait = Vec.Max((AwaitingLimiter[i] + Ready[i]) * secondsPerDollar, PauseRemaining[i]);
-        Delay[i] = Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + wait;
-        DelayMax[i] = Delay[i];
-        RunLoopGain[i] = Vec.Where(Minted[i] > 0, _runMultiplier * p.Outflow * Delay[i] * (1 - Backing[i]) / minted);
         LossRate[i] = stolen * (p.Tvl > 0 ? 1 / p.Tvl : 0);
         RunningCost[i] = Hosting.Pay(i);
-        LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
+    }
+
+    private void PublishWaits(in Tick tick, int i, in Waits.Demand demand, in Waits.Service service)
+    {
+        var hold = Confirmations.GetHold(tick, i, service.IsStopped, demand.Requested);
+        if (OutflowLimit.HasGovernor)
+        {
+            var held = hold.Value + 0.5 * (Held[i] + Large.Sum[i]);
+            hold = new Waits.Hold(hold.MinWait + GetGovernorWait(i), held, p.LargeShare, HoldHours * Hour);
+        }
+
+        var waits = Waits.Step(tick, i, demand, service, hold);
+        Held[i] = Large.Sum[i];
+        Queue[i] = demand.Queue + Held[i];
+        Delay[i] = waits.Delay;
+        DelayMax[i] = waits.LongestDelay;
+        LivenessCost[i] += waits.Cost;
+    }
+
+    /// <summary>Returns the time until the governor releases the last transfer in its queue.</summary>
+    private Vec GetGovernorWait(int i)
+    {
+        var ahead = AwaitingLimiter[i] - OutflowLimit.DailyAllowance(i);
+        var notOverdue = RecentRequests.Sum[i];
+        var hours = Vec.Zero;
+        for (var age = HoldHours; age > 0 && (ahead > 0).Any; age--)
+        {
+            // In each hour, old payments stop counting against the limit, and old requests bypass it.
+            var freed = OutflowLimit.Counted.Hours[age, i];
+            hours += Vec.Where(ahead > 0, Vec.Select(freed > ahead, ahead / freed, 1));
+            notOverdue -= RecentRequests.Hours[age, i];
+            ahead = Vec.Min(ahead, notOverdue) - freed;
+        }
+
+        return hours * Hour;
     }
 
     private void Revalue(int i)
@@ -440,7 +487,8 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>Pays the waiting transfers, except for the given last share of those requested in the tick.</summary>
-    private void Pay(int i, Mask up, Vec requested, Vec unverifiedShare)
+    /// <returns>The paths on which transfers are left because the escrow is empty.</returns>
+    private Mask Pay(int i, Mask up, Vec requested, Vec unverifiedShare)
     {
         var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
         var payable = Vec.Min(Locked[i] / payoutRatio, Minted[i]);
@@ -456,5 +504,6 @@ public sealed class Escrow(EscrowParameters p) : Part
         Minted[i] = Vec.Max(Minted[i] - paid, 0);
         Outgoing[i] += paid * payoutRatio;
         OutflowLimit.Take(i, paid);
+        return (paid >= (1 - 1e-9) * payable) & (Ready[i] + AwaitingLimiter[i] > 0);
     }
 }

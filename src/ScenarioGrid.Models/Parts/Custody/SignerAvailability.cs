@@ -49,7 +49,7 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
     /// <summary>Time since enough signers were last online, at the end of the tick.</summary>
     public Lane<Second> StallAge { get; } = Lane.State<Second>();
 
-    /// <summary>Duration of the longest period without enough signers that ended in the tick.</summary>
+    /// <summary>Greatest age that a period without enough signers reached in the tick.</summary>
     public Lane<Second> LongestStall { get; } = Lane.State<Second>();
 
     /// <summary>Paths on which enough signers were online at some time in a tick of the given length.</summary>
@@ -82,13 +82,13 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
             var stalled = Vec.Where(!HasQuorum(i), remainingBefore - Vec.Where(fires, remaining));
             StalledSeconds[i] += stalled;
             StallAge[i] += stalled;
+            LongestStall[i] = Vec.Max(LongestStall[i], StallAge[i]);
             if (fires.None)
             {
                 break;
             }
 
             SignersOnline[i] += Vec.Where(fires, Vec.Select(eventDraw * hazard < failures, -1, 1));
-            LongestStall[i] = Vec.Max(LongestStall[i], Vec.Where(HasQuorum(i), StallAge[i]));
             StallAge[i] = Vec.Where(!HasQuorum(i), StallAge[i]);
         }
 

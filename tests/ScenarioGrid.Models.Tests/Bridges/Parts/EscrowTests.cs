@@ -135,7 +135,6 @@ public class EscrowTests
             run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 0);
             var before = run.Escrow.Minted.Span[0];
             run.Ticks(10);
-            Assert.Equal(runMultiplier > 0, run.Escrow.RunLoopGain.Span[0] > 0);
             return before + 10 * 30_000 - run.Escrow.Minted.Span[0] + run.Escrow.Queue.Span[0];
         }
 
@@ -206,8 +205,8 @@ public class EscrowTests
         {
             var isOpen = Escrow.Open(tick, i);
             Escrow.Steal(i, isOpen & ((Vec)ForgedAmount > 0), ForgedAmount);
-            Escrow.Transfer(tick, i, draw: 3, isServed: true);
-            Escrow.Publish(tick, i, verificationTime: 0, stolen: 0);
+            Escrow.Transfer(tick, i, draw: 3, isServed: true, verificationTime: 0);
+            Escrow.Publish(tick, i, stolen: 0);
         }
     }
 }

@@ -18,11 +18,11 @@ scenario:
     stake: {kind: validator-stake, market: eth, attackRate: 0 /yr, faultRate: 0 /yr}
     multisig: {kind: multisig-bridge, chain: ethereum, signers: 9, threshold: 5, availability: 100 %, signingTime: 1m,
                keyCompromise: 0 /yr, commonCause: 0.03 /yr, bugRate: 0.02 /yr, tvl: 100M USD, inflow: 0 USD/d,
-               outflow: 0 USD/d}
+               outflow: 0 USD/d, immutable: true}
     optimistic: {kind: optimistic-bridge, chain: ethereum, window: 2h, fraudRate: 0 /yr, griefRate: 0 /yr,
-                 bugRate: 0.02 /yr, tvl: 100M USD, inflow: 0 USD/d, outflow: 0 USD/d}
+                 bugRate: 0.02 /yr, tvl: 100M USD, inflow: 0 USD/d, outflow: 0 USD/d, immutable: true}
     light: {kind: light-client-bridge, chain: ethereum, stake: stake, headerInterval: 20m, executionDelay: 1h,
-            bugRate: 0.02 /yr, tvl: 100M USD, inflow: 0 USD/d, outflow: 0 USD/d}
+            bugRate: 0.02 /yr, tvl: 100M USD, inflow: 0 USD/d, outflow: 0 USD/d, immutable: true}
     network: {kind: liquidity-network-bridge, chain: ethereum, burst: 0, fee: 0 %, failureRate: 0.02 /yr,
               outflow: 12M USD/d}
 objectives:

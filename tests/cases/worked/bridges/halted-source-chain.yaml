@@ -28,11 +28,12 @@ scenario:
     eth: {kind: gbm-market}
     stake: {kind: validator-stake, market: eth, attackRate: 0 /yr, faultRate: 0 /yr}
     multisig: {kind: multisig-bridge, chain: ethereum, signers: 9, threshold: 5, availability: 100 %, signingTime: 1m,
-               keyCompromise: 0 /yr, commonCause: 0 /yr, bugRate: 0 /yr, outflow: 4M USD/d, capitalCost: 36.5 %/yr}
+               keyCompromise: 0 /yr, commonCause: 0 /yr, bugRate: 0 /yr, outflow: 4M USD/d, capitalCost: 36.5 %/yr,
+               transferSize: 100 USD}
     optimistic: {kind: optimistic-bridge, chain: ethereum, window: 2h, fraudRate: 0 /yr, griefRate: 0 /yr,
-                 bugRate: 0 /yr, outflow: 4M USD/d, capitalCost: 36.5 %/yr}
+                 bugRate: 0 /yr, outflow: 4M USD/d, capitalCost: 36.5 %/yr, transferSize: 100 USD}
     light: {kind: light-client-bridge, chain: ethereum, stake: stake, headerInterval: 20m, executionDelay: 1h,
-            bugRate: 0 /yr, outflow: 4M USD/d, capitalCost: 36.5 %/yr}
+            bugRate: 0 /yr, outflow: 4M USD/d, capitalCost: 36.5 %/yr, transferSize: 100 USD}
     network: {kind: liquidity-network-bridge, chain: ethereum, burst: 0, fee: 0 %, failureRate: 0 /yr,
               outflow: 4M USD/d, capitalCost: 36.5 %/yr}
   stress:

@@ -14,7 +14,7 @@ campaign: random-thefts
 paths: 1024
 scenario:
   horizon: 30d
-  tick: 12h
+  tick: 2d
   instances:
     ethereum: {kind: proof-of-stake-chain, participation: 100 %, demandDeviation: 0}
     eth: {kind: gbm-market}

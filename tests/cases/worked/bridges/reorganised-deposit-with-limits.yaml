@@ -1,9 +1,9 @@
 # What does a reorg cost a bridge that cannot pay the whole deposit in time?
-# The attacker deposits 2M USD, but the bucket or the pool holds only 500k. Little refills in the twelve minutes before
-# the deposit disappears.
-# shortage: multisig.reorgLoss 485000 515000
-# shortage: optimistic.reorgLoss 485000 515000
-# shortage: light.reorgLoss 485000 515000
+# The attacker deposits 2M USD, but the network can pay only its pool of 500k. An escrow mints claims for the whole
+# deposit. Its bucket of 500k only slows their withdrawal, so it loses all 2M.
+# shortage: multisig.reorgLoss 1940000 2060000
+# shortage: optimistic.reorgLoss 1940000 2060000
+# shortage: light.reorgLoss 1940000 2060000
 # shortage: network.reorgLoss 485000 515000
 version: 1
 campaign: reorganised-deposit-with-limits

@@ -31,7 +31,8 @@ scenario:
     network: {kind: liquidity-network-bridge, chain: ethereum, burst: 0, fee: 0 %, failureRate: 0 /yr,
               confirmations: 5 blocks, doubleSpendAmount: 2M USD, outflow: 1000 USD/d}
     patient: {kind: multisig-bridge, bugRate: 0 /yr, keyCompromise: 0 /yr, commonCause: 0 /yr, signingTime: 0s,
-              capitalCost: 36.5 %/yr, availability: 100 %, chain: ethereum, confirmations: 70 blocks}
+              transferSize: 100 USD, capitalCost: 36.5 %/yr, availability: 100 %, chain: ethereum,
+              confirmations: 70 blocks}
   stress:
     - {at: 2h, shock: chain-reorganisation, chain: ethereum, blocks: 60 blocks}
 objectives:

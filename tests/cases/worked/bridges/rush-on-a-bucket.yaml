@@ -27,13 +27,13 @@ scenario:
     stake: {kind: validator-stake, market: eth, attackRate: 0 /yr, faultRate: 0 /yr}
     multisig: {kind: multisig-bridge, chain: ethereum, signers: 9, threshold: 5, availability: 100 %, signingTime: 1m,
                keyCompromise: 0 /yr, commonCause: 0 /yr, bugRate: 0 /yr, outflow: 1M USD/d, limit: token-bucket,
-               bucketCapacity: 4M USD, bucketRate: 2M USD/d, capitalCost: 36.5 %/yr}
+               bucketCapacity: 4M USD, bucketRate: 2M USD/d, capitalCost: 36.5 %/yr, transferSize: 100 USD}
     optimistic: {kind: optimistic-bridge, chain: ethereum, window: 2h, fraudRate: 0 /yr, griefRate: 0 /yr,
                  bugRate: 0 /yr, outflow: 1M USD/d, limit: token-bucket, bucketCapacity: 4M USD, bucketRate: 2M USD/d,
-                 capitalCost: 36.5 %/yr}
+                 capitalCost: 36.5 %/yr, transferSize: 100 USD}
     light: {kind: light-client-bridge, chain: ethereum, stake: stake, headerInterval: 20m, executionDelay: 1h,
             bugRate: 0 /yr, outflow: 1M USD/d, limit: token-bucket, bucketCapacity: 4M USD, bucketRate: 2M USD/d,
-            capitalCost: 36.5 %/yr}
+            capitalCost: 36.5 %/yr, transferSize: 100 USD}
   stress:
     - {name: rush-multisig, at: 1d, shock: bridge-run, bridge: multisig, multiple: 8, for: 1d}
     - {name: rush-optimistic, at: 1d, shock: bridge-run, bridge: optimistic, multiple: 8, for: 1d}
