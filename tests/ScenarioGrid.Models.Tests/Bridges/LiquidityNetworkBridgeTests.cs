@@ -44,6 +44,15 @@ public class LiquidityNetworkBridgeTests
     }
 
     [Fact]
+    public void A_small_pool_runs_dry_and_transfers_wait()
+    {
+        // The pool pays a quarter of the demand, so a request after 100 hours is paid after about 400.
+        var bridge = new LiquidityNetworkBridge(Calm with { Liquidity = new(25 * Settlement), Fee = new(0) });
+        Run(bridge, seconds: 60).Start().Step(6000);
+        Assert.Equal(300 * Hour, bridge.Delay.Span[0], tolerance: 5 * Hour);
+    }
+
+    [Fact]
     public void A_pool_survives_a_finality_stall_if_it_covers_the_outflow_during_the_stall()
     {
         // 100 USD a second for a day is 8.6M USD.

@@ -47,8 +47,8 @@ public class WaitsTests
         var setting = new Setting(limiter, pattern, largeShare, 60 * stopHour, 60 * stoppedHours);
         var expected = FollowTransfers(setting);
 
-        // A governor's window has 25 whole hours.
-        var tolerance = setting.HasGovernor ? 0.1 : 0.05;
+        // A governor's window has 25 whole hours, and its wait is forecast at the end of each tick.
+        var tolerance = setting.HasGovernor ? 0.15 : 0.05;
         foreach (var actual in new[] { Simulate(setting, 5, haltsChain: true), Simulate(setting, 120, false) })
         {
             double[] ratios =
