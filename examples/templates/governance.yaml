@@ -5,7 +5,8 @@ version: 1
 campaign: governance
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Do the quorum and the timelock stop an attacker who buys votes to drain the treasury?
+  Do the quorum and the timelock stop an attacker who buys votes to drain the treasury, and still let honest
+  proposals pass in time?
 paths: 512
 scenario:
   horizon: 50d                        # longer than 30 days of buying, the vote and the longest timelock together
@@ -25,6 +26,7 @@ scenario:
       kind: token-governance
       treasury: 100M USD              # REPLACE: all that the timelock controls, with the DAO's own token at spot
       honestVotes: 600k tokens        # REPLACE: the votes against an attack; at most the median recent turnout
+      turnoutSpread: 0.44             # REPLACE: the standard deviation of the log of recent turnouts
       votingDelay: 2d                 # REPLACE: votingDelay() of the governor, converted from blocks if necessary
       votingPeriod: 3d                # REPLACE: votingPeriod(), likewise
       guardians: 8                    # REPLACE: the signers of the Safe that can cancel a proposal, or 0
@@ -47,9 +49,11 @@ current:
 sweep:                                # REPLACE: the alternatives to compare
   dao.quorum: [400k tokens, 1M tokens]
   dao.timelock: [2d, 4d, 7d]
-uncertainties:                        # stress cases, in which the limit must hold too
+uncertainties:                        # stress cases, in which the limits must hold too
   dao.detectionTime: [3d]
 objectives:
   speed: minimise dao.decisionTime.p50
-limits:
-  - dao.isCaptured.prob < 2 %         # REPLACE: the risk of capture that your risk policy tolerates
+limits:                               # REPLACE: what your risk policy tolerates
+  - dao.isCaptured.prob < 2 %
+  - dao.quorumProbability.mean > 75 % # Honest proposals must still reach the quorum.
+  - dao.decisionTime.p50 < 21d        # This includes votes that are repeated for lack of a quorum.

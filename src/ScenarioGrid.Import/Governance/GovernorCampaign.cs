@@ -30,6 +30,7 @@ internal static class GovernorCampaign
             .Distinct().ToArray();
         var sweep = string.Join(", ", timelocks.Select(ValueText.Duration));
         var horizon = ((figures.VotingTime + timelocks[^1]) / Day + 7) * Day;
+        var maxDecisionTime = ValueText.Duration(((2 * figures.VotingTime + timelocks[^1]) / Day + 1) * Day);
 
         // Ticks that suit a proposal of a few hours would make the weeks of the longest timelock too slow to simulate.
         var ticks = figures.VotingTime + figures.Timelock < Day ? "\n  tick: 1h\n  stressTick: 1h" : "";
@@ -56,7 +57,10 @@ internal static class GovernorCampaign
                 token: {kind: gbm-market, spot: {{ValueText.Exact(figures.TokenPrice)}} USD, volatility: 80 %/yr}
                 # This venue represents all exchanges together. It holds 2 % of the token's market value.
                 exchange: {kind: constant-product-venue, market: token, liquidity: {{liquidity}}, liquiditySpeed: 0 /yr}
-                dao: {vetoThreshold: 4, detectionTime: 1d}
+                dao:
+                  vetoThreshold: 4
+                  detectionTime: 1d
+                  turnoutSpread: 0.44  # REPLACE: the standard deviation of the log of recent turnouts
               stress:
                 # The budget is the market value of all tokens, so only the profit limits the attack.
                 - {name: buyer, at: 1h, attack: vote-buying, governance: dao, market: token, venue: exchange,
@@ -73,6 +77,8 @@ internal static class GovernorCampaign
             limits:
               - dao.isCaptured.prob < 2 %
               - dao.stolen.mean < {{ValueText.Dollars(LimitShare * figures.Treasury)}}  # 2 % of the treasury
+              - dao.quorumProbability.mean > 75 %  # Honest proposals must still reach the quorum.
+              - dao.decisionTime.p50 < {{maxDecisionTime}}  # two votes and the longest timelock above
             """;
     }
 }

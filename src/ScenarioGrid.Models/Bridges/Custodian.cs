@@ -127,7 +127,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [Peak(nameof(Backing), IsLowest = true)]
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
-    /// <summary>Cost of the proofs.</summary>
+    /// <summary>Cost of the proofs, which end when a shortfall is detected.</summary>
     [DisplayName("cost of proofs")]
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -162,6 +162,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         var isRevealedByProof = tick.Uniform(ProofDraw, i) < -LaneMath.Expm1(logUndetected * _proofsInTick);
         var isLeaked = tick.Uniform(LeakDraw, i) < _leakProbability;
         var isDetected = isHidden & (isRevealedByProof | isLeaked);
+        RunningCost[i] = Vec.Where(!IsDetected[i], _proofsInTick * p.ProofCost);
         IsDetected[i] |= isDetected;
         SafeFunds[i] += Vec.Where(isDetected, Misappropriated[i]);
         Misappropriated[i] = Vec.Where(!isDetected, Misappropriated[i]);
@@ -169,6 +170,5 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         Lost[i] = Vec.Where(IsDetected[i], ReserveShortfall[i]);
         Backing[i] = 1 - Vec.Min(ReserveShortfall[i] / p.Liabilities, 1);
         KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Liabilities, 1);
-        RunningCost[i] = Vec.Where(!IsDetected[i], _proofsInTick * p.ProofCost);
     }
 }

@@ -92,8 +92,8 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>Gas price on the chain that verifies the headers.</summary>
     public GasCost Gas { get; } = new();
 
-    /// <summary>True once the validators of the other chain have corrupted it.</summary>
-    public FlagLane IsCorrupted { get; } = FlagLane.Input("stake.isCorrupted");
+    /// <summary>True once bribed validators of the other chain have corrupted it.</summary>
+    public FlagLane IsCorrupted { get; } = FlagLane.Input("stake.isBribed");
 
     /// <summary>Current annual rate at which validators corrupt the source chain.</summary>
     public Lane<PerYear> CorruptionRate { get; } = Lane.Input<PerYear>("stake.corruptionRate");

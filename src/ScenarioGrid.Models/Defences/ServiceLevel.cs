@@ -6,7 +6,8 @@ namespace ScenarioGrid.Models.Defences;
 /// <remarks>
 /// <para>
 /// Each monitored instance, called a part of the system here, has a service level between 0 and 1. It is the lowest of
-/// the following values that the instance publishes. Initial values are those after the first tick:
+/// the following values that the instance publishes. Initial values are those after the first tick, unless the depth
+/// was greater before it:
 /// </para>
 /// <code>
 /// availability  = share of requests answered, or 0 while it is down or its price is stale or wrong
@@ -99,7 +100,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth.</summary>
     public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.depth?", fallback: 0);
 
-    /// <summary>Depth of each part after the first tick.</summary>
+    /// <summary>Larger of the depths of each part before and after the first tick.</summary>
     public LaneList<Usd> InitialDepth { get; } = Lane.Outputs<Usd>("parts", Aggregation.None);
 
     /// <summary>Delay of each part after the first tick.</summary>
@@ -131,8 +132,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     public Lane<Second> DegradedTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>
-    /// Time from the start of the longest outage to a lasting recovery. It is 0 if there was no outage, and infinite if
-    /// service has not recovered by the end of the run.
+    /// Time from the start of the longest outage to a lasting recovery, or infinity if service has not recovered by the
+    /// end of the run. It is 0 if there was no outage.
     /// </summary>
     [DisplayName("time until service is back")] [CensoredWhen(nameof(IsDegraded))] [Bounds(0)]
     public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
@@ -158,6 +159,14 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
     /// <summary>Duration of the longest outage that has ended.</summary>
     public Lane<Second> LongestOutage { get; } = Lane.State<Second>();
+
+    protected override void Start(in Tick tick, int i)
+    {
+        for (var part = 0; part < PartLevel.Count; part++)
+        {
+            InitialDepth[part][i] = Depth100[part][i] + Depth[part][i];
+        }
+    }
 
     protected override void Step(in Tick tick, int i)
     {
@@ -195,7 +204,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         var wait = Delay[part][i] + FinalityDelay[part][i];
         if (tick.IsFirst)
         {
-            InitialDepth[part][i] = depth;
+            InitialDepth[part][i] = Vec.Max(InitialDepth[part][i], depth);
             InitialDelay[part][i] = wait;
         }
 

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Governance;
 /// due    = unpaid bills + spending * h
 /// paid   = min(due - bills still being signed, V, A)     while k signers are online and the council is not halted
 /// stolen = V                                             if an attacker holds k keys, or after a hostile upgrade
-/// runway = V / spending
+/// runway = max(V - unpaid bills, 0) / spending
 /// </code>
 /// <para>
 /// Bills are fixed in dollars and accumulate while there is no quorum. After a theft, the council halts and replaces
@@ -122,7 +122,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     [DisplayName("unpaid bills")] [Bounds(0)]
     public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>Time for which the remaining funds cover the expenses, capped at ten years.</summary>
+    /// <summary>Time for which the funds, net of unpaid bills, cover the expenses, capped at ten years.</summary>
     [PaidFrom("funds", "unpaid")]
     [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Aggregation.Min);
 
@@ -185,7 +185,8 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
     private void Publish(in Tick tick, int i)
     {
-        Runway[i] = Vec.Min(Funds[i] / Math.Max(p.Spending, 1e-9), 10 * Tick.SecondsPerYear);
+        var freeFunds = Vec.Max(Funds[i] - Unpaid[i], 0);
+        Runway[i] = Vec.Min(freeFunds / Math.Max(p.Spending, 1e-9), 10 * Tick.SecondsPerYear);
         var upgradeLoss = Theft.UpgradeOwner.CaptureRate[i] * Funds[i];
         ExpectedLoss[i] = (LostQuorum.GetAnnualLoss(i, Funds[i]) + upgradeLoss) * tick.Years;
     }

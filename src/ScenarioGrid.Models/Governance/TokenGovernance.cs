@@ -13,6 +13,8 @@ namespace ScenarioGrid.Models.Governance;
 /// <code>
 /// Pr(a delegate votes in time) = 1 - exp(-(D + V) / meanVotingTime)
 /// votes against                = honestVotes * exp(turnoutSpread * Z) * share of voting power that votes in time
+/// quorumProbability            = Pr(these votes reach the quorum)
+/// decisionTime                 = (D + V) / quorumProbability + L
 /// stolen                       = treasury - exitLimit * L
 /// passProbability              = Pr(time to notice + time to gather > D + V + L)        1 without guardians
 /// </code>
@@ -26,9 +28,9 @@ namespace ScenarioGrid.Models.Governance;
 /// gather is 0 if k guardians are online, and exponential otherwise.
 /// </para>
 /// <para>
-/// Every decision takes D + V + L and needs a quorum, including the response to a crash. A <c>pause-guard</c> that is
-/// connected to this governance waits for that time. A useful proposal receives as many votes as are cast against a
-/// malicious one. If too few delegates vote in time, the vote is repeated.
+/// Every decision needs a quorum, including the response to a crash. A <c>pause-guard</c> that is
+/// connected to this governance waits decisionTime. A useful proposal receives as many votes as are cast against a
+/// malicious one. A vote that misses the quorum is repeated, with an independent turnout.
 /// </para>
 /// <para>
 /// Only one malicious proposal is open at a time. Honest holders are assumed to recognise a malicious proposal, and
@@ -191,16 +193,17 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     public Lane<Token> VotesNeeded { get; } =
         Lane.Output<Token>(Math.Max(p.Quorum, p.HonestVotes * CreateDelegates(p).Quantile(0.9)));
 
-    /// <summary>Probability that enough of the active delegates vote in time to reach the quorum.</summary>
+    /// <summary>Probability that the honest votes cast in time for a useful proposal reach the quorum.</summary>
     [DisplayName("probability that a vote reaches its quorum")] [Bounds(0, 1)]
     public Lane<Fraction> QuorumProbability { get; } = Lane.Output<Fraction>(
-        CreateDelegates(p).AtLeast(Math.Min(p.Quorum / Math.Max(p.HonestVotes, 1), 1)), Aggregation.Final);
+        CreateDelegates(p).AtLeast(p.Quorum / Math.Max(p.HonestVotes, 1e-9), p.TurnoutSpread), Aggregation.Final);
 
     /// <summary>True if tokens held only at the moment of the proposal can vote.</summary>
     public FlagLane CountsAtOnce { get; } = FlagLane.Output(p.VotingDelay <= 0);
 
     /// <summary>
-    /// Time from a proposal to its execution, for any decision. It is ten years if turnout cannot reach the quorum.
+    /// Mean time from a useful proposal to its execution, including repeats of votes that miss the quorum. It is capped
+    /// at ten years.
     /// </summary>
     [Bounds(0)] public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
@@ -252,7 +255,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         Against[i] = turnout * (votingWeight / DelegateTurnout.TotalWeight);
         SignerAvailability.Start(tick, i, AttendanceDraw, ClockDraw);
         var usefulProposalTime = (p.VotingDelay + p.VotingPeriod) / Vec.Max(QuorumProbability[i], 1e-9) + p.Timelock;
-        DecisionTime[i] = Vec.Min(Vec.Select(turnout >= p.Quorum, usefulProposalTime, TenYears), TenYears);
+        DecisionTime[i] = Vec.Min(usefulProposalTime, TenYears);
         PassProbability[i] = PassProbabilityAt(0);
     }
 

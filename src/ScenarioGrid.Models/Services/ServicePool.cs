@@ -10,17 +10,20 @@ namespace ScenarioGrid.Models.Services;
 /// <remarks>
 /// <code>
 /// attempts = new requests + retries
-/// failed   = share of recent attempts that are rejected, lost at a failed server, or timed out
-/// delay    = latency of an answered critical attempt + failed / (1 - failed) * (timeout + backoff)
+/// R        = time lost on recent failed critical attempts / recent successful ones     unbounded while down
+/// dW/dt    = 1 - W / R                      W is the time spent on failed attempts, which is the age of an outage
+/// delay    = min(latency of an answered critical attempt, timeout) + W
 /// </code>
 /// <para>
 /// Critical requests are the urgent share of the traffic, such as cancellations and liquidations. An attempt times out
 /// if its time at the server plus the network round trip exceeds the timeout. The server still completes it.
+/// A rejected attempt loses one backoff, and any other failure also the timeout. While the chain is halted, the latency
+/// is at least the age of the halt.
 /// </para>
 /// <para>
 /// Pools of up to 64 servers are simulated request by request. Larger pools and longer ticks use a deterministic
 /// mean-field model, which tracks the share of servers that hold at least k requests. Latency quantiles come from a
-/// gamma distribution with the mean and variance of the requests in a moving window of length latencyWindow.
+/// histogram of all answered attempts, including late ones.
 /// </para>
 /// <para>
 /// The mean-field model gives all servers the same load. It is therefore rejected for unequal servers (speedSpread)
@@ -81,11 +84,6 @@ public sealed class ServicePool : Component
     private const double RecoveredFailureShare = 0.01;
 
     private readonly Parameters _p;
-    /// <summary>Standard normal quantile of the reported latency percentile.</summary>
-    private readonly double _tailZ;
-
-    /// <summary>Standard normal quantile of the latency after which a second copy of a request is sent.</summary>
-    private readonly double _hedgeZ;
 
     /// <summary>True if individual requests are simulated, and false for the mean-field model.</summary>
     private bool _isExact;
@@ -98,8 +96,8 @@ public sealed class ServicePool : Component
     public ServicePool(Parameters p)
     {
         _p = p;
-        _tailZ = Gaussian.Inverse(1 - p.TailShare);
-        _hedgeZ = p.Serving.Hedge > p.TailShare ? Gaussian.Inverse(1 - p.Serving.Hedge) : _tailZ;
+        Latencies = new(p.Serving);
+        CriticalLatencies = new(p.Serving);
         Traffic = new(p.Traffic);
         AdmissionGate = new(p.Admission, p.Serving.ExemptShare);
         RetryQueue = new(p.Retry);
@@ -136,7 +134,7 @@ public sealed class ServicePool : Component
         [Bounds(0.0001, 0.2)] public Quantity<Fraction> TailShare { get; init; } = new(0.01);
 
         /// <summary>
-        /// Time constant of the moving window of requests to which the latency quantiles and the share of failed
+        /// Time constant of the moving window of requests to which criticalP99Max and the share of failed
         /// attempts in the delay refer (assumed).
         /// </summary>
         [DelaysNoLosses]
@@ -220,17 +218,23 @@ public sealed class ServicePool : Component
 
     public MeanFieldQueues MeanFieldQueues { get; }
 
-    /// <summary>Latencies of recent requests.</summary>
-    public LatencyWindow Latencies { get; } = new();
+    /// <summary>Latencies of requests.</summary>
+    public LatencyHistogram Latencies { get; }
 
-    /// <summary>Latencies of recent critical requests.</summary>
-    public LatencyWindow CriticalLatencies { get; } = new();
+    /// <summary>Latencies of critical requests.</summary>
+    public LatencyHistogram CriticalLatencies { get; }
 
-    /// <summary>Number of critical attempts in the moving window.</summary>
-    public Lane<Count> RecentAttempts { get; } = Lane.State<Count>();
+    /// <summary>Number of critical attempts in the moving window that succeeded.</summary>
+    public Lane<Count> RecentSuccesses { get; } = Lane.State<Count>();
 
-    /// <summary>Number of critical attempts in the moving window that failed.</summary>
-    public Lane<Count> RecentFailures { get; } = Lane.State<Count>();
+    /// <summary>Time lost on the critical attempts in the moving window that failed.</summary>
+    public Lane<Second> RecentTimeLost { get; } = Lane.State<Second>();
+
+    /// <summary>Mean time that a critical request spends on failed attempts.</summary>
+    public Lane<Second> RetryTime { get; } = Lane.State<Second>();
+
+    /// <summary>Time for which the chain has been halted.</summary>
+    public Lane<Second> HaltAge { get; } = Lane.State<Second>();
 
     /// <summary>True while the chain that completes the requests is producing blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
@@ -244,8 +248,11 @@ public sealed class ServicePool : Component
     /// <summary>Number of servers that are in use and working.</summary>
     public Lane<Count> Capacity { get; } = Lane.State<Count>();
 
-    /// <summary>Number of attempts in the tick that were neither rejected nor lost.</summary>
-    public Lane<Count> Answered { get; } = Lane.State<Count>();
+    /// <summary>Number of attempts so far that were neither rejected nor lost.</summary>
+    public Lane<Count> TotalAnswered { get; } = Lane.State<Count>();
+
+    /// <summary>Number of critical attempts so far that were neither rejected nor lost.</summary>
+    public Lane<Count> TotalCriticalAnswered { get; } = Lane.State<Count>();
 
     /// <summary>Number of critical attempts in the tick.</summary>
     public Lane<Count> CriticalAttempts { get; } = Lane.State<Count>();
@@ -285,25 +292,26 @@ public sealed class ServicePool : Component
     [Bounds(0, 1)] [MeanOver(nameof(Capacity), IsLevel = true)]
     public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
-    /// <summary>Median latency of a request, including the network round trip.</summary>
-    [Bounds(0)] [MeanOver(nameof(Answered))] [DisplayName("median request latency")]
-    public Lane<Second> P50 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+    /// <summary>Median latency of all answered requests, including the network round trip.</summary>
+    [Bounds(0)] [DefinedWhen(nameof(TotalAnswered))] [DisplayName("median request latency")]
+    public Lane<Second> P50 { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>
-    /// 99th percentile of request latency, including the network round trip. The parameter tailShare selects a
-    /// different percentile.
+    /// 99th percentile of the latency of all answered requests, including the network round trip. The parameter
+    /// tailShare selects a different percentile.
     /// </summary>
-    [Bounds(0)] [MeanOver(nameof(Answered))] [DisplayName("tail latency of requests")]
-    public Lane<Second> P99 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+    [Bounds(0)] [DefinedWhen(nameof(TotalAnswered))] [DisplayName("tail latency of requests")]
+    public Lane<Second> P99 { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>
-    /// 99th percentile of the latency of critical requests. The parameter tailShare selects a different percentile.
+    /// 99th percentile of the latency of all answered critical requests. The parameter tailShare selects a different
+    /// percentile.
     /// </summary>
-    [Bounds(0)] [MeanOver(nameof(CriticalAnswered))]
+    [Bounds(0)] [DefinedWhen(nameof(TotalCriticalAnswered))]
     [DisplayName("tail latency of critical requests")]
-    public Lane<Second> CriticalP99 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+    public Lane<Second> CriticalP99 { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
-    /// <summary>Highest value of criticalP99, the tail latency of critical requests, at any time.</summary>
+    /// <summary>Highest tail latency of the critical requests in a moving window of length latencyWindow.</summary>
     [Bounds(0)] [DisplayName("peak tail latency of critical requests")]
     [DefinedWhen(nameof(CriticalAnswered))]
     public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Aggregation.Max);
@@ -358,18 +366,14 @@ public sealed class ServicePool : Component
     [Bounds(0)] public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>
-    /// Loop gain of retries, which is the number of retries that one extra attempt causes by delaying other attempts.
-    /// </summary>
-    [Bounds(0)] public Lane<Number> RetryLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
-
-    /// <summary>
     /// True during a metastable failure, in which retries still exceed 10 % of new requests ten minutes or more after
     /// the last shock.
     /// </summary>
     public FlagLane Metastable { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>
-    /// Time needed to clear queued requests and pending retries at the current load. It is capped at one day.
+    /// Time needed to clear queued requests and pending retries once the load is back at baseLoad and all servers in
+    /// use work. It is capped at one day.
     /// </summary>
     [Bounds(0, MaxDelay)] public Lane<Second> DrainTime { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
@@ -455,6 +459,8 @@ public sealed class ServicePool : Component
         ApplyFailures(tick, i, ref flow);
         ServerFleet.Scale(tick, i, Utilisation[i]);
         var isUp = ChainIsUp[i];
+        flow.HaltAge = Vec.Where(!isUp, HaltAge[i] + 0.5 * tick.Seconds);
+        HaltAge[i] = Vec.Where(!isUp, HaltAge[i] + tick.Seconds);
         if (_isExact)
         {
             Waiting[i] = RequestQueues.Simulate(tick, i, isUp, ref flow);
@@ -466,8 +472,9 @@ public sealed class ServicePool : Component
 
         RecordCounts(tick, i, flow);
         RecordLatencies(i, flow);
-        TrackRecovery(tick, i, isUp, flow);
         IsUp[i] = (flow.Capacity > 0) & isUp;
+        RecordDelay(tick, i, flow);
+        TrackRecovery(tick, i, flow);
     }
 
     /// <summary>
@@ -513,7 +520,6 @@ public sealed class ServicePool : Component
         Rejected[i] = flow.Rejected;
         LostInFlight[i] = flow.Lost;
         Capacity[i] = flow.Capacity;
-        Answered[i] = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
         Retries[i] = flow.Retries;
         CompromisedRequests[i] = flow.Compromised;
         Utilisation[i] = Vec.Min(flow.Busy, 1);
@@ -524,43 +530,60 @@ public sealed class ServicePool : Component
         RejectShare[i] = Vec.Min(flow.Rejected * perAttempt, 1);
         TimeoutShare[i] = Vec.Min(flow.Late * perAttempt, 1);
         Availability[i] = 1 - Vec.Min(flow.Failed * perAttempt, 1);
-
-        // Once the retry budget is exhausted, an extra failure causes no further retry.
-        var gain = RetryQueue.LoopGain(flow.Rate / Vec.Max(flow.Capacity, 1), TimeoutShare[i]);
-        RetryLoopGain[i] = Vec.Where(RetryQueue.Budget[i] >= 1, gain);
     }
 
     /// <summary>Updates the latency measures. They keep their previous values in a tick without requests.</summary>
     private void RecordLatencies(int i, in ServiceFlow flow)
     {
-        var hasSamples = flow.Latency.Count > 0;
-        var recent = Latencies.Add(i, flow.Latency, Answered[i], _latencyDecay);
-        P50[i] = Vec.Select(hasSamples, recent.Quantile(0), P50[i]);
-        P99[i] = Vec.Select(hasSamples, recent.HedgedQuantile(_tailZ, _hedgeZ), P99[i]);
+        var answered = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
+        TotalAnswered[i] += answered;
+        if (P50.IsRead || P99.IsRead)
+        {
+            Latencies.Add(i, flow.Latency, answered, _latencyDecay);
+            P50[i] = Latencies.GetQuantile(i, 0.5);
+            P99[i] = Latencies.GetQuantile(i, _p.TailShare);
+        }
 
         CriticalAttempts[i] = flow.CriticalAttempts;
         CriticalAnswered[i] = Vec.Max(flow.CriticalAttempts - flow.CriticalUnanswered, 0);
-        hasSamples = flow.CriticalLatency.Count > 0;
-        recent = CriticalLatencies.Add(i, flow.CriticalLatency, CriticalAnswered[i], _latencyDecay);
-        CriticalP99[i] = Vec.Select(hasSamples, recent.HedgedQuantile(_tailZ, _hedgeZ), CriticalP99[i]);
-        CriticalP99Max[i] = CriticalP99[i];
+        TotalCriticalAnswered[i] += CriticalAnswered[i];
+        if (CriticalP99.IsRead || CriticalP99Max.IsRead)
+        {
+            CriticalLatencies.Add(i, flow.CriticalLatency, CriticalAnswered[i], _latencyDecay);
+            CriticalP99[i] = CriticalLatencies.GetQuantile(i, _p.TailShare);
+            CriticalP99Max[i] = CriticalLatencies.GetRecentQuantile(i, _p.TailShare);
+        }
+
+        var hasSamples = flow.CriticalLatency.Count > 0;
         CriticalDelay[i] = Vec.Select(hasSamples, Vec.Min(flow.CriticalLatency.Mean, MaxDelay), CriticalDelay[i]);
         var attempts = Vec.Max(flow.CriticalAttempts, 1e-9);
         var hasCritical = flow.CriticalAttempts > 0;
         CriticalRejectShare[i] =
             Vec.Select(hasCritical, Vec.Clamp(flow.CriticalUnanswered / attempts, 0, 1), CriticalRejectShare[i]);
+    }
 
-        // Each failed attempt costs one timeout and one backoff before the next attempt.
-        RecentAttempts[i] = RecentAttempts[i] * _latencyDecay + flow.CriticalAttempts;
-        RecentFailures[i] = RecentFailures[i] * _latencyDecay + flow.CriticalFailed;
-        var failedShare = Vec.Clamp(RecentFailures[i] / Vec.Max(RecentAttempts[i], 1e-9), 0, 1 - 1e-5);
-        var retryTime = failedShare / (1 - failedShare) * RetryQueue.GetRetryDelay(0);
-        Delay[i] = Vec.Select(hasCritical, Vec.Min(CriticalDelay[i] + retryTime, MaxDelay), Delay[i]);
+    /// <summary>Updates the time that a critical request takes if it is repeated until it succeeds.</summary>
+    private void RecordDelay(in Tick tick, int i, in ServiceFlow flow)
+    {
+        double timeout = _p.Retry.Timeout;
+        var rejected = flow.CriticalUnanswered * flow.Rejected / Vec.Max(flow.Rejected + flow.Lost, 1e-9);
+        var timeLost = flow.CriticalFailed * _p.Retry.Backoff + Vec.Max(flow.CriticalFailed - rejected, 0) * timeout;
+        var successes = Vec.Max(flow.CriticalAttempts - flow.CriticalFailed, 0);
+
+        // Failures during an outage do not predict those after it.
+        RecentTimeLost[i] = Vec.Where(IsUp[i], RecentTimeLost[i] * _latencyDecay + timeLost);
+        RecentSuccesses[i] = RecentSuccesses[i] * _latencyDecay + successes;
+        var lostPerSuccess = Vec.Clamp(RecentTimeLost[i] / Vec.Max(RecentSuccesses[i], 1e-9), 1e-12, MaxDelay);
+        var steadyTime = Vec.Select(IsUp[i], lostPerSuccess, Tick.SecondsPerYear);
+        var change = (RetryTime[i] - steadyTime) * LaneMath.Expm1(-tick.Seconds / steadyTime);
+        var meanRetryTime = Vec.Max(steadyTime * (1 - change / tick.Seconds), 0);
+        RetryTime[i] += change;
+        Delay[i] = Vec.Min(Vec.Min(CriticalDelay[i], timeout) + meanRetryTime, MaxDelay);
         StaleLoss[i] = StaleQuote.MeanMove(Vec.Max(Traffic.MarketVolatility[i], 0), Delay[i]);
     }
 
     /// <summary>Updates the measures of recovery from the last shock and of self-sustaining retries.</summary>
-    private void TrackRecovery(in Tick tick, int i, Mask isUp, in ServiceFlow flow)
+    private void TrackRecovery(in Tick tick, int i, in ServiceFlow flow)
     {
         ref var sinceShock = ref TimeSinceShock[i];
         var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0) | !ChainIsUp[i];
@@ -574,7 +597,7 @@ public sealed class ServicePool : Component
         IsRecovered[i] |= wasShocked & !isShocked & isHealthy;
         Metastable[i] = wasShocked & (sinceShock >= MetastableAfterSeconds) & hasRetries;
         var backlog = RetryQueue.Backlog(i, Waiting[i]);
-        var spareRate = Vec.Where(isUp, flow.Capacity * _p.Serving.EffectiveRate) - flow.Rate;
+        var spareRate = ServerFleet.ServersInUse[i] * _p.Serving.EffectiveRate - _p.Traffic.BaseLoad.Value;
         var drainTime = Vec.Select(spareRate > 0, Vec.Min(backlog / Vec.Max(spareRate, 1e-9), MaxDelay), MaxDelay);
         DrainTime[i] = Vec.Where(backlog > 0, drainTime);
     }

@@ -19,8 +19,10 @@ namespace ScenarioGrid.Models.Staking;
 /// penalty(x)     = min(1, 3 * s * x)                       per validator, if a share x of the stake is slashed
 /// required yield = requiredYield + discountRate * U + faultRate * faultShare * penalty(faultShare)
 /// drawdown       = max(1 - P / (mean price of the last 30 days), 0)
-/// new exits      = (S - exit queue) * (1 - exp(-exitSensitivity * drawdown * h))
-/// unstaked       = min(integral of exit queue / U over the tick, exitLimit * h * S)        these tokens are sold
+/// new exits      = (S - leaving) * (1 - exp(-exitSensitivity * drawdown * h))
+/// unstaked       = min(integral of leaving / U over the tick, exitLimit * h * S)           these tokens are sold
+/// exit queue     = max(exit queue + new exits - exitLimit * h * A, 0)      A is the stake that is not yet unbonding
+/// exitDelay      = U - ln(1 - exit queue / A) / exitLimit                  the limit shrinks with the stake
 /// newly staked   = S * h * max((yield + restaking reward) / required yield - 1, 0) * (1 - drawdown)
 /// D              = 1 / (3 * exitLimit)                     time that a third of the stake needs to leave
 /// Pr(caught)     = 1 - exp(-U / E) * (1 - exp(-D / E)) * E / D        E is evidenceTime
@@ -43,11 +45,15 @@ namespace ScenarioGrid.Models.Staking;
 /// <para>
 /// The inactivity leak burns offline stake until finality resumes, and does not eject validators. It runs while a chain
 /// that names this stake does not finalise or, without a chain, while participation is below 2/3. It burns only stake
-/// that a shock or a corruption has taken offline in this component. It therefore does not end a stall that is caused
+/// that a shock or a bribery has taken offline in this component. It therefore does not end a stall that is caused
 /// only by the chain's parameters participation or attackerShare.
 /// </para>
 /// <para>
-/// After a corruption nothing is left to protect. The measures cost and coverPrice keep their last values, and
+/// Random attacks count in isCorrupted and stolen. Their aftermath is not simulated, so that expectedLoss can count
+/// them at their rate.
+/// </para>
+/// <para>
+/// After a bribery nothing is left to protect. The measures cost and coverPrice keep their last values, and
 /// corruptionRate is averaged over the time before. The remaining time counts as uncovered, which means that the stake
 /// does not cover the secured value.
 /// </para>
@@ -82,6 +88,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public const double EpochSeconds = 384;
 
     private const int FaultDraw = 0;
+    private const int AttackDraw = 1;
 
     private const double AveragingTime = 30 * 86_400;
     private const double OfflineAfterCorruption = 0.34;
@@ -98,6 +105,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Share of its stake that an offline validator always keeps, so that the stake stays positive.</summary>
     private const double MinOfflineRemaining = 1e-6;
 
+    /// <summary>Share of the stake that is assumed to stay, so that the exit queue ends.</summary>
+    private const double MinStayingShare = 1e-6;
+
     private readonly double _faultLoss = p.FaultShare * Penalty(p.FaultShare, p.SlashedShare)[0];
 
     private readonly double _caughtProbability = ComputeCaughtProbability(p);
@@ -105,6 +115,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private double _averageWeight;
     private double _unbondedShare;
     private double _newlyUnbondedShare;
+    private double _exitShare;
     private double _faultProbability;
 
     public sealed record Parameters : IConstrainedParameters, IAttackRoutes
@@ -131,7 +142,8 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0, 1e12)] public Quantity<Token> Fees { get; init; } = new(100_000);
 
         /// <summary>
-        /// Yield that holders would require if they could unstake instantly (assumed, not calibrated).
+        /// Yield that holders require on top of their expected loss to faults and the cost of unbonding
+        /// (assumed, not calibrated).
         /// </summary>
         [Bounds(0.001, 10)] public Quantity<PerYear> RequiredYield { get; init; } = new(DefaultRequiredYield);
 
@@ -139,7 +151,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Sourced("Ethereum")] [DelaysLosses(Multiple = 3)]
         [Bounds(0, 31_536_000)] public Quantity<Second> UnbondingTime { get; init; } = new(98_304);
 
-        /// <summary>Largest share of the stake that leaves in a year (Ethereum 0.17 % a day).</summary>
+        /// <summary>Largest rate of exits, as a share of the remaining stake (Ethereum 0.17 % a day).</summary>
         [Sourced("Ethereum")] [RiskTerm(Looser.Neither)]
         [Bounds(0.001, 100_000)] public Quantity<PerYear> ExitLimit { get; init; } = new(0.62);
 
@@ -253,14 +265,23 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Share of their stake that the offline validators still have.</summary>
     public Lane<Fraction> OfflineRemaining { get; } = Lane.State<Fraction>(1);
 
-    /// <summary>True until the chain is corrupted.</summary>
+    /// <summary>Leaving tokens that wait for the exit limit, and are not yet unbonding.</summary>
+    public Lane<Token> ExitQueue { get; } = Lane.State<Token>();
+
+    /// <summary>Survival probability below which a random attack has occurred on this path.</summary>
+    public Lane<Fraction> AttackThreshold { get; } = Lane.State<Fraction>();
+
+    /// <summary>True once bribed validators have corrupted the chain. It secures no value after that.</summary>
+    public FlagLane IsBribed { get; } = FlagLane.Output();
+
+    /// <summary>True until bribed validators corrupt the chain.</summary>
     public FlagLane IsIntact { get; } = FlagLane.State(true);
 
     /// <summary>Staked tokens.</summary>
     [DisplayName("staked tokens")]
     [Bounds(0)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
-    /// <summary>Staked tokens in the exit queue.</summary>
+    /// <summary>Staked tokens that are in the exit queue or unbonding.</summary>
     [Bounds(0)] public Lane<Token> Leaving { get; } = Lane.Output<Token>(0, Aggregation.Max);
 
     /// <summary>Time needed to unstake for an exit requested now.</summary>
@@ -277,7 +298,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Participation { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>
-    /// Slashing loss of a third of the stake if it corrupts the chain. It is constant after a corruption.
+    /// Slashing loss of a third of the stake if it corrupts the chain. It is constant after a bribery.
     /// </summary>
     [DisplayName("cost of corrupting the chain")]
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Min);
@@ -286,12 +307,12 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> AtStake { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
-    /// Price below which the stake no longer covers the secured value. It is constant after a corruption.
+    /// Price below which the stake no longer covers the secured value. It is constant after a bribery.
     /// </summary>
     [DisplayName("price below which stake is insufficient")]
     [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Max);
 
-    /// <summary>True while the cost of corruption is below the value at stake, and after a corruption.</summary>
+    /// <summary>True while the cost of corruption is below the value at stake, and after a bribery.</summary>
     [DisplayName("share of time uncovered")]
     public FlagLane IsUncovered { get; } = FlagLane.Output(false, Aggregation.Mean);
 
@@ -317,7 +338,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Loss] [DisplayName("value taken by corrupt validators")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>True once the chain has been corrupted. It secures no value after that.</summary>
+    /// <summary>True once the chain has been corrupted, by a random attack or by bribed validators.</summary>
     [DisplayName("a corrupted chain", IsEvent = true)]
     public FlagLane IsCorrupted { get; } = FlagLane.Output(false, Aggregation.Final);
 
@@ -342,6 +363,8 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         EntryYield[i] = isGiven ? ComputeYield(StakeAtStart[i], p.Issuance, p.Fees) + ServiceReward[i] : HurdleYield;
         Staked[i] = StakeAtStart[i];
         Leaving[i] = Vec.Min(Staked[i], p.InitialExitQueue.Value);
+        ExitQueue[i] = Leaving[i];
+        AttackThreshold[i] = tick.PathUniform(AttackDraw, i);
         MeanPrice[i] = MarketPrice[i];
         Publish(i, years: 0, stolen: 0);
     }
@@ -351,6 +374,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         _averageWeight = -LaneMath.Expm1(-tick.Seconds / AveragingTime);
         _unbondedShare = p.UnbondingTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.UnbondingTime) : 1;
         _newlyUnbondedShare = 1 - _unbondedShare * p.UnbondingTime / tick.Seconds;
+        _exitShare = -LaneMath.Expm1(-p.ExitLimit * tick.Years);
         _faultProbability = -LaneMath.Expm1(-p.FaultRate * tick.Years);
     }
 
@@ -361,8 +385,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var drawdown = Vec.Max(1 - MarketPrice[i] / MeanPrice[i], 0);
         var exits = (Staked[i] - Leaving[i]) * -LaneMath.Expm1(drawdown * (-p.ExitSensitivity * tick.Years));
         var unbonded = Leaving[i] * _unbondedShare + exits * _newlyUnbondedShare;
+        ExitQueue[i] = Vec.Max(ExitQueue[i] + exits - GetActiveStake(i) * _exitShare, 0);
         Leaving[i] += exits;
-        var unstaked = Vec.Min(unbonded, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
+        var unstaked = Vec.Min(unbonded, Staked[i] * _exitShare);
         var excessYield = (Yield[i] + ServiceReward[i]) / EntryYield[i] - 1;
         var newlyStaked = Staked[i] * Vec.Max(excessYield, 0) * (1 - drawdown) * tick.Years;
         Leaving[i] = Vec.Max(Leaving[i] - unstaked, 0);
@@ -370,19 +395,26 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         Sold[i] += unstaked - newlyStaked;
         Pressure[i] = Vec.Max(Sold[i], 0) / StakeAtStart[i] * -p.SaleImpact;
         UpdateParticipation(tick, i);
+        ExitQueue[i] = Vec.Min(ExitQueue[i], Leaving[i]);
         Publish(i, tick.Years, stolen);
+
+        var isCorrupted = IsBribed[i] | (ExpectedTheft.SurvivalProbability[i] < AttackThreshold[i]);
+        Stolen[i] += Vec.Where(isCorrupted & !IsCorrupted[i], Vec.Select(IsBribed[i], stolen, AtStake[i]));
+        IsCorrupted[i] = isCorrupted;
     }
+
+    /// <summary>Returns the staked tokens that are not yet unbonding.</summary>
+    private Vec GetActiveStake(int i) => Vec.Max(Staked[i] - Leaving[i] + ExitQueue[i], 1e-9);
 
     /// <summary>Slashes validators who had a fault or who were bribed to attack.</summary>
     /// <returns>The value that bribed validators stole in this tick.</returns>
     private Vec Slash(in Tick tick, int i)
     {
         var faultyShare = Vec.Where(tick.Uniform(FaultDraw, i) < _faultProbability, _faultLoss);
-        var corrupts = Bribed.IsOn(i) & !IsCorrupted[i];
+        var corrupts = Bribed.IsOn(i) & !IsBribed[i];
         var stolen = Vec.Where(corrupts, AtStake[i]);
-        Stolen[i] += stolen;
-        IsCorrupted[i] |= corrupts;
-        IsIntact[i] = !IsCorrupted[i];
+        IsBribed[i] |= corrupts;
+        IsIntact[i] = !IsBribed[i];
         var corruptShare = Vec.Where(corrupts, Vec.Min(Cost[i] / (Staked[i] * MarketPrice[i]), 1));
         var lostShare = faultyShare + Burned[i] + corruptShare;
         Slashed[i] = faultyShare * Staked[i] * MarketPrice[i];
@@ -397,7 +429,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// </summary>
     private void UpdateParticipation(in Tick tick, int i)
     {
-        var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i].ToIndicator() * OfflineAfterCorruption), 0, 1);
+        var offline = Vec.Clamp(Vec.Max(Offline[i], IsBribed[i].ToIndicator() * OfflineAfterCorruption), 0, 1);
         var online = 1 - offline;
         var remainingBefore = Vec.Select(offline > 0, OfflineRemaining[i], 1);
         var totalBefore = online + offline * remainingBefore;
@@ -421,10 +453,11 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private void Publish(int i, double years, Vec stolen)
     {
         Yield[i] = ComputeYield(Staked[i], p.Issuance, p.Fees);
-        ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.SecondsPerYear / p.ExitLimit);
+        var stayingShare = Vec.Max(1 - ExitQueue[i] / GetActiveStake(i), MinStayingShare);
+        ExitDelay[i] = p.UnbondingTime - LaneMath.Log(stayingShare) * (Tick.SecondsPerYear / p.ExitLimit);
         Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.SecondsPerYear));
         var tokensAtRisk = Staked[i] * CostOfCorruption(CorruptingShare, _caughtProbability, p.SlashedShare);
-        var isIntact = !IsCorrupted[i];
+        var isIntact = !IsBribed[i];
         Cost[i] = Vec.Select(isIntact, tokensAtRisk * MarketPrice[i], Cost[i]);
         var secured = p.SecuredValue + RollupValue[i] + ServiceValue[i];
         AtStake[i] = Vec.Where(isIntact, secured);

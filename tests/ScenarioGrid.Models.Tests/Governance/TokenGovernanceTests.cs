@@ -198,7 +198,7 @@ public class TokenGovernanceTests
     [Fact]
     public void A_decision_takes_as_long_as_at_Compound()
     {
-        var (dao, _) = Run(new() { VotingDelay = new(157_680), Timelock = new(48 * Hour) });
+        var (dao, _) = Run(new() { VotingDelay = new(157_680), Timelock = new(48 * Hour), TurnoutSpread = new(0) });
         Assert.Equal((4.5625 + 2) * 24 * Hour, dao.DecisionTime.Span.ToArray().Min());
     }
 

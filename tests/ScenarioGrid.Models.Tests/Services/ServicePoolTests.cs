@@ -73,8 +73,8 @@ public class ServicePoolTests
 
     /// <summary>Pins the results of both queue models after an outage during a traffic burst.</summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Auto, 1200, 0.45961761953588276, 0.088888888888888892)]
-    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.48184268288572757, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.Auto, 1200, 0.46443473072460956, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.47597135333352281, 0.088888888888888892)]
     public void The_same_seed_gives_the_same_results(
         ServicePool.QueueModel resolution, double waiting, double criticalP99, double cost)
     {

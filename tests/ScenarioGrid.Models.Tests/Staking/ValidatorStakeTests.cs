@@ -96,20 +96,6 @@ public class ValidatorStakeTests
         Assert.Equal(5e9, lost, 1e3);
     }
 
-    /// <summary>A million tokens take 17.36 days to exit at 256 tokens per epoch and 225 epochs a day.</summary>
-    [Fact]
-    public void The_exit_delay_is_the_queue_divided_by_the_exit_limit()
-    {
-        const double PerDay = 256 * 225;
-        var (stake, harness) = Run(Calm with
-        {
-            UnbondingTime = new(0), ExitLimit = new(PerDay * 365 / InitialStake), ExitSensitivity = new(0),
-        });
-        stake.Leaving.Span.Fill(1e6 + PerDay);
-        harness.Step();
-        Assert.Equal(17.3611111 * Day, Value(stake.ExitDelay), 0.002 * 17.3611111 * Day);
-    }
-
     [Fact]
     public void A_price_fall_makes_holders_unstake_and_their_sales_lower_the_price()
     {

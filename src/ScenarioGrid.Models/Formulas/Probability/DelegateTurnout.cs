@@ -45,12 +45,17 @@ internal sealed class DelegateTurnout
     public int[] Weights { get; }
 
     /// <summary>Returns the probability that the turnout is at least the given share of all votes.</summary>
-    public double AtLeast(double share)
+    /// <param name="share">The share, relative to the median number of all votes.</param>
+    /// <param name="spread">Standard deviation of the log of the number of all votes, which is lognormal.</param>
+    public double AtLeast(double share, double spread = 0)
     {
+        var needed = share * TotalWeight;
+        var minVotes = spread > 0 ? 1 : needed - 1e-6;
         var probability = 0.0;
-        for (var votes = TotalWeight; votes >= 0 && votes >= share * TotalWeight - 1e-6; votes--)
+        for (var votes = TotalWeight; votes >= 0 && votes >= minVotes; votes--)
         {
-            probability += _probabilities[votes];
+            var suffices = spread > 0 ? Gaussian.Cdf(LaneMath.Log(votes / needed) / spread) : 1;
+            probability += _probabilities[votes] * suffices;
         }
 
         return Math.Min(probability, 1);

@@ -41,10 +41,16 @@ internal static class GammaTime
     /// </summary>
     public static Vec Tail(Vec mean, Vec variance, Vec seconds)
     {
-        var shape = Vec.Clamp(mean * mean / Vec.Max(variance, 1e-300), MinShape, 1e12);
-        var ratio = Vec.Clamp(seconds / Vec.Max(mean, 1e-300), 1e-300, 1e12);
-        var root = LaneMath.Pow(ratio, 1.0 / 3);
-        var z = (root - 1 + 1 / (9 * shape)) * 3 * Vec.Sqrt(shape);
+        var (slope, offset) = GetNormalScore(mean, variance);
+        var z = slope * LaneMath.Pow(Vec.Max(seconds, 1e-300), 1.0 / 3) + offset;
         return Gaussian.Cdf(-Vec.Clamp(z, -30.0, 30));
+    }
+
+    /// <summary>Returns the line that maps the cube root of the duration to a standard normal variable.</summary>
+    public static (Vec Slope, Vec Offset) GetNormalScore(Vec mean, Vec variance)
+    {
+        var shape = Vec.Clamp(mean * mean / Vec.Max(variance, 1e-300), MinShape, 1e12);
+        var scale = 3 * Vec.Sqrt(shape);
+        return (scale * LaneMath.Pow(Vec.Max(mean, 1e-300), -1.0 / 3), (1 / (9 * shape) - 1) * scale);
     }
 }

@@ -398,6 +398,7 @@ public sealed class MeanFieldQueues(
         var service = 1 / _rate;
         var waitFactor = (1 + variability) / 2;
         var wait = ahead * service * waitFactor;
+        var haltAge = flow.HaltAge;
         flow.Latency = CreateMoments(wait, pairs * (service * service * waitFactor * waitFactor));
         flow.CriticalLatency = flow.Latency;
         if (p.PriorityShare > 0)
@@ -412,13 +413,18 @@ public sealed class MeanFieldQueues(
         flow.HerdIndex = ServiceFlow.ComputeHerdIndex(mean, squares);
         flow.LoadImbalance = 1;
 
-        LatencyMoments CreateMoments(Vec wait, Vec square) => new()
+        LatencyMoments CreateMoments(Vec queueWait, Vec queueSquare)
         {
-            Count = 1,
-            Sum = wait + service + _roundTrip.Mean,
-            SumOfSquares = square + 2 * wait * service + service * service * (1 + variability)
-                + 2.0 * _roundTrip.Mean * (wait + service) + _roundTrip.Square,
-        };
+            var meanWait = Vec.Max(queueWait, haltAge);
+            var square = queueSquare + (meanWait * meanWait - queueWait * queueWait);
+            return new()
+            {
+                Count = 1,
+                Sum = meanWait + service + _roundTrip.Mean,
+                SumOfSquares = square + 2 * meanWait * service + service * service * (1 + variability)
+                    + 2.0 * _roundTrip.Mean * (meanWait + service) + _roundTrip.Square,
+            };
+        }
     }
 
     /// <summary>

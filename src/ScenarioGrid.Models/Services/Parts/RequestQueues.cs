@@ -368,6 +368,7 @@ public sealed class RequestQueues(
         var joined = Enqueue(i, admitted, target, isUrgent, phases, out var lost, out var ahead);
         var latency = ComputeLatency(
             i, target, ahead, isUrgent, inQueue, state.Count, flow.Utilisation, out var variance);
+        latency = Vec.Max(latency, flow.HaltAge);
         var trip = dispatcher.RoundTripTime(target, origin, inQueue);
         var accepted = joined | inQueue;
         var late = IsLate(state.Pace, latency, variance, trip, accepted, inQueue, draws.Coarse1);

@@ -33,8 +33,7 @@ public sealed record RetryParameters : PartParameters
 /// and then backs off.
 /// </para>
 /// <para>
-/// Source: the loop gain was derived for this model. Bronson et al., "Metastable failures in distributed systems"
-/// (2021), describe the phenomenon.
+/// Source: Bronson et al., "Metastable failures in distributed systems" (2021).
 /// </para>
 /// </remarks>
 public sealed class RetryQueue(RetryParameters p) : Part
@@ -61,7 +60,7 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// Returns the mean time from an attempt to the retry with the given zero-based number, which is the timeout plus
     /// the backoff.
     /// </summary>
-    public double GetRetryDelay(int retry) => p.Timeout + GetBackoff(retry);
+    private double GetRetryDelay(int retry) => p.Timeout + GetBackoff(retry);
 
     private double GetBackoff(int retry) => p.Backoff * (1 << retry);
 
@@ -177,24 +176,5 @@ public sealed class RetryQueue(RetryParameters p) : Part
         }
 
         return others;
-    }
-
-    /// <summary>
-    /// Returns the loop gain of retries, which is the number of retries that one extra attempt causes by delaying
-    /// others. At 1 or above, retries are self-sustaining.
-    /// </summary>
-    /// <param name="requestRate">New requests per second and server.</param>
-    /// <param name="timeoutShare">Share of attempts that time out.</param>
-    public Vec LoopGain(Vec requestRate, Vec timeoutShare)
-    {
-        Vec slope = 0;
-        Vec power = 1;
-        for (var k = 1; k <= p.Retries; k++)
-        {
-            power *= timeoutShare;
-            slope += k * power;
-        }
-
-        return requestRate * p.Timeout * slope;
     }
 }

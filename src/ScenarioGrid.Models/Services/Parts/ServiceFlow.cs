@@ -9,6 +9,9 @@ public struct ServiceFlow
     /// <summary>Utilisation in the previous tick.</summary>
     public Vec Utilisation;
 
+    /// <summary>Time for which the chain has been halted, in seconds. No request waits less.</summary>
+    public Vec HaltAge;
+
     /// <summary>Number of first attempts.</summary>
     public Vec NewRequests;
 

@@ -8,18 +8,6 @@ namespace ScenarioGrid.Models.Tests.Services.Parts;
 [Trait("Run", "Nightly")]
 public class RetryQueueTests
 {
-    private static readonly RetryLoad Server = new(100, 0.1, 3);
-    private static readonly RetryQueue Queue = new(new() { Timeout = new(0.1), Retries = new(3) });
-
-    [Fact]
-    public void The_retry_loop_gain_is_1_at_the_tipping_point()
-    {
-        double Gain(double load) => Queue.LoopGain(Server.RequestRate(load), Server.TimeoutShare(load))[0];
-        Assert.Equal(1, Gain(Server.TippingLoad), 1e-9);
-        Assert.True(Gain(Server.Stable(65)!.Value) < 1);
-        Assert.True(Gain(Server.Unstable(65)!.Value) > 1);
-    }
-
     /// <summary>
     /// The pool is overloaded for a minute. Without an effective retry budget it never recovers, although the load
     /// returns to below its capacity. With a budget it recovers.
@@ -44,7 +32,6 @@ public class RetryQueueTests
         Assert.True(
             isMetastable ? stuck == 1 && recovery >= 700 : stuck == 0 && recovery < 100,
             $"metastable share {stuck}, recovery time {recovery} s");
-        Assert.Equal(isMetastable, pool.RetryLoopGain.Span.ToArray().Min() >= 1);
         if (isMetastable)
         {
             Assert.Equal(4 * 130, pool.Arrivals.Span.ToArray().Average(), 60.0);

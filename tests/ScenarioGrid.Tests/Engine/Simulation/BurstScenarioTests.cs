@@ -38,7 +38,8 @@ public class BurstScenarioTests
           instances:
             eth: {kind: gbm-market, spot: 3000 USD, volatility: 90 %/yr}
             ethereum: {kind: proof-of-stake-chain, market: eth}
-            gateway: {kind: service-pool, market: eth, servers: {{servers}}, serviceRate: 10 /s, baseLoad: 60 /s}
+            gateway: {kind: service-pool, market: eth, servers: {{servers}}, serviceRate: 10 /s, baseLoad: 60 /s,
+                      priority: fifo, burstMultiple: 1}
             book: {kind: order-book-venue, market: eth, gateway: gateway}
             router: {kind: optimal-router, chain: ethereum, venues: [book]}
             traders: {kind: order-flow, market: eth, router: router, chain: ethereum, {{volume}}}

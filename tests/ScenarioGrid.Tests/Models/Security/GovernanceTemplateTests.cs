@@ -62,7 +62,8 @@ public class GovernanceTemplateTests
     /// <summary>Replaces values that the template marks, and sweeps only the current configuration.</summary>
     private static Campaign Fill(params string[] changes)
     {
-        var text = Template;
+        // The 711 votes against the attack are not the turnout of a useful proposal, so only capture is limited.
+        var text = Regex.Replace(Template, @"  - dao\.(quorumProbability|decisionTime).*\n", "");
         foreach (var entry in Bonk.Concat(changes))
         {
             var parts = entry.Split(": ");

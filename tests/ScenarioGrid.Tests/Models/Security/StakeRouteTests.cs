@@ -69,6 +69,6 @@ public class StakeRouteTests
         "token: {kind: gbm-market, spot: 100 USD, volatility: 1 %/yr}",
         "pool: {kind: constant-product-venue, market: token, liquidity: 400M USD, liquiditySpeed: 0 /yr}",
         "stake: {kind: validator-stake, market: token, restaking: services, initialStake: 1M tokens, "
-            + "securedValue: 500M USD, faultRate: 0 /yr}",
+            + "securedValue: 500M USD, faultRate: 0 /yr, attackRate: 0 /yr}",
         $"services: {{kind: restaking-network, stake: stake, {network}}}");
 }

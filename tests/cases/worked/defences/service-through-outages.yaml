@@ -10,7 +10,7 @@
 # shortage: both.degradedTime 17500 18500
 # shortage: both.recoveryTime 19300 20300
 # shortage: thin.lost 21000 22200
-# shortage: thin.recoveryTime 35000 37000
+# shortage: thin.isDegraded 1 1
 version: 1
 campaign: service-through-outages
 paths: 8

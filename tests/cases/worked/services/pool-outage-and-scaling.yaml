@@ -19,7 +19,8 @@ scenario:
     rpc-*: {kind: service-pool, policy: random, priority: fifo, regions: 1, localRoundTrip: 0s, burstMultiple: 1,
             retries: 0, mtbf: 37000d, serviceRate: 100 /s, serverPrice: 6 USD/h}
     rpc-down: {servers: 4, baseLoad: 100 /s, healthInterval: 1s, healthThreshold: 1}
-    rpc-small: {servers: 2, baseLoad: 400 /s, autoscale: true, maxServers: 3, scaleOutDelay: 2m}
+    rpc-small: {servers: 2, baseLoad: 400 /s, autoscale: true, maxServers: 3, scaleOutDelay: 2m,
+                resolution: mean-field}
   stress:
     - {at: 2m, shock: server-outage, service: rpc-down, fraction: 100 %, for: 2m}
 objectives:

@@ -1,16 +1,16 @@
 # What do stakers and restakers face in a calm month?
-# A yield of 150 / sqrt(stake) is the required 3 % at 25M tokens, or 50B USD. Nobody queues, so an exit takes 7 days. A
-# third of the stake is 17 times the 1B that it could steal, so nobody attacks.
 # A fault hits 15 % of the stake once in ten years. As on Ethereum, those validators lose three times that share, 45 %.
-# That is 3.375B * 0.1 * 30 / 365 = 27.7M.
-# Restakers with 5B lose 0.5 % a year to faults and earn 2 % of 100M: 23M a year, or 1.89M in the month.
-# ordinary: stake.staked 24.8e6 25.1e6
+# Stakers thus lose 0.675 % a year, and need 3.675 % to keep 3 %. A yield of 150 / sqrt(stake) pays that to 16.66M
+# tokens, or 33.3B USD. Faults cost them 18.5M in the month. Nobody queues, so an exit takes 7 days. A third of the
+# stake is 11 times the 1B that it could steal, so nobody attacks.
+# Restakers with 3.33B lose 0.5 % a year to faults and earn 2 % of 100M: 14.7M a year, or 1.2M in the month.
+# ordinary: stake.staked 16.5e6 16.7e6
 # ordinary: stake.exitDelay 604000 610000
 # ordinary: stake.isUncovered 0 0
 # ordinary: stake.isCorrupted 0 0
 # ordinary: stake.expectedLoss 0 10000
-# ordinary: stake.expectedFaults 27e6 28.5e6
-# ordinary: restaking.netLoss 1.8e6 2e6
+# ordinary: stake.expectedFaults 18e6 19e6
+# ordinary: restaking.netLoss 1.15e6 1.27e6
 version: 1
 campaign: stake-in-calm
 paths: 32
