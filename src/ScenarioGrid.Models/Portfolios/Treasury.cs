@@ -153,7 +153,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     [Peak(IsLowest = true)]
     public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Value of dollars and of ether at its venue's price, less the expenses due. It can be negative.</summary>
+    /// <summary>Value of dollars and ether at its venue's price, less the expenses due. It can be negative.</summary>
     [Peak(IsLowest = true)]
     public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
