@@ -26,8 +26,8 @@ scenario:
     vaults: {kind: cdp-lending, chain: fraud-proofs, oracle: twap, router: pool, debt: 50M USD,
              initialInsuranceFund: 1M USD}
 measures:
-  cost: vaults.chain.expectedLoss + vaults.chain.lockedCost + vaults.chain.fastExitFee
-    + vaults.chain.proofCost
+  # Fees for fast exits are left out. They repay capital that lockedCost counts, and a margin that all designs share.
+  cost: vaults.chain.expectedLoss + vaults.chain.lockedCost + vaults.chain.proofCost
 sweep:
   vaults.chain: [fraud-proofs, proofs-3h, proofs-21h, proofs-3d, both-proofs]
   council.upgradeDelay: [0s, 2d, 14d]

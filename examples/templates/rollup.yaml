@@ -30,6 +30,7 @@ scenario:
       kind: security-council
       signers: 12                     # REPLACE: the keys that can upgrade the contracts, under "Permissions"
       threshold: 9                    # REPLACE: the signatures that an upgrade requires
+      availability: 90 %              # the share of time that a signer can be reached; an absence lasts a week
       upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
       missProbability: 100 %          # REPLACE: the share of thefts that it fails to freeze; lower it only on evidence
   stress:
@@ -57,3 +58,6 @@ limits:
   - rollup.annualLoss < 45M USD       # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
   # This probability presumes that the false claim above is made. An annual rate also counts how rarely that happens.
   - rollup.fraudAccepted.prob < 2 %   # REPLACE: the probability of this attack's success that your policy tolerates
+  # These limits bound what the safeguards cost: a longer window, a higher threshold and a longer upgrade delay.
+  - rollup.withdrawalDelay.mean < 10d # REPLACE: the wait for a withdrawal that your users tolerate
+  - owner.fixTime.mean < 5d           # REPLACE: the time within which an urgent fix must take effect

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// probability of success.
 /// </para>
 /// <code>
-/// rewards   = z * R * q / (1 - q)                   earned by the private branch if it wins
+/// rewards   = R * min(z * q / (1 - q), z + 1)       earned by the private branch if it wins
 /// cost      = rent * rewards                        hash power until the deposit is credited
 /// deposit   = min(deposit limit, cash - cost)
 /// elsewhere = min(otherDeposits, cash - cost - deposit)
@@ -25,7 +25,10 @@ namespace ScenarioGrid.Models.Attacks;
 /// The deposit is capital rather than cost, because the attacker recovers it whether or not the attack succeeds. The
 /// attacker tries again, with any earnings, while these conditions hold and the cash suffices.
 /// </para>
-/// <para>The attacker is assumed to rent at most 1.5 times the honest hash power.</para>
+/// <para>
+/// The attacker stops renting once the private branch is long enough. Blocks that are needed to catch up after bad luck
+/// are not charged.
+/// </para>
 /// <para>
 /// Source: Ethereum Classic, August 2020: 204,000 USD paid for hash power, blocks worth 93,000 USD, 5.6M USD double
 /// spent. The cost and gain formulas are derived for this model.
@@ -52,7 +55,6 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     private const double Waiting = 0;
     private const double Mining = 1;
     private const double Publishing = 2;
-    private const double MaxBlockShare = 0.6;
 
     public sealed record Parameters
     {
@@ -236,8 +238,8 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Starts an attempt on the paths where its expected profit is acceptable.</summary>
     private void Decide(int i, Mask isWaiting)
     {
-        var share = Vec.Min(AttackerBlockShare[i], MaxBlockShare);
-        var blockRewards = share / (1 - share) * Depth[i] * BlockReward[i];
+        var relativeSpeed = AttackerBlockShare[i] / Vec.Max(1 - AttackerBlockShare[i], 1e-9);
+        var blockRewards = Vec.Min(relativeSpeed * Depth[i], Depth[i] + 1) * BlockReward[i];
         var cost = blockRewards * p.Rent;
         var spareCash = Vec.Max(Cash[i] - cost, 0);
         var deposit = Vec.Min(Prize[i], spareCash);

@@ -42,7 +42,8 @@ public enum BidRule
 /// Q'        = (demanded - used) * min(1, (b' / b)^-e) * exp(-slot / mean life of a pending transaction)
 /// fixed     = 1 if bidMultiple * A >= b + tip, else 0
 /// inclusion = (1 - attackerShare) * (adaptiveBidders * used / demanded + (1 - adaptiveBidders) * fixed)
-/// delay     = slot / (inclusion * p) + time halted so far    at most a day
+/// delay     = slot / (inclusion * p) + time halted so far
+///             at most the delay of an adaptive bid + the time for which fixed bids have been too low
 /// finality  = (finalityEpochs + 1/2) * epoch + time for which finality has stalled
 /// </code>
 /// <para>
@@ -252,6 +253,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Log of the blob fee in wei.</summary>
     public Lane<Number> LogBlobFee { get; } = Lane.State<Number>();
 
+    /// <summary>Time for which fixed bids have been too low to be included.</summary>
+    public Lane<Second> OutbidTime { get; } = Lane.State<Second>();
+
     /// <summary>Time for which participation has been sufficient without interruption.</summary>
     public Lane<Second> QuorumTime { get; } = Lane.State<Second>();
 
@@ -398,7 +402,16 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         var inclusion = honest * (p.AdaptiveBidders * adaptiveInclusion + (1 - p.AdaptiveBidders) * fixedInclusion);
         ChainPorts.Inclusion[i] = Vec.Where(up, inclusion);
         ChainPorts.StaticInclusion[i] = Vec.Where(up, honest * fixedInclusion);
-        ChainPorts.Delay[i] = Vec.Min(p.Gas.Slot / (inclusion * proposing), ChainPorts.MaxDelay);
+        var delay = Vec.Min(p.Gas.Slot / (inclusion * proposing), ChainPorts.MaxDelay);
+        var isOutbid = fixedInclusion <= 0;
+        OutbidTime[i] = Vec.Where(isOutbid, OutbidTime[i] + GasMarket.Slots * p.Gas.Slot);
+        if (isOutbid.Any)
+        {
+            var adaptiveDelay = p.Gas.Slot / (honest * adaptiveInclusion * proposing);
+            delay = Vec.Select(isOutbid, Vec.Min(delay, adaptiveDelay + OutbidTime[i]), delay);
+        }
+
+        ChainPorts.Delay[i] = delay;
     }
 
     private void SetBlobFee(int i, Vec demand, Vec proposing)

@@ -13,14 +13,18 @@ namespace ScenarioGrid.Models.Cryptography;
 /// <code>
 /// speed        = proverSpeed / ((1 - f) + f / N)
 /// queue        = gas of closed batches, which rises whenever a batch closes and falls at that speed
-/// latency      = batchInterval + (queue when the open batch closes + batch) / speed + wrapping time
-/// cost         = provers * proverCost * h + proofs * gas of a verification * gas price
+/// latency      = batchInterval + (queue when the open batch closes + batch) / speed of all provers + wrapping time
+/// cost         = provers * proverCost * h + finished proofs * gas of a verification * gas price
 /// joint breaks = breakRate * (c + 2 * (1 - c) * (1 - exp(-(1 - c) * breakRate * repairTime)))
 /// forgery cost = 2^(bits of security - bitsLost) * cost of an operation        summed over the proof systems
 /// </code>
 /// <para>
 /// A break is a flaw that makes forgery free until the verifier is fixed. One system breaks at the rate breakRate, and
 /// two systems are broken together at the rate of joint breaks.
+/// </para>
+/// <para>
+/// The end of an outage is not known in advance. From its start until its backlog is proven, the latency is therefore
+/// at least that of the oldest unproven batch.
 /// </para>
 /// <para>
 /// The latency is that of the first transaction in a batch, which waits longest. All machines work together on one
@@ -51,6 +55,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     private readonly ProofScheme _second = ProofScheme.From(p.SecondProof);
     private readonly double _jointBreakRate = JointBreakRate(p);
     private readonly double _proofsPerBatch = p.SecondProof == ProofSystem.None ? 1 : 2;
+    private readonly double _fullSpeed = p.ProverSpeed / (1 - p.ParallelShare + p.ParallelShare / p.Provers);
     private double _breakProbability;
 
     public sealed record Parameters
@@ -112,6 +117,24 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Work of the batch that is open.</summary>
     public Lane<Gas> Batch { get; } = Lane.State<Gas>();
 
+    /// <summary>Number of closed batches that are not yet proven.</summary>
+    public Lane<Count> QueuedBatches { get; } = Lane.State<Count>();
+
+    /// <summary>Work that has accumulated because the load exceeded the speed.</summary>
+    public Lane<Gas> Backlog { get; } = Lane.State<Gas>();
+
+    /// <summary>Age of the oldest work in the backlog.</summary>
+    public Lane<Second> BacklogAge { get; } = Lane.State<Second>();
+
+    /// <summary>True from the start of an outage until its backlog is proven.</summary>
+    public FlagLane IsDisrupted { get; } = FlagLane.State();
+
+    /// <summary>Time between batches.</summary>
+    public Lane<Second> ProofInterval { get; } = Lane.Output<Second>(p.BatchInterval);
+
+    /// <summary>Time from the closing of the oldest unproven batch to its proof.</summary>
+    [Bounds(0)] public Lane<Second> ProofAge { get; } = Lane.Output<Second>();
+
     /// <summary>Time until the current break is fixed.</summary>
     public Lane<Second> RepairRemaining { get; } = Lane.State<Second>();
 
@@ -126,11 +149,12 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Gas of closed batches that are not yet proven.</summary>
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Aggregation.Max);
 
-    /// <summary>Time until the first transaction of the open batch is proven, capped at ten years.</summary>
-    [Bounds(0, 10 * Tick.SecondsPerYear)]
-    public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+    /// <summary>
+    /// Time until the first transaction of a batch is proven. An outage counts for as long as it has lasted.
+    /// </summary>
+    [Bounds(0)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
-    /// <summary>Cost of machines and proofs in the tick.</summary>
+    /// <summary>Cost of all machines, online or not, and of verifying the finished proofs.</summary>
     [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Annual rate at which all proof systems are broken at the same time.</summary>
@@ -139,11 +163,13 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Cost of forging a proof.</summary>
     [Bounds(0)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
+    private double WrapSeconds => Math.Max(_first.WrapSeconds, _second.WrapSeconds);
+
     protected override void Start(in Tick tick, int i)
     {
         ForgeryCost[i] = ComputeForgeryCost(i);
         Breaks[i] = _jointBreakRate;
-        Latency[i] = p.BatchInterval + Math.Max(_first.WrapSeconds, _second.WrapSeconds);
+        Latency[i] = p.BatchInterval + WrapSeconds;
     }
 
     protected override void BeginTick(in Tick tick) =>
@@ -155,10 +181,12 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         var load = Load[i] * (_proofsPerBatch / tick.Seconds);
         var online = p.Provers * (1 - Vec.Clamp(ServersDown[i], 0, 1));
         var speed = Vec.Where(online > 0, p.ProverSpeed / (1 - p.ParallelShare + p.ParallelShare / online));
-        var closedBatches = ProveBatches(i, load, speed, tick.Seconds);
-        Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), load);
+        var provenBatches = ProveBatches(i, load, speed, tick.Seconds);
+        UpdateProofAge(i, load, speed, tick.Seconds);
+        IsDisrupted[i] = (ServersDown[i] > 0) | (IsDisrupted[i] & (Backlog[i] > 0));
+        Latency[i] = p.BatchInterval + Vec.Max(TimeToProof(i, load), Vec.Where(IsDisrupted[i], ProofAge[i]));
 
-        GasUsed[i] = closedBatches * (_first.Gas + _second.Gas);
+        GasUsed[i] = provenBatches * (_first.Gas + _second.Gas);
         ProvingCost[i] = Gas.Compute(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
 
         var isBroken = tick.Uniform(BreakDraw, i) < _breakProbability;
@@ -167,11 +195,12 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     }
 
     /// <summary>
-    /// Advances the queue through the batches that close in the tick (Lindley's recursion), and returns their number.
-    /// Load and speed are in gas per second.
+    /// Advances the queue through the batches that close in the tick (Lindley's recursion), and returns the number of
+    /// batches proven. Load and speed are in gas per second.
     /// </summary>
     private Vec ProveBatches(int i, Vec load, Vec speed, double seconds)
     {
+        var work = Queue[i] + Batch[i] + load * seconds;
         var timeToFirst = Vec.Max(p.BatchInterval - BatchAge[i], 0);
         var closed = Vec.Floor((BatchAge[i] + seconds) / p.BatchInterval + 1e-9);
         var closes = closed > 0;
@@ -185,18 +214,32 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         BatchAge[i] = Vec.Max(BatchAge[i] + seconds - closed * p.BatchInterval, 0);
         Queue[i] = Vec.Max(Vec.Select(closes, afterLast - speed * BatchAge[i], Queue[i] - speed * seconds), 0);
         Batch[i] = Vec.Select(closes, load * BatchAge[i], Batch[i] + load * seconds);
-        return closed;
+
+        var batches = QueuedBatches[i] + closed;
+        QueuedBatches[i] = batches * Vec.Min(Queue[i] / Vec.Max(work - Batch[i], 1e-9), 1);
+        return batches - QueuedBatches[i];
     }
 
-    /// <summary>Returns the time from the opening of the current batch to its proof, at the current load.</summary>
-    private Vec TimeToProof(int i, Vec speed, Vec load)
+    /// <summary>Ages the backlog, which is taken as evenly spread over its ages.</summary>
+    private void UpdateProofAge(int i, Vec load, Vec speed, double seconds)
+    {
+        var work = Backlog[i] + load * seconds;
+        var unprovenShare = Vec.Max(1 - speed * seconds / Vec.Max(work, 1e-9), 0);
+        Backlog[i] = work * unprovenShare;
+        BacklogAge[i] = (BacklogAge[i] + seconds) * unprovenShare;
+
+        // The machines online work on a batch for up to one interval, and all machines do the rest.
+        var onlineShare = Vec.Where(speed > 0, Vec.Min(load / Vec.Max(speed, 1e-9), 1));
+        var batchTime = (onlineShare + Vec.Max(load - speed * onlineShare, 0) * (1 / _fullSpeed)) * p.BatchInterval;
+        ProofAge[i] = BacklogAge[i] + batchTime + WrapSeconds;
+    }
+
+    /// <summary>Returns the time from the closing of the open batch to its proof, if all machines work.</summary>
+    private Vec TimeToProof(int i, Vec load)
     {
         var wait = Vec.Max(p.BatchInterval - BatchAge[i], 0);
-        var secondsPerGas = 1 / speed;
-        var queueTime = Vec.Max(Queue[i] * secondsPerGas - wait, 0);
-        var batchTime = (Batch[i] + load * wait) * secondsPerGas;
-        var wrapTime = Math.Max(_first.WrapSeconds, _second.WrapSeconds);
-        return Vec.Min(p.BatchInterval + queueTime + batchTime + wrapTime, 10 * Tick.SecondsPerYear);
+        var queue = Vec.Max(Queue[i] - wait * _fullSpeed, 0);
+        return (queue + Batch[i] + load * wait) * (1 / _fullSpeed) + WrapSeconds;
     }
 
     private Vec ComputeForgeryCost(int i)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 
@@ -15,7 +16,12 @@ namespace ScenarioGrid.Models.Governance;
 /// <code>
 /// Pr(not stopped) = missProbability + (1 - missProbability) * exp(-upgradeDelay / reactionTime)
 /// captureRate     = keyTheftRate * Pr(not stopped)
+/// fixTime         = reactionTime + mean time until k signers have signed + upgradeDelay
 /// </code>
+/// <para>
+/// A signer who is away when a fix is proposed returns after outageTime on average. A signer who is present signs after
+/// signingTime on average. Both times are exponential, and only fixTime depends on them.
+/// </para>
 /// <para>
 /// Legitimate upgrades, such as a fixed verifier, are subject to the same delay. Each rollup or bridge reports its
 /// value to its council, and all that share a council are lost together. The council's measure stolen repeats their
@@ -39,7 +45,7 @@ namespace ScenarioGrid.Models.Governance;
 [MainParameters(
     "signers", "threshold", "upgradeDelay", "reactionTime", "missProbability", "keyCompromise", "correlation",
     "largestOrganisation", "keyRotation", "commonCause")]
-[MainMeasures("isCompromised", "captures", "stolen", "stops")]
+[MainMeasures("isCompromised", "captures", "stolen", "fixTime")]
 public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 {
     private const int KeyDraw = 0;
@@ -49,6 +55,10 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     {
         /// <summary>Key holders and their breach rates.</summary>
         public KeyParameters Keys { get; init; } = new() { Signers = new(12), Threshold = new(9) };
+
+        /// <summary>Availability of the signers, who are people rather than servers.</summary>
+        public SignerAvailabilityParameters Attendance { get; init; } =
+            new() { Availability = new(0.9), OutageTime = new(604_800), SigningTime = new(14_400) };
 
         /// <summary>Delay until an upgrade takes effect. With 0, upgrades are immediate.</summary>
         [RiskTerm(Looser.Neither)] [DelaysLosses(FollowsAttack = true)]
@@ -97,6 +107,33 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
                 Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, Keys.MinOperators),
             };
         }
+
+        internal double ComputeFixTime()
+        {
+            // Each element is the mean time to the quorum, given the number of signers who are away.
+            var signers = (int)Keys.Signers;
+            var remaining = new double[signers + 1];
+            for (var unsigned = signers - (int)Keys.Threshold + 1; unsigned <= signers; unsigned++)
+            {
+                for (var away = 0; away <= unsigned; away++)
+                {
+                    var signingRate = (unsigned - away) / Math.Max(Attendance.SigningTime, 1e-9);
+                    var returnRate = away / Attendance.OutageTime.Value;
+                    var afterReturn = away > 0 ? remaining[away - 1] : 0;
+                    remaining[away] =
+                        (1 + signingRate * remaining[away] + returnRate * afterReturn) / (signingRate + returnRate);
+                }
+            }
+
+            var timeToQuorum = remaining[0];
+            for (var away = 1; away <= signers; away++)
+            {
+                var probability = BinomialTail.AtLeast(signers, away, 1 - Attendance.Availability);
+                timeToQuorum += probability * (remaining[away] - remaining[away - 1]);
+            }
+
+            return ReactionTime + timeToQuorum + UpgradeDelay;
+        }
     }
 
     /// <summary>The k-of-n upgrade keys.</summary>
@@ -130,6 +167,13 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// Time that the council takes to decide on a pause, for guards that delegate the decision to it.
     /// </summary>
     public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(p.ReactionTime);
+
+    /// <summary>
+    /// Mean time to detect an incident, collect the signatures for an upgrade and wait for its delay. It leaves out the
+    /// time to write the fix.
+    /// </summary>
+    [DisplayName("time to ship a fix")] [Bounds(0)]
+    public Lane<Second> FixTime { get; } = Lane.Output<Second>(p.ComputeFixTime(), Aggregation.Final);
 
     /// <summary>Probability that the council misses an incident.</summary>
     public Lane<Fraction> MissProbability { get; } = Lane.Output<Fraction>(p.MissProbability);

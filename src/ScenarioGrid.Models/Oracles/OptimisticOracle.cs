@@ -23,6 +23,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>
 /// The price is fresh while the chain is up and the price is no older than staleAge. A stale price is still returned.
+/// During a halt, no honest assertion is made or settled.
 /// Without <c>lenders</c>, there is no incentive to assert a false price. The oracle only reports the value exposed.
 /// Add a <c>stale-price-borrow</c> attack to extract it.
 /// </para>
@@ -163,28 +164,36 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
         Asserted[i] = Vec.Select(Disputes.FraudulentClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
         var isReportingFalseData = Disputes.ClaimIsLive[i];
+        var wasGriefed = Disputes.IsGriefed[i];
         Disputes.StepGriefing(i, draws.Uniform1, uptime);
         var falseClaimSettles = Disputes.SimulateDispute(tick, i, up);
         Disputes.Publish(i);
 
-        var disputed = Disputes.IsGriefed[i] | (isReportingFalseData & !falseClaimSettles & !Disputes.ClaimIsLive[i]);
-        AssertionAge[i] += Vec.Where(!isReportingFalseData, uptime);
-        var settles = falseClaimSettles | (!isReportingFalseData & !disputed & (AssertionAge[i] >= p.Disputes.Window));
+        var isRefuted = isReportingFalseData & !falseClaimSettles & !Disputes.ClaimIsLive[i];
+        var disputed = Disputes.IsGriefed[i] | isRefuted;
+
+        // An assertion that expires during a halt is settled as soon as the halt ends.
+        var settlementAge = Vec.Max(AssertionAge[i], p.Disputes.Window);
+        AssertionAge[i] += Vec.Where(!isReportingFalseData, tick.Seconds);
+        var isDue = up & OracleAnswer.IsOpen(i) & (AssertionAge[i] >= settlementAge);
+        var settles = falseClaimSettles | (!isReportingFalseData & !disputed & isDue);
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
 
         // Assertions settle within the tick, and a tick longer than the window contains several.
         var path = IntratickPath.Advance(tick, i, LaneMath.Log(MarketPrice[i] / InitialPrice[i]));
         var window = Math.Max(p.Disputes.Window, 1e-3);
-        var windows = Vec.Where(settles & !falseClaimSettles, Vec.Floor(AssertionAge[i] / window));
-        var sinceSettled = Vec.Where(windows > 0, Vec.Max(AssertionAge[i] - windows * window, 0));
-        var settled = Vec.Select(windows > 1, MarketPriceAt(i, path, sinceSettled + window), Asserted[i]);
-        OracleAnswer.Publish(tick, i, settled, p.Disputes.Window + sinceSettled, status, MarketPrice[i]);
+        var overtime = Vec.Where(settles & !falseClaimSettles, AssertionAge[i] - settlementAge);
+        var laterWindows = Vec.Floor(overtime / window);
+        var sinceSettled = Vec.Max(overtime - laterWindows * window, 0);
+        var settled = Vec.Select(laterWindows > 0, MarketPriceAt(i, path, sinceSettled + window), Asserted[i]);
+        var age = Vec.Select(laterWindows > 0, window, settlementAge) + sinceSettled;
+        OracleAnswer.Publish(tick, i, settled, age, status, MarketPrice[i]);
         FalseAccepted[i] |= falseClaimSettles;
         Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
 
         // The lenders' funds still include what was counted as stolen, and an attacker must not take that again.
         Disputes.Claimable[i] = Vec.Max(Tvl[i] - Stolen[i], 0);
-        Disputed[i] = disputed.ToIndicator();
+        Disputed[i] = (isRefuted | (Disputes.IsGriefed[i] & !wasGriefed)).ToIndicator();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
 
         // The next proposer asserts the market price at the time of the settlement.

@@ -113,7 +113,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
+        Sequencer.Start(i);
         RollupContracts.ContractBugs.Start(tick, i);
         RollupTrustAssumptions.Start(i);
         Sequencer.ChainPorts.FinalityDelay[i] = p.Disputes.Window;
@@ -136,29 +136,36 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 
         var stagedLoss = RollupContracts.Step(tick, i, Withdrawals, chainUp);
         var total = Withdrawals.Total(i);
+        var canClaim = !Disputes.ClaimIsLive[i];
         Disputes.Open(tick, i, draws.Uniform1, total, RollupTrustAssumptions.DeployedForgeryCost[i]);
         Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, Vec.Where(Sequencer.ChainIsUp[i], tick.Seconds));
         var claimSucceeds = EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp));
         var claimLoss = Withdrawals.RealiseLoss(i, claimSucceeds, Disputes.Claim[i]);
 
-        var forcedWait = Sequencer.ForcedWait(i);
-        var interval = Vec.Max(p.PostInterval, RollupTrustAssumptions.ProvingTime[i]);
-        var isSuspended = Disputes.IsDisputed[i] | Disputes.IsGriefed[i];
-        Withdrawals.Step(tick, i, chainUp, forcedWait <= 0, interval, isSuspended);
-        Publish(tick, i, interval, forcedWait);
+        Disputes.Publish(i);
+        Withdraw(tick, i, chainUp);
+        PublishExpectedLoss(tick, i, canClaim);
         stagedLoss += Vec.Where(Disputes.IsOutsideFraudProbability[i], claimLoss);
         RollupTrustAssumptions.ExpectedLoss[i] += stagedLoss;
     }
 
-    private void Publish(in Tick tick, int i, Vec interval, Vec forcedWait)
+    private void Withdraw(in Tick tick, int i, Mask chainUp)
     {
-        Disputes.Publish(i);
-        var nextRoot = Vec.Max(interval - Withdrawals.RootAge[i], 0);
+        var trust = RollupTrustAssumptions;
+        var interval = Vec.Max(p.PostInterval, trust.ProofInterval[i]);
+        var timeToRoot = Sequencer.OutageWait(i) + 0.5 * interval;
+        var rootAge = timeToRoot + trust.ProofAge[i] + Sequencer.ChainFinality[i];
+        var requested = Withdrawals.Step(tick, i, chainUp, rootAge, Disputes.IsDisputed[i] | Disputes.IsGriefed[i]);
         Sequencer.ChainPorts.FinalityDelay[i] =
-            Vec.Max(nextRoot, forcedWait) + Sequencer.ChainFinality[i] + p.Disputes.Window + Withdrawals.Paused[i];
-        Withdrawals.Publish(tick, i, Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap);
+            timeToRoot + trust.TimeToProof(i) + Sequencer.FinalityAfter(i, Withdrawals.Paused[i]) + p.Disputes.Window;
+        Withdrawals.Publish(tick, i, requested, Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap, interval);
+    }
+
+    private void PublishExpectedLoss(in Tick tick, int i, Mask canClaim)
+    {
         var value = Withdrawals.Total(i);
         var attemptedShare = Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]);
+        attemptedShare = Vec.Where(canClaim, attemptedShare);
         var lossPerAttempt = ProbabilityNotFrozen(i) * (Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
         RollupTrustAssumptions.Publish(
             tick, i, value, p.Disputes.FraudRate, attemptedShare, lossPerAttempt, RollupContracts.GetLossRate(i));

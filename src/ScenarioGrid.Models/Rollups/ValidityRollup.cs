@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Rollups;
 /// <see cref="ForgedProofs"/>.
 /// </para>
 /// <code>
-/// finality delay = proving time + finality of the parent chain + time for which withdrawals are stopped
+/// finality delay = proving time + usual finality of the parent chain + time frozen, halted or without finality
 /// stolen         = claimShare * value locked      per fraudulent block that is not frozen within executionDelay
 /// </code>
 /// <para>
@@ -94,6 +94,9 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     /// <summary>Forged proofs, and the council that can freeze them.</summary>
     public ForgedProofs ForgedProofs { get; } = new(p.Forgeries);
 
+    /// <summary>Duration of the current freeze or halt of the parent chain.</summary>
+    public Lane<Second> StoppedTime { get; } = Lane.State<Second>();
+
     /// <summary>Longest time from a transaction's inclusion to its finality.</summary>
     [DisplayName("longest time to settle")]
     [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
@@ -106,7 +109,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
+        Sequencer.Start(i);
         RollupContracts.ContractBugs.Start(tick, i);
         ForgedProofs.Start(i);
         SettlementMax[i] = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + Sequencer.ChainFinality[i];
@@ -135,15 +138,21 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         Withdrawals.RealiseLoss(i, forgerySucceeds, p.Forgeries.ClaimShare * total);
         ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += stagedLoss;
 
-        var forcedWait = Sequencer.ForcedWait(i);
-        var interval = Vec.Max(ForgedProofs.RollupTrustAssumptions.ProvingTime[i], 1);
-        Withdrawals.Step(tick, i, chainUp, forcedWait <= 0, interval, ForgedProofs.IsFrozen[i]);
-        var stoppedTime = Vec.Where(!chainUp | ForgedProofs.IsFrozen[i], Withdrawals.Paused[i]);
-        var finality = Sequencer.ChainFinality[i];
-        SettlementMax[i] = interval + finality + stoppedTime;
+        Withdraw(tick, i, chainUp);
+    }
+
+    private void Withdraw(in Tick tick, int i, Mask chainUp)
+    {
+        var trust = ForgedProofs.RollupTrustAssumptions;
+        var timeToBatch = Sequencer.OutageWait(i) + 0.5 * trust.ProofInterval[i];
+        var rootAge = timeToBatch + trust.ProofAge[i] + Sequencer.ChainFinality[i];
+        var requested = Withdrawals.Step(tick, i, chainUp, rootAge, ForgedProofs.IsFrozen[i]);
+        var wait = timeToBatch + trust.TimeToProof(i) + Sequencer.FinalityAfter(i, Withdrawals.Paused[i]);
+        Withdrawals.Publish(tick, i, requested, wait + p.Forgeries.ExecutionDelay, trust.ProofInterval[i]);
+
+        StoppedTime[i] = Vec.Where(!chainUp | ForgedProofs.IsFrozen[i], StoppedTime[i] + tick.Seconds);
+        SettlementMax[i] = trust.ProvingTime[i] + Sequencer.FinalityAfter(i, StoppedTime[i]);
         Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i];
-        var exitDelay = forcedWait + interval + finality + p.Forgeries.ExecutionDelay + Withdrawals.Paused[i];
-        Withdrawals.Publish(tick, i, exitDelay);
     }
 
     private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self) =>

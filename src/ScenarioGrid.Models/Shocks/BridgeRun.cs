@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A run on a bridge, in which many users try to withdraw at once.</summary>
+/// <summary>A run on a bridge or a rollup, in which many users try to withdraw at once.</summary>
 /// <remarks>
 /// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>

@@ -83,7 +83,7 @@ internal sealed class ScriptedSignals(Script script)
         "rateShift" or "reserveLoss" => Add(0.1),
         "priceMultiple" or "rateMultiple" => Multiply(0.9),
         "liquidityMultiple" or "capMultiple" or "borrowCapMultiple" or "supplyCapMultiple" => Multiply(0.5),
-        "outflowMultiple" or "exitMultiple" => Multiply(20),
+        "outflowMultiple" => Multiply(20),
         _ => input.Initial == 0 ? Add(0.4) : Multiply(2),
     };
 

@@ -178,7 +178,7 @@ public class ChallengeCensorshipTests
             });
             _rollup = new Harness(Rollup, paths: 8, blocksPerTick * Slot)
                 .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocksPerTick);
-            _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
+            _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Withdrawals.OutflowMultiple, 1).Start();
             _attack = new Harness(Attack, paths: 8, blocksPerTick * Slot)
                 .Set(Attack.BlockRate, 1.0 / Slot).Set(Attack.TargetMoves, Moves)
                 .Set(Attack.TargetBond, 7e6).Set(Attack.TargetWindow, Window * Slot);

@@ -84,7 +84,7 @@ public class DoubleSpendTests
         Assert.Equal(204_000, Value(attack.Cost), 0.25 * 204_000);
         harness.Set(attack.Stolen, Proceeds).Set(attack.Prize, 0).Step();
         Assert.Equal(1, Value(attack.Success));
-        var minedRewards = 3693 * BlockReward * 0.51 / 0.49;
+        var minedRewards = 3694 * BlockReward;
         Assert.Equal(Proceeds - Value(attack.Cost) + minedRewards, Value(attack.Profit), 1);
     }
 

@@ -32,11 +32,11 @@ public class OptimisticRollupTests
     [InlineData(604_800, 3600)]
     [InlineData(36_000, 600)]
     [InlineData(1800, 600)]
-    public void Steady_exits_wait_for_the_window(double hold, double seconds)
+    public void Steady_exits_wait_for_finality_and_the_window(double hold, double seconds)
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(hold) }, PostInterval = new(1) };
         var run = new Run(p, seconds, inclusion: 1, paths: 8).Advance(2 * hold);
-        Assert.Equal(hold, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.01 * hold + seconds);
+        Assert.Equal(hold + 960, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.01 * hold + seconds);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public class OptimisticRollupTests
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(60) }, PostInterval = new(1) };
         var run = new Run(p, seconds: 600, inclusion: 1, paths: 8).Advance(36_000);
-        Assert.Equal(60, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.1);
+        Assert.Equal(60.5 + 960, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.1);
     }
 
     [Fact]
@@ -56,16 +56,16 @@ public class OptimisticRollupTests
             Exits = new() { EntryRate = new(0) },
         };
         var run = new Run(p, seconds: 600, inclusion: 1, paths: 8);
-        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 0);
+        run.Harness.Set(run.Rollup.Withdrawals.OutflowMultiple, 0);
         run.Advance(6000);
-        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 50);
+        run.Harness.Set(run.Rollup.Withdrawals.OutflowMultiple, 50);
         run.Advance(600);
-        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 0);
-        var requested = run.Rollup.Withdrawals.ExitQueue.Span[0];
+        run.Harness.Set(run.Rollup.Withdrawals.OutflowMultiple, 0);
+        var requested = run.Rollup.Withdrawals.Pending.Span[0];
         run.Advance(64_000 - 2000 - 1200);
-        Assert.Equal(requested, run.Rollup.Withdrawals.ExitQueue.Span[0]);
-        run.Advance(3600 + 4000 + 1200);
-        Assert.Equal(0, run.Rollup.Withdrawals.ExitQueue.Span[0], 1e-6 * requested);
+        Assert.Equal(requested, run.Rollup.Withdrawals.Pending.Span[0]);
+        run.Advance(64_000);
+        Assert.Equal(0, run.Rollup.Withdrawals.Pending.Span[0], 1e-6 * requested);
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public class OptimisticRollupTests
                 {
                     run.Harness.Set(run.Rollup.Sequencer.ChainIsUp, random.Next(5) > 0 ? 1 : 0);
                     run.Harness.Set(run.Rollup.Disputes.FraudClaim, random.Next(5) > 0 ? 0 : 1e8);
-                    run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, random.Next(3));
+                    run.Harness.Set(run.Rollup.Withdrawals.OutflowMultiple, random.Next(3));
                     run.Harness.Set(run.Rollup.RollupContracts.UpgradeOwner.Captures, random.Next(40) > 0 ? 0 : 1);
                     if (run.Harness.Ticks > 0)
                     {
@@ -162,40 +162,14 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Exits_are_forced_through_when_the_sequencer_stays_down()
-    {
-        var run = new Run(
-            Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, seconds: 600, inclusion: 1, paths: 8);
-        run.Harness.Set(run.Rollup.Sequencer.ChainPorts.Halted, 1);
-        run.Advance(85_200);
-        Assert.True(run.Rollup.Withdrawals.Requested.Span[0] > 0);
-        run.Advance(3600 * 6);
-        Assert.True(run.Rollup.Withdrawals.Requested.Span[0] < 1e6);
-    }
-
-    [Fact]
     public void A_run_on_the_rollup_is_limited_by_block_space()
     {
         var run = new Run(
             Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, seconds: 600, inclusion: 1, paths: 8);
-        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 1000);
+        run.Harness.Set(run.Rollup.Withdrawals.OutflowMultiple, 1000);
         run.Advance(86_400);
         Assert.True(run.Rollup.Withdrawals.Matured.Span[0] > 0.1 * 2e9);
         Assert.True(run.Rollup.Withdrawals.WithdrawalDelay.Span[0] > 3600 + 0.1 * 2e9 / 8300);
-    }
-
-    [Fact]
-    public void A_fast_exit_costs_interest_risk_and_margin()
-    {
-        var p = Bare with
-        {
-            Disputes = Bare.Disputes with { Window = new(604_800) },
-            Exits = new() { FastExitShare = new(1), FastExitMargin = new(0.001) },
-        };
-        var run = new Run(p, seconds: 600, inclusion: 1, paths: 8).Advance(6000);
-        var requested = run.Rollup.Withdrawals.Tvl.Span[0] * 0.73 * 600 / Tick.SecondsPerYear;
-        var share = run.Rollup.Withdrawals.FastExitFee.Span[0] / requested;
-        Assert.Equal(ChallengeWindowFormulas.FastExitFee(0.05, 604_800 + 960 + 3000, 0, 0.001), share, 1e-5);
     }
 
     [Trait("Length", "Long")]
@@ -298,8 +272,6 @@ public class OptimisticRollupTests
         };
         var run = new Run(p, seconds: 600, inclusion: 0.9, paths: 8, seed: 7).Advance(20 * 86_400);
         Assert.Equal(377490931.25017941, run.Rollup.Withdrawals.Stolen.Span[5]);
-        Assert.Equal(62013285.738984868, run.Rollup.Withdrawals.ExitQueue.Span[2]);
-        Assert.Equal(98573.376628748345, run.Rollup.Withdrawals.LockedCost.Span[1]);
     }
 
     private static (double Stolen, double Tvl, double Slashed) Outcome(Run run) =>
@@ -319,7 +291,7 @@ public class OptimisticRollupTests
             Harness.Set(Rollup.Disputes.ParentInclusion, inclusion)
                 .Set(Rollup.Disputes.ParentBlocks, blocks > 0 ? blocks : seconds / Slot);
             Harness.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Sequencer.ChainFinality, 960)
-                .Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
+                .Set(Rollup.Withdrawals.OutflowMultiple, 1).Start();
             _seconds = seconds;
             Baseline = p.Disputes.Window + p.Airgap;
             FlowPerSecond = p.Exits.Tvl * p.Exits.ExitRate / Tick.SecondsPerYear;

@@ -142,7 +142,7 @@ public class ValidityRollupTests
         harness.Set(trust.ForgeryCost, 1e20).Set(trust.ProvingTime, 600);
         harness.Set(trust.Reaction, 5 * Hour)
             .Set(trust.CouncilMissProbability, 0)
-            .Set(rollup.Withdrawals.ExitMultiple, 1);
+            .Set(rollup.Withdrawals.OutflowMultiple, 1);
         return (rollup, harness.Start());
     }
 }

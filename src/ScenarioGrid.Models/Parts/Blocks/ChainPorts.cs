@@ -3,18 +3,18 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// <summary>Common ports through which a chain or a rollup serves the protocols deployed on it.</summary>
 /// <remarks>
 /// <code>
-/// delay = block time + time halted so far, at most a day       during a halt, when nothing is included
+/// delay = block time + time halted so far                      during a halt, when nothing is included
 /// reorg = increase of the reorg stress input                   blocks reorganised, once per shock
 /// </code>
 /// <para>
-/// A standard bid is that of a typical user, averaged over bidders who follow the market and bidders with a fixed rule.
+/// A standard bid is renewed in each block, at the market price or by a fixed rule in the proportions of all bidders.
 /// On a sharded chain, the home app is the application whose fees and delays the chain reports.
 /// </para>
 /// </remarks>
 /// <param name="finality">Aggregation over time of the finality delay measure.</param>
 public sealed class ChainPorts(Aggregation finality) : Part
 {
-    /// <summary>Upper limit on the reported delay, in seconds.</summary>
+    /// <summary>Upper limit on the delay that congestion causes, in seconds.</summary>
     public const double MaxDelay = 86_400;
 
     /// <summary>Switch that halts the chain. While it is on, no blocks are produced.</summary>
@@ -70,13 +70,14 @@ public sealed class ChainPorts(Aggregation finality) : Part
     [Bounds(0, 1)] public Lane<Fraction> StaticInclusion { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>
-    /// Expected time until a standard bid is executed, capped at a day. The measure is its mean over the ticks.
+    /// Expected time until a standard bid is executed, including any calls to other shards. A halt counts for as long
+    /// as it has lasted, and congestion for at most a day. The measure is its mean over the ticks.
     /// </summary>
-    [Bounds(0, MaxDelay)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Expected time until a standard bid is executed. The measure is its maximum over the ticks.</summary>
     [DisplayName("longest delay")]
-    [Bounds(0, MaxDelay)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>
     /// Queueing time that a higher bid cannot shorten. It is 0 on chains that order transactions by fee.
@@ -119,7 +120,7 @@ public sealed class ChainPorts(Aggregation finality) : Part
         if (!up.All)
         {
             Inclusion[i] = Vec.Where(up, Inclusion[i]);
-            Delay[i] = Vec.Select(up, Delay[i], Vec.Min(blockTime + HaltTime[i], MaxDelay));
+            Delay[i] = Vec.Select(up, Delay[i], blockTime + HaltTime[i]);
         }
 
         DelayMax[i] = Delay[i];

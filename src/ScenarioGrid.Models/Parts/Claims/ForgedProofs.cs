@@ -35,7 +35,8 @@ public sealed record ForgeryParameters : PartParameters
 /// </code>
 /// <para>
 /// D is the execution delay, m the council's mean reaction time and o the probability that it misses the block. A
-/// freeze blocks all withdrawals until an upgrade has made forgery unprofitable.
+/// freeze blocks all withdrawals until an upgrade has made forgery unprofitable. No attempt is made, or counted in the
+/// expected loss, during a freeze or while another is pending.
 /// </para>
 /// </remarks>
 public sealed class ForgedProofs(ForgeryParameters p) : Part
@@ -80,13 +81,18 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
     {
         FraudProbability[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
         var attackerShare = GetAttackerShare(i, value);
-        RollupTrustAssumptions.Publish(
-            tick, i, value, p.FraudulentBlockRate, attackerShare, FraudProbability[i] * p.ClaimShare, others);
+        var taken = FraudProbability[i] * p.ClaimShare;
+        RollupTrustAssumptions.Publish(tick, i, value, p.FraudulentBlockRate, tempted: 0, taken, others);
 
         var succeeds = FraudulentBlock.Step(i, running, tick.Seconds, out var stopped);
         var frozen = stopped | succeeds | (IsFrozen[i] & (attackerShare >= 0.5));
         IsFrozen[i] = frozen;
-        var starts = !frozen & !FraudulentBlock.IsPending[i] & (uniform < _attemptProbability * attackerShare);
+        var startProbability = Vec.Where(!frozen & !FraudulentBlock.IsPending[i], _attemptProbability * attackerShare);
+
+        // Forgery is free only after a random break, which the expected loss already counts at its rate.
+        var hasCost = RollupTrustAssumptions.DeployedForgeryCost[i] > 0;
+        RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(hasCost, startProbability * taken * value);
+        var starts = uniform < startProbability;
         if (starts.Any)
         {
             var reactionTime = RollupTrustAssumptions.Reaction[i];

@@ -29,6 +29,12 @@ public sealed class RollupTrustAssumptions : Part
     /// <summary>Time until a transaction executed now is proven.</summary>
     public Lane<Second> ProvingTime { get; } = Lane.Input<Second>("prover.latency", fallback: 0);
 
+    /// <summary>Time between the prover's batches.</summary>
+    public Lane<Second> ProofInterval { get; } = Lane.Input<Second>("prover.proofInterval", fallback: 0);
+
+    /// <summary>Time from the closing of the oldest unproven batch to its proof.</summary>
+    public Lane<Second> ProofAge { get; } = Lane.Input<Second>("prover.proofAge", fallback: 0);
+
     /// <summary>Breaks of the proof system per year.</summary>
     public Lane<PerYear> Breaks { get; } = Lane.Input<PerYear>("prover.breaks", fallback: 0);
 
@@ -54,6 +60,12 @@ public sealed class RollupTrustAssumptions : Part
     /// <summary>Gas to be proven.</summary>
     public Lane<Gas> Work { get; } = Lane.Push<Gas>("prover.work");
 
+    /// <summary>Gas per second that was last sent to the prover.</summary>
+    public Lane<Gas> WorkPerSecond { get; } = Lane.State<Gas>();
+
+    /// <summary>Share of the prover's load. It is kept while the prover is idle, whose machines still cost.</summary>
+    public Lane<Fraction> LoadShare { get; } = Lane.State<Fraction>(1);
+
     /// <summary>Time until the fixed verifier is deployed.</summary>
     public Lane<Second> TimeToFix { get; } = Lane.State<Second>();
 
@@ -76,11 +88,17 @@ public sealed class RollupTrustAssumptions : Part
     /// <summary>Sends the tick's work to the prover and updates the cost of forgery.</summary>
     public void Step(in Tick tick, int i, Vec work)
     {
+        var loadShare = OrderFill.Share(WorkPerSecond[i] * tick.Seconds, ProverLoad[i]);
+        LoadShare[i] = Vec.Select(ProverLoad[i] > 0, loadShare, LoadShare[i]);
+        WorkPerSecond[i] = work * (1 / tick.Seconds);
         Work[i] = work;
         var isFixed = ForgeryCost[i] > DeployedForgeryCost[i];
         TimeToFix[i] = Vec.Select(isFixed, TimeToFix[i] - tick.Seconds, UpgradeWait[i]);
         DeployedForgeryCost[i] = Vec.Select(isFixed & (TimeToFix[i] > 0), DeployedForgeryCost[i], ForgeryCost[i]);
     }
+
+    /// <summary>Returns the time from the closing of the open batch to its proof.</summary>
+    public Vec TimeToProof(int i) => Vec.Max(ProvingTime[i] - ProofInterval[i], 0);
 
     /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
     public Vec ProbabilityNotFrozen(int i, double delay) =>
@@ -96,7 +114,7 @@ public sealed class RollupTrustAssumptions : Part
     /// <param name="others">Annual rate of total losses from other causes.</param>
     public void Publish(in Tick tick, int i, Vec value, double rate, Vec tempted, Vec taken, Vec others = default)
     {
-        ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], ProverLoad[i]);
+        ProofCost[i] = ProvingCost[i] * LoadShare[i];
         var claims = GetClaimRate(i, rate, tempted);
         ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + others) * -tick.Years) * value;
     }

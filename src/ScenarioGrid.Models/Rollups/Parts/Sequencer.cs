@@ -78,7 +78,10 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     [Sourced("Arbitrum One")]
     [Bounds(0, 1)] public Quantity<Fraction> BufferReplenish { get; init; } = new(0.05);
 
-    /// <summary>Longest wait before anyone can force inclusion: 24 h on Arbitrum One.</summary>
+    /// <summary>
+    /// Longest wait before anyone can force inclusion: 24 h on Arbitrum One. Withdrawals use this route, and standard
+    /// bids wait for the sequencer.
+    /// </summary>
     [Sourced("Arbitrum One")] [DelaysNoLosses]
     [Bounds(0, 31_536_000)] public Quantity<Second> ForcedDelay { get; init; } = new(86_400);
 
@@ -109,6 +112,7 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
 /// demand     = demandPerSecond * demandMultiple + gas of protocols per second
 /// d queue/dt = demand - capacityPerSecond - queue / backlogLife         solved exactly; the queue stays at least 0
 /// executed   = capacityPerSecond while there is a queue, then demand    0 while the sequencer is down
+/// queue time = backlogLife * ln(1 + queue / (capacityPerSecond * backlogLife))      as users ahead give up
 /// new bytes  = executed * transactionBytes / transactionGas
 /// gas price  = gasFloor + transactionBytes / transactionGas * price per byte
 /// data cost  = 16 * bytes * parent gas price                            as calldata
@@ -165,6 +169,9 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Time since the rollup stopped, while the parent chain was up.</summary>
     public Lane<Second> DownFor { get; } = Lane.State<Second>();
 
+    /// <summary>Time to finality on the parent chain at the start.</summary>
+    public Lane<Second> UsualFinality { get; } = Lane.State<Second>();
+
     /// <summary>Time in the delay buffer.</summary>
     public Lane<Second> Buffer { get; } = Lane.State<Second>(p.MaxDelayBuffer);
 
@@ -202,6 +209,13 @@ public sealed class Sequencer(SequencerParameters p) : Part
     [Bounds(0)] [MeanOver(nameof(Posted))]
     public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
+    /// <summary>Initialises the state and the block time.</summary>
+    public void Start(int i)
+    {
+        UsualFinality[i] = ChainFinality[i];
+        ChainPorts.BlockInterval[i] = p.BlockTime;
+    }
+
     /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
     {
@@ -230,11 +244,15 @@ public sealed class Sequencer(SequencerParameters p) : Part
         return chainUp;
     }
 
+    /// <summary>Returns the time that a withdrawal has lost to an outage, until its user can force it in.</summary>
+    public Vec OutageWait(int i) => Vec.Min(DownFor[i], Vec.Min(Buffer[i], p.ForcedDelay));
+
     /// <summary>
-    /// Returns the time until users can force inclusion. It is 0 once they can, and while the sequencer is up.
+    /// Returns the time to finality on the parent chain plus a pause. A halt of that chain is part of both, and counts
+    /// once.
     /// </summary>
-    public Vec ForcedWait(int i) =>
-        Vec.Where(!ChainPorts.IsUp[i], Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
+    public Vec FinalityAfter(int i, Vec pause) =>
+        Vec.Max(ChainFinality[i], Vec.Min(ChainFinality[i], UsualFinality[i]) + pause);
 
     /// <summary>Returns the gas executed in the tick.</summary>
     public Vec Executed(int i, double seconds) => Utilisation[i] * (p.CapacityPerSecond * seconds);
@@ -254,7 +272,9 @@ public sealed class Sequencer(SequencerParameters p) : Part
         ChainPorts.GasPrice[i] = p.GasFloor + p.TransactionBytes / p.TransactionGas * pricePerByte;
         ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
         ChainPorts.NativePrice[i] = Parent.NativePrice[i];
-        ChainPorts.QueueTime[i] = Vec.Min(Queue[i] * (1 / p.CapacityPerSecond), ChainPorts.MaxDelay);
+        var relativeQueue = Queue[i] * (1 / (p.CapacityPerSecond * p.BacklogLife));
+        var queueTime = (relativeQueue > 0).Any ? LaneMath.Log1p(relativeQueue) * p.BacklogLife : 0;
+        ChainPorts.QueueTime[i] = Vec.Min(queueTime, ChainPorts.MaxDelay);
         ChainPorts.Delay[i] = Vec.Min(p.BlockTime + ChainPorts.QueueTime[i], ChainPorts.MaxDelay);
         ChainPorts.Inclusion[i] = Vec.Where(up, p.BlockTime / ChainPorts.Delay[i]);
         ChainPorts.StaticInclusion[i] = ChainPorts.Inclusion[i];
@@ -314,7 +334,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     private void Post(int i, Mask isPosting, Vec newBytes, double seconds)
     {
         Bytes[i] += newBytes;
-        var age = Vec.Where(Bytes[i] > 0, BatchAge[i] + seconds);
+        var age = Vec.Where((Bytes[i] > 0) | (!isPosting & (Queue[i] > 0)), BatchAge[i] + seconds);
 
         // A batch that is overdue after a halt of the parent chain is posted at the start of the tick.
         var firstPostAge = Vec.Max(BatchAge[i], p.BatchInterval);

@@ -38,15 +38,22 @@ public sealed record WithdrawalParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// Requests accumulate until the next state root. They then wait in age cohorts, which do not age during a pause.
-/// Matured withdrawals are paid at the rate exitCapacity while the parent chain is up. The equations apply per tick of
-/// h years.
+/// Requests wait for a final state root. They then wait in age cohorts, which do not age during a pause. Matured
+/// withdrawals are paid at the rate exitCapacity while the parent chain is up. The equations apply per tick of length
+/// h.
 /// </para>
 /// <code>
-/// requested          = value locked * (1 - exp(-exitRate * h))
+/// requested          = value locked * (1 - exp(-exitRate * outflowMultiple * h))
+/// backlog            = max(backlog + requested - exitCapacity * h, 0)       without the capacity during a pause
+/// withdrawal delay   = time to a final root + holding period + time paused + backlog / exitCapacity
 /// added capital cost = pending withdrawals * capitalCost * h
 /// fast exit fee rate = (capitalCost + annual probability of fraud) * withdrawal delay + fastExitMargin
 /// </code>
+/// <para>
+/// The backlog is the unpaid value that a new request will find when it matures. The time paused is that of the oldest
+/// withdrawal in the holding period. The rollup is already running at the start, without a backlog. Withdrawals that
+/// were requested earlier count as pending, but are not part of the value locked or of the value stolen.
+/// </para>
 /// <para>
 /// Withdrawals in one cohort mature evenly, so an individual one may be paid up to one cohort's width early or late.
 /// Steady flows wait exactly the holding period. A cohort is at least one tick wide, and pending withdrawals are
@@ -60,6 +67,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
 {
     private const int Cohorts = 32;
 
+    private readonly double _earlierExitRate = Math.Min(p.Tvl * p.ExitRate / Tick.SecondsPerYear, p.ExitCapacity);
+
     private Layout _layout;
     private Layout _previousLayout;
     private double _exitExponent;
@@ -67,10 +76,10 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     private double _feePerSecond;
 
     /// <summary>Multiplier on the withdrawal rate, used to model a run on the rollup.</summary>
-    public Lane<Number> ExitMultiple { get; } = Lane.StressInput<Number>(1);
+    public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
 
-    /// <summary>Time since the last state root.</summary>
-    public Lane<Second> RootAge { get; } = Lane.State<Second>();
+    /// <summary>Age of the oldest request that is not in a final state root.</summary>
+    public Lane<Second> RequestAge { get; } = Lane.State<Second>();
 
     /// <summary>Age of the youngest cohort of withdrawals.</summary>
     public Lane<Second> CohortAge { get; } = Lane.State<Second>();
@@ -78,17 +87,26 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <summary>Withdrawals in the holding period by age cohort, youngest first.</summary>
     [Balance("usd")] public Lane<Usd> Waiting { get; } = Lane.State<Usd>(0, Cohorts + 1);
 
-    /// <summary>Requested withdrawals that are not yet included in a state root.</summary>
+    /// <summary>Requested withdrawals that are not yet included in a final state root.</summary>
     [Balance("usd")] public Lane<Usd> Requested { get; } = Lane.State<Usd>();
 
     /// <summary>Withdrawals that are final and are waiting for block space.</summary>
     [Balance("usd")] public Lane<Usd> Matured { get; } = Lane.Output<Usd>();
 
-    /// <summary>Time for which pending withdrawals have been paused.</summary>
+    /// <summary>Unpaid withdrawals that were requested during the run.</summary>
+    public Lane<Usd> Pending { get; } = Lane.State<Usd>();
+
+    /// <summary>Unpaid value that a withdrawal requested now will find ahead of it when it matures.</summary>
+    public Lane<Usd> Backlog { get; } = Lane.State<Usd>();
+
+    /// <summary>Time until the withdrawals that were requested before the run are all paid.</summary>
+    public Lane<Second> EarlierExitsTime { get; } = Lane.State<Second>();
+
+    /// <summary>Time for which the oldest withdrawal in the holding period has been paused.</summary>
     public Lane<Second> Paused { get; } = Lane.State<Second>();
 
-    /// <summary>Time since the last pause.</summary>
-    public Lane<Second> TimeSincePause { get; } = Lane.State<Second>();
+    /// <summary>Time paused while each cohort was the youngest.</summary>
+    public Lane<Second> Pauses { get; } = Lane.State<Second>(0, Cohorts + 1);
 
     /// <summary>Value that came in during the tick.</summary>
     [Inflow("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
@@ -100,7 +118,10 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Balance("usd")] [Bounds(0)] [DisplayName("value locked")]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(p.Tvl, Aggregation.Final);
 
-    /// <summary>Time until a withdrawal is paid, taken as the slowest of those now pending.</summary>
+    /// <summary>
+    /// Time from the request of a withdrawal to its payment. A dispute, a freeze or a halt of the parent chain stops
+    /// the holding period, and counts for as long as it has lasted.
+    /// </summary>
     [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(hold, Aggregation.Mean);
 
     /// <summary>Longest withdrawal delay on the path.</summary>
@@ -109,11 +130,17 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <summary>Value of all pending withdrawals: requested, in the holding period, or matured.</summary>
     [Bounds(0)] public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>Cumulative capital cost of pending withdrawals.</summary>
+    /// <summary>
+    /// Capital cost of all pending withdrawals, including those that providers of fast exits have advanced and those
+    /// that were under way at the start.
+    /// </summary>
     [Bounds(0)] [DisplayName("cost of locked capital")]
     public Lane<Usd> LockedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Fees paid for fast exits in the tick.</summary>
+    /// <summary>
+    /// Fees paid for fast exits, which cover the provider's capital, risk and margin. The capital is also part of
+    /// lockedCost, so do not add them.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value stolen so far.</summary>
@@ -132,7 +159,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     public FlagLane FraudAccepted { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Returns the total value in the rollup, including pending withdrawals.</summary>
-    public Vec Total(int i) => Tvl[i] + ExitQueue[i];
+    public Vec Total(int i) => Tvl[i] + Pending[i];
 
     /// <summary>
     /// Computes the per-tick values that all paths share. <paramref name="fraudRate"/> is the annual probability that a
@@ -155,38 +182,36 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     }
 
     /// <summary>
-    /// Processes deposits and withdrawals. State roots are posted at the given interval on paths where posting is
-    /// possible. Withdrawals do not age on paths where they are held.
+    /// Processes deposits and withdrawals. Requests enter the holding period after <paramref name="timeToRoot"/>, and
+    /// do not age on paths where they are held.
     /// </summary>
-    public void Step(in Tick tick, int i, Mask chainUp, Mask postable, Vec interval, Mask held)
+    /// <returns>The value requested in the tick.</returns>
+    public Vec Step(in Tick tick, int i, Mask chainUp, Vec timeToRoot, Mask held)
     {
         var requested = Tvl[i] * ExitShare(i);
         var deposited = Vec.Where(chainUp, Tvl[i] * (p.EntryRate * tick.Years));
         Tvl[i] += deposited - requested;
         Requested[i] += requested;
-        ExitQueue[i] += requested;
-        FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
 
-        RootAge[i] += Vec.Where(chainUp, tick.Seconds);
-        var posts = chainUp & postable & (RootAge[i] >= interval);
-        var posted = Vec.Where(posts, Requested[i]);
-        Requested[i] = Vec.Where(!posts, Requested[i]);
-        var postedAge = Vec.Where(posts, interval * Vec.Floor(RootAge[i] * (1 / interval)));
-        RootAge[i] = Vec.Max(RootAge[i] - postedAge, 0);
+        // The requests are taken as evenly spread over their ages.
+        var age = RequestAge[i] + tick.Seconds;
+        RequestAge[i] = Vec.Select(chainUp, Vec.Min(age, timeToRoot), age);
+        var posted = Requested[i] * (1 - RequestAge[i] / age);
+        Requested[i] -= posted;
 
-        var paused = held | !chainUp;
-        if (_layout != _previousLayout)
-        {
-            Regroup(i);
-        }
-
-        Matured[i] += AgeCohorts(i, posted, !paused, tick.Seconds);
+        var elapsed = Vec.Where(chainUp & !held, tick.Seconds);
+        Matured[i] += Mature(i, posted, elapsed, tick.Seconds);
         var paid = Vec.Where(chainUp, Vec.Min(Matured[i], p.ExitCapacity * tick.Seconds));
         Matured[i] -= paid;
-        ExitQueue[i] = Vec.Max(ExitQueue[i] - paid, 0);
+        Pending[i] = Vec.Max(Pending[i] + requested - paid, 0);
+        Backlog[i] = Vec.Max(Backlog[i] + requested - elapsed * p.ExitCapacity, 0);
         Entered[i] += deposited;
         Exited[i] += paid;
-        TrackPause(i, paused, tick.Seconds);
+
+        EarlierExitsTime[i] = Vec.Max((tick.IsFirst ? timeToRoot + hold : EarlierExitsTime[i]) - elapsed, 0);
+        ExitQueue[i] = Pending[i] + EarlierExitsTime[i] * _earlierExitRate * (1 - Haircut[i]);
+        LockedCost[i] += ExitQueue[i] * (p.CapitalCost * tick.Years);
+        return requested;
     }
 
     /// <summary>Removes value from all balances in the rollup, pro rata.</summary>
@@ -204,7 +229,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         Tvl[i] *= retainedShare;
         Requested[i] *= retainedShare;
         Matured[i] *= retainedShare;
-        ExitQueue[i] *= retainedShare;
+        Pending[i] *= retainedShare;
+        Backlog[i] *= retainedShare;
         for (var row = 0; row <= Cohorts; row++)
         {
             Waiting[row, i] *= retainedShare;
@@ -217,21 +243,27 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         return stolen;
     }
 
-    /// <summary>
-    /// Publishes the capital cost and the current withdrawal delay. <paramref name="wait"/> is the time that an
-    /// unobstructed withdrawal takes to mature.
-    /// </summary>
-    public void Publish(in Tick tick, int i, Vec wait)
+    /// <summary>Publishes the withdrawal delay and the fees for fast exits.</summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="requested">Value requested in the tick.</param>
+    /// <param name="wait">Mean time that a withdrawal takes to mature, including pauses.</param>
+    /// <param name="rootInterval">Time between state roots.</param>
+    public void Publish(in Tick tick, int i, Vec requested, Vec wait, Vec rootInterval)
     {
-        LockedCost[i] += ExitQueue[i] * (p.CapitalCost * tick.Years);
-        WithdrawalDelay[i] = wait + Matured[i] * (1 / p.ExitCapacity);
-        WithdrawalDelayMax[i] = WithdrawalDelay[i];
+        var backlogTime = Backlog[i] * (1 / p.ExitCapacity);
+        WithdrawalDelay[i] = wait + backlogTime;
+        FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
+
+        // A request that waits for a whole pause is ahead of the backlog that the pause causes.
+        var utilisation = Vec.Min(requested * (1 / (p.ExitCapacity * tick.Seconds)), 1);
+        WithdrawalDelayMax[i] = WithdrawalDelay[i] + 0.5 * rootInterval - Vec.Min(backlogTime, Paused[i] * utilisation);
     }
 
     private Vec ExitShare(int i)
     {
         // Both branches give identical results. The first only avoids the exponential when there is no shock.
-        var multiple = ExitMultiple[i];
+        var multiple = OutflowMultiple[i];
         return Vec.Equal(multiple, 1).All
             ? _exitShare
             : -LaneMath.Expm1(_exitExponent * Vec.Max(multiple, 0));
@@ -243,8 +275,35 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         return new Layout(oldest, Math.Max(hold / oldest, seconds));
     }
 
-    /// <summary>Moves pending withdrawals to the cohorts of the new layout that mature at the same times.</summary>
-    private void Regroup(int i)
+    /// <summary>Ages the withdrawals and their pauses, and returns the value that has waited long enough.</summary>
+    private Vec Mature(int i, Vec posted, Vec elapsed, double seconds)
+    {
+        if (_layout != _previousLayout)
+        {
+            Regroup(Waiting, i);
+            Regroup(Pauses, i);
+            CohortAge[i] = 0;
+        }
+
+        var matured = AgeCohorts(Waiting, i, posted, elapsed, seconds);
+        if (((Paused[i] > 0) | (elapsed < seconds)).Any)
+        {
+            AgeCohorts(Pauses, i, seconds - elapsed, elapsed, seconds);
+            Paused[i] = 0;
+            for (var row = 0; row <= _layout.Oldest; row++)
+            {
+                Paused[i] += Pauses[row, i];
+            }
+        }
+
+        CohortAge[i] += elapsed;
+        CohortAge[i] -= Vec.Where(CohortAge[i] >= _layout.Width, _layout.Width);
+        return matured;
+    }
+
+    /// <summary>Moves amounts to the cohorts of the new layout that mature at the same times.</summary>
+    private void Regroup<TUnit>(Lane<TUnit> cohorts, int i)
+        where TUnit : IUnit
     {
         Span<Vec> regrouped = stackalloc Vec[Cohorts + 1];
         regrouped.Clear();
@@ -260,63 +319,50 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
             {
                 var end = (_layout.Oldest - target + 1) * _layout.Width;
                 var share = target > 1 ? Vec.Clamp((end - from) * perSecond, 0, 1) : 1;
-                regrouped[target] += Waiting[row, i] * (share - shareBefore);
+                regrouped[target] += cohorts[row, i] * (share - shareBefore);
                 shareBefore = share;
             }
         }
 
         for (var row = 0; row <= Cohorts; row++)
         {
-            Waiting[row, i] = regrouped[row];
+            cohorts[row, i] = regrouped[row];
         }
-
-        CohortAge[i] = 0;
     }
 
     /// <summary>
-    /// Adds the value posted evenly over the tick, ages the cohorts and returns the value that has waited long enough.
+    /// Adds an amount evenly over the tick, ages the cohorts and returns the amount that has waited long enough.
     /// </summary>
-    private Vec AgeCohorts(int i, Vec posted, Mask ages, double seconds)
+    private Vec AgeCohorts<TUnit>(Lane<TUnit> cohorts, int i, Vec posted, Vec elapsed, double seconds)
+        where TUnit : IUnit
     {
         var oldest = _layout.Oldest;
-        var elapsed = Vec.Where(ages, seconds);
-        var released = Waiting[oldest, i] * Vec.Min(elapsed / (_layout.Width - CohortAge[i]), 1);
-        Waiting[oldest, i] -= released;
+        var released = cohorts[oldest, i] * Vec.Min(elapsed / (_layout.Width - CohortAge[i]), 1);
+        cohorts[oldest, i] -= released;
 
         // If the holding period is shorter than the tick, part of the posted value matures within the tick.
-        var maturedInTick = Vec.Where(ages, posted * Math.Max(1 - hold / seconds, 0));
+        var maturedInTick = Vec.Where(elapsed > 0, posted * Math.Max(1 - hold / seconds, 0));
         released += maturedInTick;
         posted -= maturedInTick;
 
-        CohortAge[i] += elapsed;
-        var shifts = CohortAge[i] >= _layout.Width;
-        CohortAge[i] -= Vec.Where(shifts, _layout.Width);
-        var postedAfterShift = Vec.Where(shifts, posted * Vec.Min(CohortAge[i] * (1 / seconds), 1));
-        Waiting[0, i] += posted - postedAfterShift;
+        var timeAfterShift = CohortAge[i] + elapsed - _layout.Width;
+        var shifts = timeAfterShift >= 0;
+        var postedAfterShift = Vec.Where(shifts, posted * Vec.Min(timeAfterShift * (1 / seconds), 1));
+        cohorts[0, i] += posted - postedAfterShift;
         if (shifts.Any)
         {
             for (var row = oldest; row > 0; row--)
             {
-                Waiting[row, i] = Vec.Select(shifts, Waiting[row - 1, i], Waiting[row, i]);
+                cohorts[row, i] = Vec.Select(shifts, cohorts[row - 1, i], cohorts[row, i]);
             }
 
-            Waiting[0, i] = Vec.Select(shifts, postedAfterShift, Waiting[0, i]);
-            var releasedFromNext = Vec.Where(shifts, Waiting[oldest, i] * (CohortAge[i] / _layout.Width));
-            Waiting[oldest, i] -= releasedFromNext;
+            cohorts[0, i] = Vec.Select(shifts, postedAfterShift, cohorts[0, i]);
+            var releasedFromNext = Vec.Where(shifts, cohorts[oldest, i] * (timeAfterShift / _layout.Width));
+            cohorts[oldest, i] -= releasedFromNext;
             released += releasedFromNext;
         }
 
         return released;
-    }
-
-    /// <summary>
-    /// Tracks how long pending withdrawals have been paused. The total resets after a full holding period without a
-    /// pause.
-    /// </summary>
-    private void TrackPause(int i, Mask paused, double seconds)
-    {
-        TimeSincePause[i] = Vec.Where(!paused, TimeSincePause[i] + seconds);
-        Paused[i] = Vec.Where(TimeSincePause[i] < hold, Paused[i] + Vec.Where(paused, seconds));
     }
 
     /// <summary>The row of the cohort that is maturing, and the width of each cohort in seconds.</summary>

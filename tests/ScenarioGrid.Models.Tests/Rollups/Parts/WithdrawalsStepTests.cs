@@ -32,6 +32,6 @@ public class WithdrawalsStepTests
         protected override void BeginTick(in Tick tick) => Withdrawals.Begin(tick, fraudRate: 0);
 
         protected override void Step(in Tick tick, int i) =>
-            Withdrawals.Step(tick, i, chainUp: true, postable: true, interval: 1, held: false);
+            Withdrawals.Step(tick, i, chainUp: true, timeToRoot: 0, held: false);
     }
 }

@@ -16,10 +16,10 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, demandDeviation: 0, participation: 100 %}
     first: {kind: optimistic-rollup, chain: ethereum, sequencerUptime: 3650d, immutable: true, bugRate: 0 /yr,
             fraudRate: 0 /yr, griefRate: 0 /yr, window: 2h, moves: 1, clockExtension: 0s, detectionTime: 0s,
-            availability: 100 %, bond: 1M USD, censorshipOnset: 0 %, waitsForCensorship: false}
+            watcherPresence: 100 %, bond: 1M USD, censorshipOnset: 0 %, waitsForCensorship: false}
     second: {kind: optimistic-rollup, chain: ethereum, sequencerUptime: 3650d, immutable: true, bugRate: 0 /yr,
              fraudRate: 0 /yr, griefRate: 0 /yr, window: 2h, moves: 1, clockExtension: 0s, detectionTime: 0s,
-             availability: 100 %, bond: 1M USD, censorshipOnset: 0 %, waitsForCensorship: false}
+             watcherPresence: 100 %, bond: 1M USD, censorshipOnset: 0 %, waitsForCensorship: false}
   stress:
     - {name: rich, at: 1h, attack: challenge-censorship, defenderBudget: 10k USD, resourceRatio: none, repeat: false,
        target: first}

@@ -1,11 +1,12 @@
 # How long do transactions wait when a chain halts for two hours out of ten?
 # The first transaction of the halt waits two hours, and the average one an hour. The mean over ten hours is 720 s more
-# than usual. The usual wait is 12 s, or 600 / 0.9 = 667 s under proof of work. A transaction that was included just
-# before the halt is final after two hours and 16 minutes.
+# than usual. The usual wait is 12 s, 21 s with shards, or 600 / 0.9 = 667 s under proof of work. A transaction that was
+# included just before the halt is final after two hours and 16 minutes. Under proof of stake, the halt breaks the chain
+# of justified epochs, which costs two more of 384 s.
 # shortage: ethereum.delay 690 800
 # shortage: ethereum.delayMax 6900 7600
 # shortage: ethereum.downtime 7150 7250
-# shortage: ethereum.finalityDelay 7800 8500
+# shortage: ethereum.finalityDelay 8570 9270
 # shortage: shards.delay 690 800
 # shortage: shards.delayMax 6900 7600
 # shortage: shards.finalityDelay 7800 8500

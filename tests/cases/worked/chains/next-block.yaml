@@ -1,8 +1,9 @@
 # How long does a bot that reacts to a block wait for its transaction?
-# With room in the blocks, it is in the next one, 12 s later. If a quarter of the proposers censor it, it needs 4 / 3
+# With room in the blocks, it is in the next one, 12 s later. On eight shards, 30 % x 7 / 8 of the transactions call
+# another shard, which takes three more slots: 21.5 s in all. If a quarter of the proposers censor it, it needs 4 / 3
 # slots, or 16 s. If a fifth of the slots are empty, it needs 15 s.
 # ordinary: ethereum.delay 11.8 12.6
-# ordinary: shards.delay 11.8 12.6
+# ordinary: shards.delay 21 22
 # shortage: censored.delay 15.5 16.8
 # shortage: patchy.delay 14.5 15.8
 version: 1

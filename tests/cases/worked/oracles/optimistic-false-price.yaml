@@ -12,12 +12,12 @@ scenario:
   tick: 30m
   instances:
     eth: {kind: gbm-market, volatility: 0 %/yr}
-    ethereum: {kind: proof-of-stake-chain, demandDeviation: 0, participation: 100 %}
+    ethereum: {kind: proof-of-stake-chain, demandDeviation: 0, participation: 100 %, slot: 2m}
     prompt: {kind: optimistic-oracle, chain: ethereum, market: eth, rationality: 0, commonCause: 0 %,
              disputeErrorProbability: 0 %, censorshipOnset: 0 %, waitsForCensorship: false, griefRate: 0 /yr,
-             fraudRate: 730 /yr, watchers: 2, availability: 50 %, detectionTime: 0s}
+             fraudRate: 730 /yr, watchers: 2, watcherPresence: 50 %, detectionTime: 0s}
     slow: {kind: optimistic-oracle, chain: ethereum, market: eth, rationality: 0, commonCause: 0 %,
            disputeErrorProbability: 0 %, censorshipOnset: 0 %, waitsForCensorship: false, griefRate: 0 /yr,
-           fraudRate: 730 /yr, watchers: 1, availability: 100 %, detectionTime: 4h}
+           fraudRate: 730 /yr, watchers: 1, watcherPresence: 100 %, detectionTime: 4h}
 objectives:
   answer: minimise prompt.falseAccepted.mean

@@ -1,8 +1,9 @@
 # How long does a rate limit of 1 % an hour hold back a fall of 10 %?
-# The price falls at hour 3, is asserted at hour 4 and is accepted at hour 6. The limit then needs 0.1054 / 0.00995 =
-# 10.6 hours. Over a day, the mean lag is 0.1054 x (3 + 10.6 / 2) / 24 = 0.0364.
-# shortage: oracle.frozenTime 36000 40000
-# shortage: oracle.lag 0.034 0.039
+# The price falls at hour 3, is asserted at hour 4 and is accepted at hour 6. Each update may move it by the 2 % of two
+# hours, so the sixth one catches up, ten hours later. The lag is 0.1054 for three hours, and 0.0457 on average for ten.
+# Its mean over a day is 0.0322.
+# shortage: oracle.frozenTime 35000 37000
+# shortage: oracle.lag 0.031 0.0335
 # shortage: oracle.lagMax 0.104 0.107
 version: 1
 campaign: optimistic-rate-limit

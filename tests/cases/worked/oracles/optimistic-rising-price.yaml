@@ -2,13 +2,14 @@
 # One assertion follows another, and each takes two hours. The published price is two to four hours old, and lags by 0.3
 # %, or 0.29 % if the rise begins with the run. Five watchers cost 822 USD in two days, paused or not.
 # A pause from hour 11 to hour 21 keeps the price of hour 8. The next fresh one arrives at hour 23, so the age reaches
-# 13 to 15 hours, and exceeds six hours for nine. The ages add up to about 210 square hours in 48: a lag of 0.44 %.
+# 13 to 15 hours, and the price is halted or stale for twelve. The ages add up to about 210 square hours in 48: a lag of
+# 0.44 %.
 # ordinary: calm.lag 0.0027 0.0032
 # ordinary: calm.watchingCost 815 829
 # shortage: paused.watchingCost 815 829
 # shortage: paused.lag 0.004 0.0048
 # shortage: paused.age 46000 55000
-# shortage: paused.staleTime 30500 34500
+# shortage: paused.staleTime 41200 45200
 version: 1
 campaign: optimistic-rising-price
 paths: 8

@@ -1,8 +1,8 @@
 # How long do withdrawals and batches wait when the parent chain halts for two days out of ten?
-# The contracts count the holding period of six hours by timestamps. A request at the start of the halt is posted two
-# days later, and paid after 2.28 days. Requests during the halt lose one day on average, and those of the 0.28 days
-# before it lose 1.86 days. The mean wait is 0.28 + (2 + 0.52) / 10 = 0.53 days.
-# At 1M USD a day and 0.1 % a day, that costs 5300 USD. The oldest unposted transaction is two days old.
+# The holding period of six hours stops too. A request at the start of the halt is posted two days later, and paid after
+# 2.28 days. Requests during the halt lose one day on average, and those of the 0.28 days before it lose two days. The
+# mean wait is 0.28 + (2 + 0.56) / 10 = 0.54 days.
+# At 1M USD a day and 0.1 % a day, that costs 5400 USD. The oldest unposted transaction is two days old.
 # shortage: optimistic.withdrawalDelay 42000 51000
 # shortage: optimistic.withdrawalDelayMax 188000 206000
 # shortage: optimistic.lockedCost 4850 5900

@@ -19,7 +19,7 @@ scenario:
     optimistic: {kind: optimistic-rollup, chain: ethereum, tvl: 1B USD, exitRate: 0 /yr, entryRate: 0 /yr,
                  council: council, rationality: 0, commonCause: 0 %, disputeErrorProbability: 0 %,
                  censorshipOnset: 0 %, waitsForCensorship: false, griefRate: 0 /yr, fraudRate: 20 %/yr, watchers: 2,
-                 availability: 80 %, window: 1d}
+                 watcherPresence: 80 %, window: 1d}
     validity: {kind: validity-rollup, chain: ethereum, tvl: 1B USD, exitRate: 0 /yr, entryRate: 0 /yr,
                council: council, prover: fleet, fraudulentBlockRate: 100k /yr}
 objectives:

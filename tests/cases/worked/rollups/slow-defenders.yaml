@@ -21,7 +21,7 @@ scenario:
     optimistic: {kind: optimistic-rollup, chain: ethereum, tvl: 1B USD, exitRate: 0 /yr, entryRate: 0 /yr,
                  immutable: true, bugRate: 0 /yr, claimShare: 50 %, rationality: 0, commonCause: 0 %,
                  disputeErrorProbability: 0 %, censorshipOnset: 0 %, waitsForCensorship: false, griefRate: 0 /yr,
-                 fraudRate: 20 %/yr, watchers: 1, availability: 80 %, detectionTime: 12h, window: 12h}
+                 fraudRate: 20 %/yr, watchers: 1, watcherPresence: 80 %, detectionTime: 12h, window: 12h}
     validity: {kind: validity-rollup, chain: ethereum, tvl: 1B USD, exitRate: 0 /yr, entryRate: 0 /yr, bugRate: 0 /yr,
                claimShare: 50 %, council: council, prover: fleet, executionDelay: 20h, fraudulentBlockRate: 100k /yr}
 objectives:

@@ -1,12 +1,12 @@
 # What does a holding period of seven days cost the users of a running rollup in ten days?
 # A withdrawal waits for the next state root or proof, for finality and for seven days: about 7.03 days.
-# Users withdraw 1M USD a day, and capital costs 0.1 % a day. The 7M who wait lose 7M x 0.703 % = 49.2k USD. The other
-# 3M are paid at once, so they lock nothing. They pay the provider's capital and 5 bps: 3M x 0.753 % = 22.6k USD.
+# Users withdraw 1M USD a day, and capital costs 0.1 % a day. The 10M cost 10M x 0.703 % = 70.3k USD, whoever advances
+# them. Providers pay 3M at once, and charge for their capital and 5 bps: 3M x 0.753 % = 22.6k USD.
 # ordinary: optimistic.withdrawalDelay 605000 611000
-# ordinary: optimistic.lockedCost 48000 50500
+# ordinary: optimistic.lockedCost 68600 72100
 # ordinary: optimistic.fastExitFee 22000 23200
 # ordinary: validity.withdrawalDelay 605000 611000
-# ordinary: validity.lockedCost 48000 50500
+# ordinary: validity.lockedCost 68600 72100
 # ordinary: validity.fastExitFee 22000 23200
 version: 1
 campaign: steady-withdrawals

@@ -14,14 +14,14 @@ scenario:
   tick: 2h
   stressTick: 2h
   instances:
-    ethereum: {kind: proof-of-stake-chain, demandDeviation: 0, participation: 100 %}
+    ethereum: {kind: proof-of-stake-chain, demandDeviation: 0, participation: 100 %, slot: 10m}
     council: {kind: security-council, keyCompromise: 0 /yr, commonCause: 0 /yr, missProbability: 10 %,
               reactionTime: 20h}
     fleet: {kind: prover-fleet, parallelShare: 100 %, proverSpeed: 10k gas, breakRate: 0 /yr}
     optimistic: {kind: optimistic-rollup, chain: ethereum, tvl: 1B USD, exitRate: 0 /yr, entryRate: 0 /yr,
                  immutable: true, bugRate: 0 /yr, rationality: 0, commonCause: 0 %, disputeErrorProbability: 0 %,
-                 censorshipOnset: 0 %, waitsForCensorship: false, griefRate: 0 /yr, fraudRate: 182.5 /yr, watchers: 1,
-                 availability: 80 %, detectionTime: 12h, window: 12h}
+                 censorshipOnset: 0 %, waitsForCensorship: false, griefRate: 0 /yr, fraudRate: 182.5 /yr, moves: 1,
+                 watchers: 1, watcherPresence: 80 %, detectionTime: 12h, window: 12h}
     validity: {kind: validity-rollup, chain: ethereum, tvl: 1B USD, exitRate: 0 /yr, entryRate: 0 /yr, bugRate: 0 /yr,
                council: council, prover: fleet, executionDelay: 20h, fraudulentBlockRate: 100k /yr}
   stress:
