@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 

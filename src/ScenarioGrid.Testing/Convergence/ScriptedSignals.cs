@@ -38,6 +38,7 @@ internal sealed class ScriptedSignals(Script script)
         "isDraining" or "claimIsLive" or "isPending" or "isAttacked" => DuringIncident(1),
         "isReportingFalseData" or "hasReportedFalseData" or "falseDataShare" => DuringIncident(1),
         "outgoing" => Flow(50 * script.Horizon, isEarlier),
+        "provingCost" => (in time, _) => 0.05 * time.Seconds,
         "liquidated" or "volume" => Flow(1e7, isEarlier),
         _ => null,
     };

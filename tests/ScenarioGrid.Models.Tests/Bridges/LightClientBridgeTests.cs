@@ -57,7 +57,7 @@ public class LightClientBridgeTests
             .Set(bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
             .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14)
             .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProverLoad, 6 * 600_000)
-            .Step();
+            .Step(2);
 
         // The bridge submits half of the prover's load, so it pays half of the proving cost.
         Assert.Equal(7, bridge.Escrow.RunningCost.Span[0]);

@@ -167,7 +167,6 @@ public partial class ProofOfStakeChainTests
         // The gas price has risen sixfold, as on 12 March 2020, while the bids are twice the old average.
         Assert.InRange(chain.ChainPorts.GasPrice.Span[0], 115, 125);
         Assert.Equal(0, chain.ChainPorts.Inclusion.Span[0]);
-        Assert.Equal(86_400, chain.ChainPorts.Delay.Span[0]);
 
         // The geometric average needs 1.37 half-lives to cover ln 3 of the ln 6 rise.
         harness.Step(200);

@@ -81,6 +81,8 @@ public class OptimisticOracleTests
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
         Assert.Equal(1, oracle.OracleAnswer.IsValid.Span[0]);
         harness.Set(oracle.ChainIsUp, 1).Step(3);
+        Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
+        harness.Step(9);
         Assert.Equal(1, oracle.OracleAnswer.IsFresh.Span[0]);
     }
 

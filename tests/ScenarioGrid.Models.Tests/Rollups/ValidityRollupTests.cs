@@ -127,7 +127,7 @@ public class ValidityRollupTests
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9)
             .Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, InterventionWindow.Never)
             .Step();
-        Assert.Equal(-Tvl * double.ExpM1(-40 / 8760.0 * 0.01),
+        Assert.Equal(-Tvl * 0.01 * double.ExpM1(-40 / 8760.0),
             rollup.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], 1.0);
         harness.Step(Ticks - 1);
         AssertShare(1 - Math.Exp(-40 * (Ticks - 21) / 8760.0), rollup.Withdrawals.FraudAccepted.Mean(), Paths);

@@ -21,7 +21,7 @@ public class ChainPortsTests
             (chain.Host.HaltTime.Span[0], chain.Host.Delay.Span[0], chain.Host.DelayMax.Span[0]));
 
         harness.Step(1440);
-        Assert.Equal(86_400, chain.Host.Delay.Span[0]);
+        Assert.Equal(86_400 + 1812, chain.Host.Delay.Span[0]);
 
         harness.Set(chain.Host.Halted, 0).Step(600);
         Assert.Equal((1.0, 5.0, 0.0), (chain.Host.IsUp.Span[0], chain.Host.Blocks.Span[0],

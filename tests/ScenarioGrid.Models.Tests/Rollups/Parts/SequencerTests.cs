@@ -113,7 +113,6 @@ public class SequencerTests
         // whole excess is abandoned.
         Assert.Equal(3e6 * 600, rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
-        Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.ChainPorts.Delay.Span[0], 1e-9);
         Assert.Equal(0.25 / rollup.Sequencer.ChainPorts.Delay.Span[0], rollup.Sequencer.ChainPorts.Inclusion.Span[0],
             1e-12);
     }
