@@ -1,0 +1,54 @@
+# What do lenders lose when ETH gaps down by 30 % in a deep market?
+# Ann owes 1.5M USD and Bob 1.15M, each against 1.4M. ETH backs 4M of loans, and the larger book has 5M in all.
+# On Aave, Ann's collateral repays 1.4M / 1.05, and 166.7k is written off. Bob, at a health factor of 0.974, repays
+# half. The bonus is 5 % of 1.333M + 575k.
+# Compound absorbs both. It sells Ann's collateral at a discount of 2.38 % for 1.3667M, which is 133.3k short.
+# Maker auctions both at 0.9914 of the market price, so Ann's collateral is 112k short.
+# ordinary: aave.badDebt 163330 170000
+# ordinary: aave-book.badDebt 163330 170000
+# ordinary: aave.liquidated 2054200 2095800
+# ordinary: aave-book.liquidated 2054200 2095800
+# ordinary: aave.bonusPaid 93509 97325
+# ordinary: aave-book.bonusPaid 93509 97325
+# ordinary: aave.debt 1905800 1944200
+# ordinary: aave.shortfallShare 0.040834 0.0425
+# ordinary: aave-book.shortfallShare 0.032666 0.034
+# ordinary: aave-book.lossRate.WETH 0.040834 0.0425
+# ordinary: aave-book.lossRate.USDC 0.032666 0.034
+# ordinary: comet.badDebt 129330 137330
+# ordinary: comet-book.badDebt 129330 137330
+# ordinary: comet.liquidated 2623500 2676500
+# ordinary: comet-book.liquidated 2623500 2676500
+# ordinary: maker.liquidated 2623500 2676500
+# ordinary: comet.shortfallShare 0.032333 0.034333
+# ordinary: comet-book.shortfallShare 0.025867 0.027467
+# ordinary: comet-book.lossRate.WETH 0.032333 0.034333
+# ordinary: maker.badDebt 105280 118720
+# ordinary: maker.shortfallShare 0.02632 0.02968
+version: 1
+campaign: price-gap
+paths: 8
+scenario:
+  horizon: 2h
+  tick: 2m
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 0 %/yr}
+    eth-feed: {kind: push-feed, market: eth, latency: 0s, nodeDelay: 0s, nodeBias: 0, nodeNoise: 0}
+    eth-pool: {kind: constant-product-venue, market: eth, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
+    btc: {kind: gbm-market, spot: 40000 USD, volatility: 0 %/yr}
+    btc-feed: {kind: push-feed, market: btc, latency: 0s, nodeDelay: 0s, nodeBias: 0, nodeNoise: 0}
+    btc-pool: {kind: constant-product-venue, market: btc, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
+    aave: {kind: cdp-lending, policy: passive, oracle: eth-feed, router: eth-pool, positions: {file: three-loans.csv,
+      assets: assets.csv}}
+    aave-book: {kind: cdp-lending, policy: passive, oracles: {ETH: eth-feed, BTC: btc-feed}, routers: {ETH: eth-pool,
+      BTC: btc-pool}, positions: {file: four-loans.csv, assets: assets.csv}}
+    comet: {kind: compound-lending, policy: passive, oracle: eth-feed, router: eth-pool,
+      positions: {file: three-loans.csv, assets: assets.csv}}
+    comet-book: {kind: compound-lending, policy: passive, oracles: {ETH: eth-feed, BTC: btc-feed},
+      routers: {ETH: eth-pool, BTC: btc-pool}, positions: {file: four-loans.csv, assets: assets.csv}}
+    maker: {kind: maker-lending, policy: passive, oracle: eth-feed, router: eth-pool, positions: {file: three-loans.csv,
+      assets: assets.csv}}
+  stress:
+    - {at: 30m, shock: price-jump, market: eth, size: -30 %, fall: 0s, recovery: 0s}
+objectives:
+  answer: minimise aave.badDebt.mean
