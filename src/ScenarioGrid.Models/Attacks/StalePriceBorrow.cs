@@ -268,7 +268,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
         // A constant product pool sells at the geometric mean of its price before and after the trade.
         var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
-        var usefulCollateral = Vec.Max(StrategicDefault.Lendable(i), 0) / loanPerToken;
+        var unrequested = StrategicDefault.Lendable(i) - StrategicDefault.PreviousRequest[i];
+        var usefulCollateral = Vec.Max(unrequested, 0) / loanPerToken;
         var tokens = Vec.Max(Vec.Min(usefulCollateral, collateralCapacity) - Inventory[i], 0);
         var depth = Purchases.DepthWithinTick(tick, i, limitPrice);
         var gas = GasCost.Compute(i, p.StepGas);
@@ -276,7 +277,11 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var batch = Vec.Min(gas / Vec.Max(MaxGasShare * gain, 1e-12), p.Speed * MaxBatchSeconds);
         var rateLimit = Vec.Min(depth.Total, Vec.Where(allowance > 0, Vec.Max(allowance, batch)));
         var spendable = Spendable(tick, i, loanPerToken / price - 1);
-        var wanted = Vec.Min(rateLimit, Vec.Min(tokens * price - Purchases.Open[i], spendable - gas));
+
+        // A purchase that needs only a part of the depth moves the price by less.
+        var unusedDepth = Vec.Max(1 - tokens * price / Vec.Max(depth.First, 1e-12), 0);
+        var tokensCost = tokens * (price - unusedDepth * (price - spot / afterFee));
+        var wanted = Vec.Min(rateLimit, Vec.Min(tokensCost - Purchases.Open[i], spendable - gas));
 
         // Each purchase is as large as one block allows, or as the speed requires.
         var blocks = 1 + Purchases.GetRecovery(tick, i).LaterBlocks;

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// profit        = (proceeds + loans) * (1 - laundering)
 /// lenderLoss    = sum over the lenders of max(loans - posted * F, 0)
 /// liquidityLoss = max(proceeds - sold * F, 0)
-/// holderLoss    = value stolen * (1 - share of unbacked tokens in the supply)
+/// holderLoss    = value stolen, times the diluted backing per token if the tokens were released without backing
 /// victimLoss    = lenderLoss + liquidityLoss + holderLoss
 /// </code>
 /// <para>
@@ -125,8 +125,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value of the token's true backing, or 0 if it is not pegged.</summary>
     public Lane<UsdPerToken> FairPrice { get; } = Lane.Input<UsdPerToken>("market.fairPrice?", fallback: 0);
 
-    /// <summary>Share of all tokens that were released without backing.</summary>
-    public Lane<Fraction> Dilution { get; } = Lane.Input<Fraction>("market.dilution?", fallback: 0);
+    /// <summary>Backing that the earlier holders have lost per dollar stolen.</summary>
+    public Lane<Fraction> HolderLossShare { get; } = Lane.Input<Fraction>("market.holderLossShare?", fallback: 1);
 
     /// <summary>Share of the bridge's thefts that this attacker received as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Push<Fraction>("market.dilutingShare?");
@@ -340,7 +340,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         var backing = Vec.Select(IsWrapped(i), FairPrice[i] / ParPrice[i], 1);
         LenderLoss[i] = LenderOffers.GetShortfall(backing, i);
         LiquidityLoss[i] = Vec.Max(TotalProceeds[i] - SoldValue[i] * backing, 0);
-        HolderLoss[i] = TotalStolen[i] * (1 - Dilution[i]);
+        HolderLoss[i] = TotalStolen[i] * HolderLossShare[i];
         VictimLoss[i] = LenderLoss[i] + LiquidityLoss[i] + HolderLoss[i];
     }
 

@@ -333,7 +333,6 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         if (GasMarket.Slots > 0)
         {
             var demand = GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
-            ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocolDemand, demand);
             var (used, demanded) = MakeBlocks(i, up, demand + protocolDemand, proposing);
             SetInclusion(i, up, proposing, used, demanded);
             SetBlobFee(i, demand, proposing);

@@ -231,7 +231,6 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         var clearing = LaneMath.Pow((otherDemand + protocolDemand) / blockRate, 1 / p.DemandElasticity);
         ChainPorts.GasPrice[i] = clearing * (_bidMarkup * p.ReferenceFee);
         ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
-        ChainPorts.FeeResponse[i] = protocolDemand / (otherDemand + protocolDemand) * (1 / p.DemandElasticity);
         ChainPorts.Inclusion[i] = p.BidConfidence;
         ChainPorts.StaticInclusion[i] = Bids.InclusionProbability(
             LaneMath.Log(_bidMarkup) - LaneMath.Log(clearing), p.BidDeviation);

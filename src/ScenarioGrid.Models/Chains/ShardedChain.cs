@@ -315,13 +315,11 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     private ShardTotals ClearShards(int i, in ShardBalancer.Traffic traffic, Vec protocolDemand, Vec proposing)
     {
         var sums = new ShardTotals();
-        var homeDemand = Vec.Zero;
         var home = ShardBalancer.Placement[(int)p.Balancer.HomeApp, i];
         for (var shard = 0; shard < _shards; shard++)
         {
             var isHome = Vec.Equal(home, shard);
             var load = traffic.Demand * ShardBalancer.ShareOf(traffic, shard, i);
-            homeDemand = Vec.Select(isHome, load, homeDemand);
             load += Vec.Where(isHome, protocolDemand);
             var state = new FeeMarket.State
             {
@@ -348,7 +346,6 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             sums.HomeFee = Vec.Select(isHome, state.Fee, sums.HomeFee);
         }
 
-        ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocolDemand, homeDemand);
         return sums;
     }
 

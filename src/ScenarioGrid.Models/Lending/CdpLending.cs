@@ -57,11 +57,14 @@ public enum ToxicRule
 /// round. All rounds of a tick see the same prices.
 /// </para>
 /// <para>
-/// A share of a cohort's positions is liquidated, and the cohort is then averaged again. Aave does not check the age of
-/// a price, so a stale price is still accepted unless maxPriceAge is set. Borrowing, defending positions and
-/// liquidating stop while the price is rejected or the chain is down. An insolvent position is seized for C P / b, so
-/// keepers still earn the bonus. The treasury is not part of the loss waterfall. Deposits are constant unless
-/// depositTurnover or depositRunSpeed is set.
+/// If keepers can take only a share of a cohort, it is averaged again, as if they had spread their calls over all its
+/// positions. If block space is their limit and each call closes a position, the others stay as they were instead.
+/// </para>
+/// <para>
+/// Aave does not check the age of a price, so a stale price is still accepted unless maxPriceAge is set. Borrowing,
+/// defending positions and liquidating stop while the price is rejected or the chain is down. An insolvent position is
+/// seized for C P / b, so keepers still earn the bonus. The treasury is not part of the loss waterfall. Deposits are
+/// constant unless depositTurnover or depositRunSpeed is set.
 /// </para>
 /// <para>
 /// Values for other Aave v3 assets, as loan-to-value / liquidationThreshold / liquidationBonus: DAI 75 / 80 / 5 %, USDC
@@ -504,6 +507,8 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
                 {
                     isOpen = Liquidate(ref context, ref position, ref budget, isOpen, i);
                 }
+
+                context.UnliquidatedDebt += Vec.Where(IsLiquidatable(position, context.Price), position.Debt);
             }
 
             Treasury[i] += context.Seized - context.Sold;
@@ -543,21 +548,23 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         var maxTokens = Vec.Min(sellable - soldByBorrowers, Loans.GetCollateralCash(i)) - context.Sold;
         if ((mayLiquidate & (maxTokens > 0)).None)
         {
-            context.UnliquidatedDebt += Vec.Where(isOpen, maxRepayment);
             return false;
         }
 
         var sharePerPosition = position.Size / (position.Debt * terms.Calls);
-        var byCapacity = Vec.Min(budget.Capital / maxRepayment, context.RemainingBlockCapacity * sharePerPosition);
+        var byBlockSpace = context.RemainingBlockCapacity * sharePerPosition;
+        var byCapacity = Vec.Min(budget.Capital / maxRepayment, byBlockSpace);
 
-        // They stop after the round that makes the position healthy.
-        var roundCapacity = Vec.Min(
-            keepers.GetRoundCapital(i) / maxRepayment, _p.Loans.Liquidators.LiquidationsPerBlock * sharePerPosition);
+        // They stop after the round that makes the position healthy. Closing some accounts does not heal the others.
+        var closesAccounts = (closeFactor >= 1) & !exhaustsCollateral & (position.Debt > position.Size)
+            & !Loans.IsSingleAccount(position);
+        var blockShare = _p.Loans.Liquidators.LiquidationsPerBlock * sharePerPosition;
+        var roundCapacity = Vec.Min(keepers.GetRoundCapital(i) / maxRepayment, blockShare);
         var firstSellable = budget.FirstBids.GetSellable(context.Price, netBonusFactor);
         var roundShare = Vec.Min(Vec.Max(firstSellable, sellable / context.Rounds.Count) / offered, roundCapacity);
-        var gain = maxRepayment * (1 - bonusFactor * _p.LiquidationThreshold);
-        var byHealth = FixedSpread.ComputeRestoringShare(
-            position.Debt - value * _p.LiquidationThreshold, Vec.Where(!exhaustsCollateral, gain), roundShare);
+        var heals = !exhaustsCollateral & !(closesAccounts & (roundShare >= blockShare));
+        var gain = Vec.Where(heals, maxRepayment * (1 - bonusFactor * _p.LiquidationThreshold));
+        var byHealth = FixedSpread.ComputeRestoringShare(position.Debt - account.Limit, gain, roundShare);
         var maxShare = Vec.Min(Vec.Min(maxTokens / offered, byCapacity), byHealth);
         var liquidatedShare = Vec.Where(mayLiquidate, Vec.Clamp(maxShare, 0, 1));
         keepers.Slices[i] += Vec.Where(liquidatedShare > 0, liquidatedShare / roundShare);
@@ -569,7 +576,6 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
         var badDebt = Vec.Where(writesOff, liquidatedShare * (position.Debt - maxRepayment));
-        context.UnliquidatedDebt += Vec.Where(isOpen, maxRepayment - debtRepaid);
         context.Sold += collateralSeized * keeperShare;
         context.Seized += collateralSeized;
         context.Repaid += debtRepaid;
@@ -577,15 +583,20 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         budget.Capital = Vec.Max(budget.Capital - debtRepaid, 0);
         context.RecordLiquidations(liquidatedShare * terms.Calls * position.Debt / position.Size);
 
+        var leavesOthers = closesAccounts & (liquidatedShare >= byBlockSpace) & (liquidatedShare < 1);
+        var removed = Vec.Select(leavesOthers, liquidatedShare * position.Collateral, collateralSeized);
+
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
-        position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
+        position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - removed, 0));
         position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
-        var isUnhealthy = position.Collateral * context.Price * _p.LiquidationThreshold < position.Debt;
-        var continues = (liquidatedShare >= 1) & isUnhealthy & (position.Collateral > 0);
+        var continues = (liquidatedShare >= 1) & IsLiquidatable(position, context.Price);
 
         ResizeAccounts(ref position, account.Debt, continues);
         return continues;
     }
+
+    private Mask IsLiquidatable(in Position position, Vec price) =>
+        (position.Collateral * price * _p.LiquidationThreshold < position.Debt) & (position.Collateral > 0);
 
     /// <summary>Prepares the next call, which concerns the same accounts, each of which now owes less.</summary>
     /// <remarks>

@@ -227,12 +227,6 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         }
     }
 
-    /// <summary>State of the stability pool.</summary>
-    /// <param name="Coins">Coins in the pool.</param>
-    /// <param name="Product">Remaining share of an initial deposit (Liquity's running product).</param>
-    /// <param name="Sum">Collateral gained per coin of an initial deposit (Liquity's running sum).</param>
-    public readonly record struct PoolState(Vec Coins, Vec Product, Vec Sum);
-
     /// <summary>The stability pool's remaining capacity and running totals for the liquidations of one tick.</summary>
     private struct StabilityPoolTotals
     {
@@ -281,16 +275,6 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     /// <summary>Coins in the stability pool.</summary>
     [PaidFrom("poolCoins", "redistributed")]
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> PoolCoins { get; } = Lane.Output<Usd>(0, Aggregation.Min);
-
-    /// <summary>
-    /// Remaining share of an initial deposit in the stability pool. Liquity calls it the running product.
-    /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> PoolProduct { get; } = Lane.Output<Fraction>(1, Aggregation.Final);
-
-    /// <summary>
-    /// Collateral gained per coin initially deposited in the stability pool. Liquity calls it the running sum.
-    /// </summary>
-    [Bounds(0)] public Lane<Token> PoolSum { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Base rate of the redemption fee.</summary>
     [Bounds(0, 1)] public Lane<Fraction> BaseRate { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
@@ -444,8 +428,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
             Liquidate(ref context, ref pool, ref position);
         }
 
-        (PoolCoins[i], PoolProduct[i], PoolSum[i]) =
-            Offset(PoolCoins[i], PoolProduct[i], PoolSum[i], pool.Burned, pool.Tokens);
+        PoolCoins[i] = Vec.Max(PoolCoins[i] - pool.Burned, 0);
         Loans.LoanPool.Cash[i] += pool.Burned;
         Loans.BaseOut[i] += pool.Tokens + pool.Claimed;
         Loans.Liquidators.Sales.Order[i] += pool.Tokens * p.DepositorsSell;
@@ -617,18 +600,6 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         borrowers.Sort(changedRows: row, i);
         borrowers.UpdateTriggerPrices(i);
         return (wanted - remaining, tokens);
-    }
-
-    /// <summary>
-    /// Offsets debt against the stability pool, up to the pool's balance, and credits the collateral.
-    /// </summary>
-    public static PoolState Offset(Vec coins, Vec product, Vec sum, Vec debt, Vec collateral)
-    {
-        var offsets = (coins > 0) & (debt > 0);
-        var share = Vec.Min(Vec.Where(offsets, debt / coins), 1);
-        var remainingCoins = Vec.Where(share < 1, coins - Vec.Where(offsets, debt));
-        return new PoolState(
-            remainingCoins, product * (1 - share), sum + product * Vec.Where(offsets, collateral / coins));
     }
 
     /// <summary>Returns the factor by which the base rate decays over the given time.</summary>

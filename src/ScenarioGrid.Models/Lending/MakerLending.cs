@@ -194,13 +194,14 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
             Auctions.Advance(tick, Loans, out var sale, i);
             var cost = sale.Paid * (1 + p.Loans.Liquidators.FlashFee) + sale.Gas - sale.EarlierValue;
             Loans.RecordKeeperPurchase(sale.Taken + sale.Returned, sale.Taken, sale.Paid, cost, i);
+            Loans.LoanPool.AddCash(-sale.Refunded, i);
 
             // Proceeds above the debt are the penalty, which the owner loses too.
-            var debtRepaid = sale.Paid - sale.Surplus;
-            Loans.BonusPaid[i] += sale.Taken * Loans.MarketPrice(i) + sale.EarlierValue - debtRepaid;
+            var repaidOrRefunded = sale.Paid - sale.Surplus;
+            Loans.BonusPaid[i] += sale.Taken * Loans.MarketPrice(i) + sale.EarlierValue - repaidOrRefunded;
             Loans.LoanPool.Reserve[i] += sale.Surplus;
-            Recovered[i] += sale.Paid;
-            Returned[i] += sale.Returned;
+            Recovered[i] += sale.Paid - sale.Refunded;
+            Returned[i] += sale.Returned + sale.Refunded / Loans.MarketPrice(i);
             Surplus[i] += sale.Surplus;
             Loans.RealiseLoss(sale.Lost, i);
         }
@@ -213,7 +214,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
 
         if (tick.IsLast)
         {
-            Loans.BonusPaid[i] += Auctions.PenaltiesAt(Loans.MarketPrice(i), i);
+            Loans.BonusPaid[i] += Auctions.SettleAt(new(Loans.MarketPrice(i)), i).Penalty;
         }
 
         Loans.End(tick, tick.IsLast ? GetBacklogLoss(i) : GetAuctionLoss(i), i);
@@ -223,7 +224,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     private Vec GetAuctionLoss(int i)
     {
         var hasLots = Auctions.AuctionCollateral[i] > 0;
-        return hasLots.Any ? Vec.Where(hasLots, Auctions.LossAt(new(Loans.MarketPrice(i)), i)) : 0;
+        return hasLots.Any ? Vec.Where(hasLots, Auctions.SettleAt(new(Loans.MarketPrice(i)), i).Loss) : 0;
     }
 
     /// <summary>
@@ -241,7 +242,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
 
         var outcome = _forecast.Compute(Auctions, Loans, backlog, i);
         var saleValue = Loans.SaleValue(i);
-        var loss = Auctions.LossAt(outcome, i);
+        var loss = Auctions.SettleAt(outcome, i).Loss;
         for (var row = 0; row <= Loans.Borrowers.Rows; row++)
         {
             var (collateral, debt, size) = GetUnsafeVaults(row, i);
@@ -297,7 +298,8 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
             var valuePerVault = vault.Collateral / vault.Debt * vault.Size * context.MarketPrice;
             var paysForGas = Auctions.GetStartingIncome(valuePerVault, vault.Size * (1 + p.Penalty)) >= context.GasCost;
             var share = Vec.Where(vault.IsLiquidatable & context.CanAct & paysForGas, maxShare);
-            var (closedDebt, _) = context.Seize(ref vault, share);
+            var (closedDebt, seized) = context.Seize(ref vault, share);
+            Auctions.AuctionedVaults.Seize(seized, closedDebt, context.MarketPrice);
             context.Absorbed += closedDebt;
             amountToRaise += closedDebt * (1 + p.Penalty);
         }

@@ -89,6 +89,9 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
             {
                 isOpen = Liquidate(ref scan, isOpen, i) & scan.Position.IsLiquidatable;
             }
+
+            var debt = scan.Position.DebtShare * loans.PriceFactors.GetMarketValues(scan.Position.Legs, i).Debt;
+            loans.LateLiquidations[i] += Vec.Where(scan.Position.IsLiquidatable, debt);
         }
 
         loans.End(tick, inventoryLoss: 0, i);
@@ -101,11 +104,11 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
         var loans = MultiAssetLoans;
         ref var position = ref scan.Position;
         var call = _planner.Choose(scan, isOpen, i);
-        var byCapacity = Vec.Min(scan.Capital / call.Payment, scan.BlockCapacity / call.Transactions);
+        var byBlockSpace = scan.BlockCapacity / call.Transactions;
+        var byCapacity = Vec.Min(scan.Capital / call.Payment, byBlockSpace);
         var share = Vec.Where(call.Share > 0, Vec.Min(call.Share, byCapacity));
         share = StopWhenHealthy(scan, call, share, i);
         var continues = (share >= 1) | _planner.TryOtherCollateral(position, call, share, i);
-        loans.LateLiquidations[i] += Vec.Where(isOpen & !continues, call.Payment * (1 - share));
         if ((share > 0).None)
         {
             return false;
@@ -132,8 +135,20 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
         AddPendingLoss(position, closedDebt, writesOff, i);
         var closed = new Exchange(closedLegs, seized, closedDebt);
         var badDebt = Vec.Max(closed.Debt * loans.PriceFactors.GetMarketValues(closedLegs, i).Debt - paid, 0);
+        var leavesOthers = ClosesAccounts(position, call, i) & (share > 0) & (share >= byBlockSpace) & (share < 1);
+        var othersValue = (1 - share) * position.Value;
         loans.RecordLiquidation(ref position, share, closed, _planner.Selection, badDebt, i);
+        position.CollateralShare = Vec.Select(leavesOthers, othersValue / position.UnitValue, position.CollateralShare);
+        loans.BookRows.CollateralShare[position.Index, i] = position.CollateralShare;
         return continues;
+    }
+
+    /// <summary>Returns the paths on which a call repays accounts of a merged row and leaves them collateral.</summary>
+    private Mask ClosesAccounts(in RowPosition position, in PlannedCall call, int i)
+    {
+        const double RoundingError = 1e-9;
+        var repaysAll = call.Offer.Debt >= position.DebtShare * (1 - RoundingError);
+        return repaysAll & !call.TakesAll & (MultiAssetLoans.BookRows.RowAccounts[position.Index, i] > 1);
     }
 
     /// <summary>Adds a multiple of the selected debts to the loss, which is what is closed but not repaid.</summary>
@@ -156,11 +171,13 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
         }
 
         var factors = MultiAssetLoans.PriceFactors;
+        var blockShare = _p.Loans.Liquidators.LiquidationsPerBlock / call.Transactions;
         var roundShare = Vec.Min(
             factors.FindRoundShare(call.Offer, call.Cost, spansRounds, i),
-            Vec.Min(scan.RoundCapital / call.Payment, _p.Loans.Liquidators.LiquidationsPerBlock / call.Transactions));
+            Vec.Min(scan.RoundCapital / call.Payment, blockShare));
+        var heals = !(ClosesAccounts(scan.Position, call, i) & (roundShare >= blockShare));
         var deficit = scan.Position.Debt - scan.Position.Limit;
-        var restoring = FixedSpread.ComputeRestoringShare(deficit, call.Gain, roundShare);
+        var restoring = FixedSpread.ComputeRestoringShare(deficit, Vec.Where(heals, call.Gain), roundShare);
         share = Vec.Select(spansRounds, Vec.Min(share, restoring), share);
         factors.AddRounds(call.Offer.Legs, Vec.Where(roundShare > 0, share / roundShare), i);
         return share;

@@ -248,8 +248,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Share of the bridge's shortfall since the start that circulates as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Inbox<Fraction>();
 
-    /// <summary>Share of all tokens that were released without backing, including undetected ones.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Dilution { get; } = Lane.Output<Fraction>(0);
+    /// <summary>Backing that the earlier holders have lost per dollar stolen from the bridge.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> HolderLossShare { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Par value of a token.</summary>
     [Bounds(0)] public Lane<UsdPerToken> ParPrice { get; } = Lane.Output<UsdPerToken>(p.Par);
@@ -378,7 +378,16 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var shift = LaneMath.Exp(Vec.Min(MarketPrice.LogShift[i], MaxLogShift));
         ParPrice[i] = par;
         FairPrice[i] = par * shift * ComputeBacking(i, par, trueBacking);
-        Dilution[i] = 1 - 1 / (1 + GetShortfall(i, trueBacking).Unbacked);
+        HolderLossShare[i] = ComputeHolderLossShare(i, trueBacking);
+    }
+
+    /// <summary>Returns the holders' loss per dollar stolen. A minted token takes only its share of backing.</summary>
+    private Vec ComputeHolderLossShare(int i, Vec bridgeBacking)
+    {
+        var (total, unbacked) = GetShortfall(i, bridgeBacking);
+        var initial = GetShortfall(i, InitialBridgeBacking[i]).Total;
+        var mintedShare = Vec.Where(unbacked > 0, unbacked / (total - initial));
+        return (1 - initial * mintedShare) / (1 + unbacked);
     }
 
     /// <summary>

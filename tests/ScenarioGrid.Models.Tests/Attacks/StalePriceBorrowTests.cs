@@ -54,7 +54,7 @@ public class StalePriceBorrowTests
         Assert.InRange(Value(scene.Attack.Cost), tokens * MarketPrice / (1 - Fee), 1.06 * tokens * MarketPrice);
         Assert.InRange(Value(scene.Attack.VictimLoss), 11.2e6 - 1.03 * tokens * MarketPrice, 11.2e6 - 1.9e6);
         var profit = 11.2e6 - Value(scene.Attack.Cost);
-        Assert.Equal(profit, Value(scene.Attack.Profit), 1.1 * Value(scene.Attack.Inventory) * MarketPrice);
+        Assert.Equal(profit, Value(scene.Attack.Profit), 1e-3);
         Assert.Equal(1, Value(scene.Attack.Success));
     }
 
@@ -155,7 +155,7 @@ public class StalePriceBorrowTests
         var scene = new Scene(new(), StalePrice, cash: 1e7);
         scene.Step(100);
         Assert.Equal(
-            [8202563.8272175826, 1797436.1727824197], new[] { Value(scene.Attack.Profit), Value(scene.Attack.Cost) });
+            [8252291.7945161667, 1747708.2054838329], new[] { Value(scene.Attack.Profit), Value(scene.Attack.Cost) });
     }
 
     private static double Value(Lane lane) => lane.Span[0];

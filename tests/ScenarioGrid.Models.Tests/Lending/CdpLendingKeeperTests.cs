@@ -64,15 +64,13 @@ public class CdpLendingKeeperTests
         Assert.Equal(expected.BadDebt, rig.Lending.LoanPool.BadDebtRealised.Span[1], 1e-6 + 1e-9 * expected.BadDebt);
         var seized = ((CdpLending)rig.Lender).Treasury.Span[1] + rig.Lending.Liquidators.Sales.Order.Span[1];
         Assert.Equal(expected.Seized, seized, 1e-9 * (1 + expected.Seized));
-        Assert.Equal(expected.Late, rig.Lending.LateLiquidations.Span[1],
-            1e-6 + 1e-9 * (expected.Late + expected.Repaid));
     }
 
     /// <summary>
     /// Liquidates one cohort at a time, lowest health first, until a constraint binds. This is the slow reference
     /// implementation.
     /// </summary>
-    private static (double Repaid, double Seized, double BadDebt, double Late) Liquidate(
+    private static (double Repaid, double Seized, double BadDebt) Liquidate(
     CdpLending.Parameters p, IEnumerable<(double Collateral, double Debt)> positions, double price,
     double baseReserve, double quoteReserve, double gasCost)
 {
@@ -84,7 +82,6 @@ public class CdpLendingKeeperTests
         double repaid = 0;
         double seized = 0;
         double badDebt = 0;
-        double unliquidated = 0;
         double sold = 0;
         double capital = p.Loans.Liquidators.KeeperCapital;
         double blockCapacity = p.Loans.Liquidators.LiquidationsPerBlock;
@@ -109,12 +106,11 @@ public class CdpLendingKeeperTests
             repaid += share * largest.Repaid;
             seized += share * largest.Seized;
             badDebt += share * largest.BadDebt;
-            unliquidated += (1 - share) * largest.Repaid;
             sold += share * (largest.Seized - largest.Fee);
             capital -= share * largest.Repaid;
             blockCapacity -= share * debt / size;
         }
 
-        return (repaid, seized, badDebt, unliquidated);
+        return (repaid, seized, badDebt);
     }
 }

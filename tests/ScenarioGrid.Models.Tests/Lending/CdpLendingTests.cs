@@ -48,7 +48,9 @@ public class CdpLendingTests
 
                 Assert.Equal(debt * lending.Borrowers.DebtIndex.Span[1], lending.Borrowers.BorrowersDebt.Span[1],
                     1e-9 * c.Parameters.Loans.Borrowers.Debt.Value);
-                Assert.Equal(collateral, lending.Borrowers.Collateral.Span[1], 1e-9 * (1 + collateral));
+
+                // The total also includes what is left to the owners of closed accounts.
+                Assert.InRange(collateral, 0, lending.Borrowers.Collateral.Span[1] + 1e-9 * (1 + collateral));
 
                 // Cash, loans and uncovered losses must equal deposits plus the reserve.
                 var assets = lending.LoanPool.Cash.Span[1] + lending.Debt.Span[1] + lending.LoanPool.Uncovered.Span[1];

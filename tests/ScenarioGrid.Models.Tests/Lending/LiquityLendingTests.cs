@@ -23,12 +23,11 @@ public class LiquityLendingTests
         var burned = rig.TotalLiquidated[0];
         Assert.True(burned > 0);
         Assert.Equal(60e6 - burned, lending.PoolCoins.Span[0], 1e-3);
-        Assert.Equal(1 - burned / 60e6, lending.PoolProduct.Span[0], 1e-12);
         Assert.Equal(0, lending.Loans.LoanPool.Waterfall.BadDebt.Span[0]);
         Assert.Equal(0, lending.Redistributed.Span[0]);
 
         // Depositors sell half of their collateral immediately, and keepers sell their gas share of 0.5 %.
-        var gained = lending.PoolSum.Span[0] * 60e6;
+        var gained = lending.Loans.BaseOut.Span[0] * 0.995;
         var expectedSales = gained * 0.5 + gained / 0.995 * 0.005;
         Assert.Equal(expectedSales, lending.Loans.Liquidators.Sales.Order.Span[0], 1e-9 * gained);
     }
@@ -109,8 +108,8 @@ public class LiquityLendingTests
         Assert.True(rig.TotalLiquidated[0] > 0);
         Assert.Equal(0, normalRig.TotalLiquidated[0]);
 
-        // Depositors get at most 110 % of what they paid.
-        Assert.InRange(lending.PoolSum.Span[0] * 100e6 * 200 / rig.TotalLiquidated[0], 1, 1.3);
+        // Owners give up 110 % of their debt, and at most the liquidator's 0.5 % on top.
+        Assert.InRange(lending.Loans.BonusPaid.Span[0] / lending.Loans.Liquidated.Span[0], 0.1, 0.106);
         Assert.Equal(0, lending.Loans.LoanPool.BadDebtRealised.Span[0]);
     }
 

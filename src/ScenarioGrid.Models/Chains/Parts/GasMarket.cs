@@ -186,13 +186,6 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     }
 
     /// <summary>
-    /// Returns the elasticity of the gas price with respect to protocol gas, given the demand of protocols and that of
-    /// all other users, in the same unit.
-    /// </summary>
-    public Vec FeeResponse(Vec protocols, Vec others) =>
-        Vec.Where(protocols > 0, protocols / (protocols + others) * (1 / p.DemandElasticity));
-
-    /// <summary>
     /// Sets the lowest included tip from the gas used and demanded, on paths where blocks are produced. The tip is at
     /// its floor if blocks are not full.
     /// </summary>

@@ -22,19 +22,6 @@ internal static class Bids
         Gaussian.Cdf(logOverPrice * (1 / spread));
 
     /// <summary>
-    /// Returns the percentage fall in the share of included bids when the price rises by one percent.
-    /// </summary>
-    /// <param name="share">Current share of bids that are included.</param>
-    /// <param name="spread">Standard deviation of the log of the bids.</param>
-    public static Vec Elasticity(Vec share, double spread)
-    {
-        var included = Vec.Clamp(share, 1e-12, 1 - 1e-12);
-        var z = Gaussian.Inverse(included);
-        // The constant is 1 / sqrt(2 * pi), which makes this the normal density at z.
-        return LaneMath.Exp(-0.5 * z * z) * (0.3989422804014327 / spread) / included;
-    }
-
-    /// <summary>
     /// Returns the expected second-lowest profit margin that bidders demand, given that there are at least two bidders.
     /// Each margin is uniform on [0, 1], and the number of bidders is Poisson.
     /// </summary>

@@ -16,11 +16,11 @@ internal readonly record struct AuctionBacklog(Vec Tokens, Vec Tab, Vec Vaults);
 internal readonly record struct AuctionOutcome(Vec Price, Vec GasCost = default, Vec ZeroBidShare = default)
 {
     /// <summary>Returns the debt that the auctions of a number of identical lots fail to raise.</summary>
-    public Vec GetLoss(Vec tokens, Vec debt, Vec lots)
-    {
-        var proceeds = Vec.Max(tokens * Price - lots * GasCost, 0);
-        return ZeroBidShare * Vec.Max(debt, 0) + (1 - ZeroBidShare) * Vec.Max(debt - proceeds, 0);
-    }
+    public Vec GetLoss(Vec tokens, Vec debt, Vec lots) =>
+        ZeroBidShare * debt + (1 - ZeroBidShare) * Vec.Max(debt - GetProceeds(tokens, lots), 0);
+
+    /// <summary>Returns the most that a number of lots can raise without a zero bid.</summary>
+    public Vec GetProceeds(Vec tokens, Vec lots) => Vec.Max(tokens * Price - lots * GasCost, 0);
 }
 
 /// <summary>The expected outcome of the auctions that are unfinished or still to come at the end of a run.</summary>

@@ -51,7 +51,7 @@ public enum AuctionKind
 /// <para>
 /// There are 16 batches. New lots join a batch that is younger than a sixteenth of the usual duration of an auction,
 /// so that short ticks do not use them up. When all are in use, new lots join the most recent batch. Unsold lots stay
-/// in their batch.
+/// in their batch. A batch has one price, at which each of its vaults settles its own debt.
 /// </para>
 /// <para>
 /// Source: dss, flip.sol, clip.sol, abaci.sol; whiterabbit, "Black Thursday for MakerDAO", for the share of zero bids
@@ -196,6 +196,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         /// <summary>Tokens returned to their owners.</summary>
         public Vec Returned;
 
+        /// <summary>Proceeds that belong to owners, because their own debt and penalty were already raised.</summary>
+        public Vec Refunded;
+
         /// <summary>Debt that finished auctions did not raise.</summary>
         public Vec Lost;
 
@@ -218,6 +221,14 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             Gas += gas;
             Capital = Vec.Max(Capital - paid, 0);
         }
+
+        /// <summary>Records the end of a share of a batch, given the results that the whole batch would have.</summary>
+        public void Finish(Vec share, Vec excess, Vec loss, Vec penalty)
+        {
+            Lost += Vec.Where(share > 0, share * loss);
+            Surplus += Vec.Where(share > 0, share * penalty);
+            Refunded += Vec.Where(share > 0, share * Vec.Max(excess + loss - penalty, 0));
+        }
     }
 
     /// <summary>A part of a tick in which the price of a Dutch auction is taken as constant.</summary>
@@ -226,6 +237,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <param name="Slices">Number of times that they can take the venue's depth.</param>
     /// <param name="PriceRatio">Market price divided by the price at the end of the tick.</param>
     private readonly record struct DutchStep(double Seconds, Mask KeepersAct, Vec Slices, Vec PriceRatio);
+
+    public AuctionedVaults AuctionedVaults { get; } = new(Batches);
 
     /// <summary>Amount that each batch of auctions still has to raise, including the penalty.</summary>
     public Lane<Usd> AuctionTab { get; } = Lane.State<Usd>(0, Batches);
@@ -288,16 +301,23 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         ? Math.Min(p.BidTime, p.AuctionTime)
         : Math.Clamp(_decayTime * LaneMath.Log(p.TopMultiple / 0.9), 0, p.Tail);
 
-    /// <summary>Returns the loss on open auctions if their lots were sold on the given terms.</summary>
-    internal Vec LossAt(in AuctionOutcome outcome, int i)
+    /// <summary>Returns the loss and the penalties of the open auctions if they ended on the given terms.</summary>
+    internal (Vec Loss, Vec Penalty) SettleAt(in AuctionOutcome outcome, int i)
     {
-        var loss = Vec.Zero;
+        var sale = default(Sale);
         for (var batch = 0; batch < Batches; batch++)
         {
-            loss += outcome.GetLoss(AuctionLot[batch, i], AuctionOwed[batch, i], AuctionCount[batch, i]);
+            if ((AuctionLot[batch, i] > 0) is { Any: true } isOpen)
+            {
+                var owed = AuctionOwed[batch, i];
+                var excess = outcome.GetProceeds(AuctionLot[batch, i], AuctionCount[batch, i]) - owed;
+                var (loss, penalty) = AuctionedVaults.Settle(batch, excess, unsold: 0, AuctionTab[batch, i] - owed, i);
+                sale.Finish(Vec.Where(isOpen, 1 - outcome.ZeroBidShare), excess, loss, penalty);
+                sale.Lost += Vec.Where(isOpen, outcome.ZeroBidShare * owed);
+            }
         }
 
-        return loss;
+        return (sale.Lost, sale.Surplus);
     }
 
     /// <summary>Returns the number of vaults that were seized for the open batches.</summary>
@@ -325,19 +345,6 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public Vec GetStartingIncome(Vec value, Vec tab) => p.Auction == AuctionKind.Clip
         ? Vec.Min(value, tab) * keepers.KeeperMargin + GetReward(lots: 1, tab)
         : Vec.Min(value, tab) * Math.Max(keepers.KeeperMargin, 0.5 * p.BidMargin);
-
-    /// <summary>Returns the penalties that open auctions would collect if their lots were sold at a price.</summary>
-    public Vec PenaltiesAt(Vec price, int i)
-    {
-        var penalties = Vec.Zero;
-        for (var batch = 0; batch < Batches; batch++)
-        {
-            var proceeds = Vec.Min(AuctionLot[batch, i] * price, AuctionTab[batch, i]);
-            penalties += Vec.Max(proceeds - AuctionOwed[batch, i], 0);
-        }
-
-        return penalties;
-    }
 
     /// <summary>Starts auctions for the collateral seized in this tick.</summary>
     public void StartAuctions(Loans loans, in LiquidationContext context, double penalty, int i)
@@ -377,7 +384,13 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
                 _ => age <= minAge,
             };
             minAge = Vec.Min(minAge, age);
+            if (joins.None)
+            {
+                continue;
+            }
+
             pending &= !joins;
+            AuctionedVaults.Join(batch, joins, i);
             var combinedLot = lot + Vec.Where(joins, context.Seized);
             var existingShare = Vec.Where(combinedLot > 0, lot / combinedLot);
             top = Vec.Select(joins, top * existingShare + context.Price * p.TopMultiple * (1 - existingShare), top);
@@ -536,8 +549,13 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             sale.Resales.Add(taken, Vec.Clamp(Vec.Where(buys, taken / sellable), 1, step.Slices));
             sale.EarlierValue += Vec.Where(buys, taken * (step.PriceRatio - 1) * PreviousMarketPrice[i]);
             owed -= paid;
-            sale.Lost += Vec.Where(isFinished, Vec.Max(owed, 0));
-            sale.Surplus += Vec.Where(isFinished, Vec.Max(-owed, 0));
+            if (isFinished.Any)
+            {
+                var (loss, penalty) = AuctionedVaults.Settle(batch, -owed, lotLeft, tabLeft - owed, i);
+                sale.Finish(Vec.Where(isFinished, 1), -owed, loss, penalty);
+                AuctionedVaults.Keep(batch, Vec.Where(!isFinished, 1), i);
+            }
+
             LotsSold[i] += Vec.Where(isFinished, count);
             tab = Vec.Select(buys, Vec.Where(!isFinished, tabLeft), tab);
             lot = Vec.Select(buys, Vec.Where(!isFinished, lotLeft), lot);
@@ -632,8 +650,10 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         sale.Add(taken + zeroBidTokens, paid, wonTokens - taken, (dueLots - unsold) * loans.Liquidators.GasCost(i));
         sale.Resales.Add(taken + zeroBidTokens, slices);
         sale.EarlierValue += Vec.Where(due, (taken + zeroBidTokens) * (priceRatio - 1) * PreviousMarketPrice[i]);
-        sale.Lost += zeroBidShare * owed + Vec.Max(wonShare * owed - paid, 0);
-        sale.Surplus += Vec.Max(paid - wonShare * owed, 0);
+        var excess = paid / wonShare - owed;
+        var (loss, penalty) = AuctionedVaults.Settle(batch, excess, lot - taken / wonShare, tab - owed, i);
+        sale.Finish(wonShare, excess, loss, penalty);
+        sale.Lost += zeroBidShare * owed;
         LotsSold[i] += dueLots - unsold;
         ZeroBidLots[i] += zeroBidLots;
         ZeroBidCollateral[i] += zeroBidTokens * loans.SaleValue(i);
@@ -646,5 +666,6 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         lot = Vec.Where(!isFinished, lot * unsoldShare);
         tab = Vec.Where(!isFinished, tab * unsoldShare);
         owed = Vec.Where(!isFinished, owed * unsoldShare);
+        AuctionedVaults.Keep(batch, Vec.Where(!isFinished, unsoldShare), i);
     }
 }

@@ -28,22 +28,13 @@ public sealed class KeeperBidding(Liquidators.Parameters p) : Part
     /// <summary>Share of keepers' requests that the gateway rejects.</summary>
     public Lane<Fraction> GatewayRejects { get; } = Lane.Input<Fraction>("gateway.criticalRejectShare", fallback: 0);
 
-    /// <summary>Elasticity of the gas price with respect to the gas used by protocols.</summary>
-    public Lane<Number> FeeResponse { get; } = Lane.Input<Number>("chain.feeResponse", fallback: 0);
-
     /// <summary>Moving average of the gas price, used by keepers with the static policy.</summary>
     public Lane<Gwei> GasMean { get; } = Lane.State<Gwei>();
-
-    /// <summary>
-    /// Gain of the gas price feedback loop: the percentage fall in the share of keepers that get included when
-    /// liquidations use 1 % more gas. It is 0 for keepers that follow the current gas price.
-    /// </summary>
-    [Bounds(0)] public Lane<Number> GasLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Starts the moving average of the gas price.</summary>
     public void Start(int i) => GasMean[i] = Keepers.GasCost.GasPrice[i];
 
-    /// <summary>Updates the mean gas price and publishes the gas loop gain.</summary>
+    /// <summary>Updates the mean gas price.</summary>
     public void EndTick(in Tick tick, int i)
     {
         Keepers.EndTick(tick, i);
@@ -52,15 +43,6 @@ public sealed class KeeperBidding(Liquidators.Parameters p) : Part
             var weight = -LaneMath.Expm1(-tick.Seconds / p.GasBidLookback);
             GasMean[i] += (Keepers.GasCost.GasPrice[i] - GasMean[i]) * weight;
         }
-
-        if (p.GasPolicy == KeeperGasPolicy.Dynamic || (FeeResponse[i] > 0).None)
-        {
-            GasLoopGain[i] = 0;
-            return;
-        }
-
-        var includedShare = p.GasPolicy == KeeperGasPolicy.Static ? SufficientBidShare(i) : StaticInclusion[i];
-        GasLoopGain[i] = FeeResponse[i] * Bids.Elasticity(includedShare, p.BidSpread);
     }
 
     /// <summary>Returns keepers' attempts to act in the blocks of this tick.</summary>

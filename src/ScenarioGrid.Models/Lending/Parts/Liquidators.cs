@@ -54,7 +54,11 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
         [Bounds(1e3, 1e12), Uncertain("slower keepers", AdverseDirection.Lower)]
         public Quantity<Usd> KeeperCapital { get; init; } = new(50e6);
 
-        /// <summary>Maximum number of liquidations per block (30M gas / 350k).</summary>
+        /// <summary>
+        /// Maximum number of liquidations in a block in which keepers act (30M gas / 350k). They react anew for each
+        /// block, so a keeperLatency of one block leaves 37 % of the blocks unused. A fraction is a partial
+        /// liquidation.
+        /// </summary>
         [Bounds(0.1, 10_000), Uncertain("slower keepers", AdverseDirection.Lower)]
         public Quantity<Count> LiquidationsPerBlock { get; init; } = new(85);
 

@@ -78,7 +78,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
+    /// <summary>
+    /// Whole debt of the accounts that are still liquidatable at the end of a tick, even if only for keeperLatency.
+    /// </summary>
     [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
@@ -91,9 +93,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Second> CascadePause { get; } = Lane.State<Second>();
 
     /// <summary>
-    /// Borrowers' loss from liquidations: seized collateral at the market price, less refunds and the debt it repaid.
-    /// Written-off debt is not subtracted, so if collateral is sold below the market price, the write-off appears in
-    /// both this measure and badDebt. Their sum is only an upper bound on the total loss.
+    /// Market value of the seized collateral, less refunds and the debt that it repaid, but not debt written off.
+    /// It is the borrowers' loss unless there is a write-off. If collateral is sold below the market price, the
+    /// write-off appears in both this measure and badDebt. Their sum is only an upper bound on the total loss.
     /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>
@@ -106,7 +108,8 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
-    /// Amount that can be borrowed per dollar of collateral: the loan-to-value ratio, or 0 while lending is closed.
+    /// Maximum loan-to-value ratio of a new loan, regardless of caps and cash, or 0 during a pause, a freeze, a halt
+    /// or a rejected price.
     /// </summary>
     [DisplayName("maximum LTV")]
     [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);

@@ -51,12 +51,6 @@ public sealed class ChainPorts(Aggregation finality) : Part
     [Bounds(0)] public Lane<UsdPerToken> NativePrice { get; } = Lane.Output<UsdPerToken>();
 
     /// <summary>
-    /// Percentage rise in the gas price when protocols use one percent more gas. It equals their share of demand
-    /// divided by the demand elasticity.
-    /// </summary>
-    [Bounds(0)] public Lane<Number> FeeResponse { get; } = Lane.Output<Number>();
-
-    /// <summary>
     /// Probability per block that a standard bid is included. On a sharded chain, it is the reciprocal of the home
     /// app's expected delay in slots, including cross-shard messages and retries.
     /// </summary>

@@ -72,11 +72,7 @@ public class GasMarketTests
             $"{name}: from {fee} to {chain.Market.BaseFee.Span[0]} gwei");
         Assert.True(chain.Market.Utilisation.Span[0] > 1.5 * used, name);
 
-        // Protocol gas is over half of the demand, and the price changes twice as much as demand.
-        Assert.InRange(chain.Host.FeeResponse.Span[0], 0.5 / 0.5, 1 / 0.5);
-
         harness.Set(chain.Host.ProtocolGas, 0).Step(500);
-        Assert.Equal(0, chain.Host.FeeResponse.Span[0]);
         Assert.Equal(fee, chain.Market.BaseFee.Span[0], 1e-3 * fee);
     }
 

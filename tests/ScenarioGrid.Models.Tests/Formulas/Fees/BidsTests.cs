@@ -46,17 +46,6 @@ public class BidsTests
     }
 
     [Fact]
-    public void Elasticity_is_the_relative_slope_of_the_included_share() =>
-        Gen.Select(Gen.Double[0.2, 5], Gen.Double[0.3, 2]).Sample((bid, spread) =>
-        {
-            const double Step = 1e-5;
-            var low = Included(bid, 1 - Step, spread);
-            var high = Included(bid, 1 + Step, spread);
-            var share = Included(bid, 1, spread);
-            Assert.Equal((low - high) / (2 * Step * share), Bids.Elasticity(share, spread)[0], 1e-5);
-        });
-
-    [Fact]
     public void The_sole_bidder_share_is_1_when_bidders_are_rare() =>
         Assert.Equal(1, SoleBidder.Share(Vec.Zero)[0]);
 

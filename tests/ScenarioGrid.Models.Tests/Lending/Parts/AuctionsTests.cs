@@ -70,7 +70,8 @@ public class AuctionsTests
     {
         double Raised(double step)
         {
-            var lending = new MakerLending(Flip.With(new { Bidders = 1000, BidMargin = 0, BidStep = step }));
+            var vaults = Flip.With(new { Bidders = 1000, BidMargin = 0, BidStep = step, RatioHigh = 2 });
+            var lending = new MakerLending(vaults);
             var rig = new LendingRig(lending, poolQuote: 1e15);
             rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
             rig.Step(_ => 100);
@@ -79,7 +80,8 @@ public class AuctionsTests
                 rig.Step(_ => 100);
             }
 
-            Assert.Equal((0.0, 0.0), (lending.Returned.Span[0], lending.Auctions.AuctionsOpen.Span[0]));
+            Assert.Equal(0, lending.Returned.Span[0], 1e-6);
+            Assert.Equal(0, lending.Auctions.AuctionsOpen.Span[0]);
             return lending.Recovered.Span[0];
         }
 
@@ -243,8 +245,9 @@ public class AuctionsTests
     {
         var (auctions, loans) = Start(AuctionKind.Flip);
         var seizure = new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 };
+        auctions.AuctionedVaults.Seize(seizure.Seized, seizure.Absorbed, seizure.Price);
         auctions.StartAuctions(loans, seizure, penalty: 0.13, i: 0);
-        Assert.Equal(loss, auctions.LossAt(new(price), 0)[0]);
+        Assert.Equal(loss, auctions.SettleAt(new(price), 0).Loss[0]);
     }
 
     private static (Auctions Auctions, Loans Loans) Start(AuctionKind kind)

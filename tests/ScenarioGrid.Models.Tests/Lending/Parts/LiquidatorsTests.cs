@@ -40,24 +40,17 @@ public class LiquidatorsTests
     }
 
     [Fact]
-    public void Liquidations_use_gas_and_more_gas_use_lowers_the_share_of_keepers_that_are_included()
+    public void Liquidations_use_gas()
     {
         var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, seconds: 12);
         rig.Set(rig.Lending.Liquidators.KeeperBidding.StaticInclusion, 0.5);
-        rig.Set(rig.Lending.Liquidators.KeeperBidding.FeeResponse, 0.8);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
         for (var path = 0; path < 8; path++)
         {
             Assert.Equal(rig.Lending.Liquidated.Span[path] > 0, rig.Lending.Liquidators.Keepers.GasUsed.Span[path] > 0);
         }
-
-        // The gas loop gain is the percentage fall in the share of included keepers when liquidations use 1 % more gas.
-        // It is the fee response of 0.8 times the elasticity of that share to the gas price. Half of the bids are
-        // included, so the elasticity is the normal density 0.3989 divided by 0.5 and by the spread of the bids.
-        Assert.Equal(0.8 * 0.3989422804014327 / 0.5 / p.Loans.Liquidators.BidSpread,
-            rig.Lending.Liquidators.KeeperBidding.GasLoopGain.Span[0], 1e-9);
     }
 
     [Fact]

@@ -100,7 +100,7 @@ public class AssetReservesTests
         var rig = StartRun(exitLoanShare: 0).Step(hours).SetPrice("ETH", 0.79).Step();
 
         Assert.Equal(liquidated, rig["liquidated"], 1e-6);
-        Assert.Equal(320_000 - liquidated, rig["lateLiquidations"], 1e-6);
+        Assert.Equal(liquidated > 0 ? 0 : 640_000, rig["lateLiquidations"], 1e-6);
     }
 
     [Theory]

@@ -149,7 +149,7 @@ public class MultiAssetCdpLendingTests
     {
         var rig = Create([Loop]).SetDepth(thin, 50e6).SetPrice("ETH", 1).SetPrice("STETH", 0.96).Step();
         Assert.Equal(50e6 * (Math.Sqrt(1.02) - 1), rig[order] * price, 1.0);
-        Assert.Equal(4.5e6, rig["liquidated"] + rig["lateLiquidations"], 1e-3);
+        Assert.Equal(9e6, rig["liquidated"] + rig["lateLiquidations"], 1e-3);
     }
 
     [Theory]

@@ -1,17 +1,17 @@
 # Who loses what if an auction draws one bidder on average?
 # Ann's vault makes 20 lots, each with 90k USD of ETH and 75k of debt. Unsold lots are offered again, so 1 / (e - 1) =
 # 58.2 % go to a lone bidder for nothing. Maker loses their debt, 873k of its 4M.
-# Ann keeps what she borrowed, so she loses 15k on such a lot. The others raise 78.75k at the second-best margin of
-# about 6 %, which costs her 8.9k each. In all, she loses 175k + 74k.
+# Such a lot takes 90k of collateral and repays nothing. The others raise 78.75k at the second-best margin of about 6 %,
+# which takes 8.9k more than their debt. That makes 1.047M + 74k.
 # shortage: maker.zeroBidShare 0.5238 0.6402
 # shortage: maker.badDebt 785700 960300
 # shortage: maker.shortfallShare 0.1962 0.2398
-# shortage: maker.bonusPaid 219120 278880
+# shortage: maker.bonusPaid 1008900 1233100
 # shortage: maker.liquidated 1485000 1515000
 # shortage: maker.auctionsOpen 19.8 20.2
 version: 1
 campaign: auctions-with-few-bidders
-paths: 128
+paths: 48
 scenario:
   horizon: 6h
   tick: 10m

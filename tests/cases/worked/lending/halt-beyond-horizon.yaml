@@ -1,11 +1,12 @@
 # What is lost if the chain halts after one hour of four, and ETH then falls by 40 %?
 # Nothing is liquidated. Ann owes 1.5M USD against 1.2M, so 300k is lost. Bob's 1.15M is unsafe, but covered.
-# Loans are available for a quarter of the time.
+# Maker's auction will raise 0.9914 of the market price, which adds 10.3k. Loans are available for a quarter of the
+# time.
 # shortage: aave.badDebt 294000 306000
 # shortage: aave-book.badDebt 294000 306000
 # shortage: comet.badDebt 294000 306000
 # shortage: comet-book.badDebt 294000 306000
-# shortage: maker.badDebt 294000 306000
+# shortage: maker.badDebt 304090 316510
 # shortage: aave.liquidated 0 1
 # shortage: aave-book.liquidated 0 1
 # shortage: comet.liquidated 0 1

@@ -1,6 +1,7 @@
 # How long do liquidations last if 600 loans are unsafe, and a block has room for one?
-# They take 600 blocks of 12 s, even if a tick is longer than the gap that ends a cascade.
-# shortage: aave.cascadeDuration 6120 8280
+# Each is closed in full, and what its owner keeps does not help the others. Keepers are in time for 1 - 1 / e of the
+# blocks, so they need 949 blocks of 12 s. The tick is longer than the gap that ends a cascade.
+# shortage: aave.cascadeDuration 10251 12529
 # shortage: aave.liquidated 5940000 6060000
 version: 1
 campaign: long-cascade

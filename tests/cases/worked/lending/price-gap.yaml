@@ -2,8 +2,9 @@
 # Ann owes 1.5M USD and Bob 1.15M, each against 1.4M. ETH backs 4M of loans, and the larger book has 5M in all.
 # On Aave, Ann's collateral repays 1.4M / 1.05, and 166.7k is written off. Bob, at a health factor of 0.974, repays
 # half. The bonus is 5 % of 1.333M + 575k.
-# Compound absorbs both. It sells Ann's collateral at a discount of 2.38 % for 1.3667M, which is 133.3k short.
-# Maker auctions both at 0.9914 of the market price, so Ann's collateral is 112k short.
+# Compound absorbs both. It pays 1.5M for Ann's collateral and 1.4M / 1.05 for Bob's. It sells the 2.8M at a discount of
+# 2.38 %, and is 100k short.
+# Maker auctions both at 0.9914 of the market price, so Ann's collateral is 112k short. Bob's does not cover that.
 # ordinary: aave.badDebt 163330 170000
 # ordinary: aave-book.badDebt 163330 170000
 # ordinary: aave.liquidated 2054200 2095800
@@ -15,21 +16,21 @@
 # ordinary: aave-book.shortfallShare 0.032666 0.034
 # ordinary: aave-book.lossRate.WETH 0.040834 0.0425
 # ordinary: aave-book.lossRate.USDC 0.032666 0.034
-# ordinary: comet.badDebt 129330 137330
-# ordinary: comet-book.badDebt 129330 137330
+# ordinary: comet.badDebt 98000 102000
+# ordinary: comet-book.badDebt 98000 102000
 # ordinary: comet.liquidated 2623500 2676500
 # ordinary: comet-book.liquidated 2623500 2676500
 # ordinary: maker.liquidated 2623500 2676500
-# ordinary: comet.shortfallShare 0.032333 0.034333
-# ordinary: comet-book.shortfallShare 0.025867 0.027467
-# ordinary: comet-book.lossRate.WETH 0.032333 0.034333
+# ordinary: comet.shortfallShare 0.0245 0.0255
+# ordinary: comet-book.shortfallShare 0.0196 0.0204
+# ordinary: comet-book.lossRate.WETH 0.0245 0.0255
 # ordinary: maker.badDebt 105280 118720
 # ordinary: maker.shortfallShare 0.02632 0.02968
 version: 1
 campaign: price-gap
 paths: 8
 scenario:
-  horizon: 2h
+  horizon: 80m
   tick: 2m
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 0 %/yr}

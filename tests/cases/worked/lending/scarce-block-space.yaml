@@ -1,13 +1,14 @@
 # How far do keepers get in an hour with one liquidation per block?
 # A fall of 10 % leaves 600 loans of 10k USD with collateral of 1.15 times the debt, so each is closed in full. An hour
-# has 300 blocks, which close 3M in one unbroken series. Nearly all 6M waits at first.
-# Aave's borrowers pay 5 % of 3M, and Compound's 5 % of 3.45M.
-# shortage: aave.liquidated 2850000 3150000
-# shortage: comet.liquidated 2850000 3150000
-# shortage: maker.liquidated 2850000 3150000
-# shortage: aave.bonusPaid 142500 157500
-# shortage: comet.bonusPaid 163880 181120
-# shortage: aave.debt 2850000 3150000
+# has 300 blocks, and keepers who need 12 s on average are in time for 1 - 1 / e of them. They close 1.896M in one
+# unbroken series. Nearly all 6M waits at first.
+# Aave's borrowers pay 5 % of that, and Compound's 5 % of 2.18M.
+# shortage: aave.liquidated 1801200 1990800
+# shortage: comet.liquidated 1801200 1990800
+# shortage: maker.liquidated 1801200 1990800
+# shortage: aave.bonusPaid 90060 99540
+# shortage: comet.bonusPaid 103550 114450
+# shortage: aave.debt 3980900 4227100
 # shortage: aave.lateLiquidations 5850000 6010000
 # shortage: aave.cascadeDuration 3420 3780
 version: 1

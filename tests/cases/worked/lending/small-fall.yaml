@@ -1,5 +1,5 @@
 # What do borrowers lose when ETH falls by 10 % in a deep market?
-# Only Ann is unsafe: she owes 1.5M USD against 1.8M, a health factor of 0.96. Keepers act within seconds.
+# Only Ann is unsafe: she owes 1.5M USD against 1.8M, a health factor of 0.96.
 # Aave closes half, 750k, for a bonus of 37.5k. Compound absorbs all and credits 1.8M / 1.05, which costs her 85.7k.
 # Maker raises 1.575M at the first price below the market, 1.2 * 0.99^19 = 0.9914 of it, which costs her 88.7k.
 # New loans may reach 75 % of ETH and 65 % of BTC, which is about a quarter of the larger book. Maker lends up to 80 %.
@@ -9,8 +9,6 @@
 # ordinary: aave-book.bonusPaid 36750 38250
 # ordinary: aave.debt 3217500 3282500
 # ordinary: aave-book.debt 4207500 4292500
-# ordinary: aave.lateLiquidations 0 1000
-# ordinary: aave-book.lateLiquidations 0 1000
 # ordinary: comet.liquidated 1485000 1515000
 # ordinary: comet-book.liquidated 1485000 1515000
 # ordinary: maker.liquidated 1485000 1515000

@@ -1,7 +1,7 @@
 # Whom does a cut of the threshold from 80 % to 70 % expose, and what can be lost if ETH fails?
 # Ann owes 75 % of her collateral, Bob 57.5 % and Cy 34 %. Only Ann's 1.5M USD becomes liquidatable.
-# The cap admits 6,000 ETH, or 12M USD. No loan may exceed the new threshold, so 70 % of it can be owed: 8.4M. Ann's
-# excess of 100k may come on top.
+# The cap admits 6,000 ETH, or 12M USD. No loan may exceed the new threshold, so 70 % of it can be owed: 8.4M. With one
+# pair of assets, Aave's LTV keeps its borrowGap of 5 points, which gives 7.8M.
 # ordinary: aave.liquidatableAtStart 1498500 1501500
 # ordinary: aave-book.liquidatableAtStart 1498500 1501500
 # ordinary: comet.liquidatableAtStart 1498500 1501500
@@ -9,9 +9,9 @@
 # ordinary: maker.liquidatableAtStart 1498500 1501500
 # ordinary: aave-book.liquidatableAtOnce 1498500 1501500
 # ordinary: comet.liquidatableAtOnce 1498500 1501500
-# ordinary: aave.failureLoss.WETH 8390000 8510000
-# ordinary: aave-book.failureLoss.WETH 8390000 8510000
-# ordinary: comet-book.failureLoss.WETH 8390000 8510000
+# ordinary: aave.failureLoss.WETH 7792200 7807800
+# ordinary: aave-book.failureLoss.WETH 8391600 8408400
+# ordinary: comet-book.failureLoss.WETH 8391600 8408400
 version: 1
 campaign: threshold-cut
 paths: 8
