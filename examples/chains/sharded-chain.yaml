@@ -32,7 +32,7 @@ objectives:
   cost: minimise cost.mean
 limits:
   - vaults.badDebt.p95 < 500k USD
-  - vaults.lateLiquidations.mean < 10M USD
+  - vaults.lateLiquidations.mean < 20M USD  # a quarter of the debt
   - shards.delay.p95 < 30s
 labels:
   shards.assignment: Assignment of apps to shards
