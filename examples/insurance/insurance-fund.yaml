@@ -21,7 +21,7 @@ scenario:
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, council: owner,
              tvl: 100M USD, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 200 USD/s, detectionTime: 3h}
     owner: {kind: security-council, signers: 12, threshold: 9}
-    # The premium is the same in the stress cases.
+    # The premium rate is the same in the stress cases.
     fund: {kind: insurance-fund, covered: [bridge, vaults], market: eth, claimRate: 0.5 /yr, meanClaim: 8M USD}
   stress:
     - {name: keys, at: 90d, shock: key-compromise, target: bridge}

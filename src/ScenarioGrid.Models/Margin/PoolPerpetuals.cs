@@ -253,6 +253,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// <summary>Entry value of the positions that latency arbitrageurs hold.</summary>
     public Lane<Usd> ArbitragePosition { get; } = Lane.State<Usd>();
 
+    /// <summary>Profit on those positions. It is deducted from the pool, but backs them until they close.</summary>
+    public Lane<Usd> OpenArbitrageProfit { get; } = Lane.State<Usd>();
+
     /// <summary>Capital of the liquidity pool.</summary>
     [CreditLoss] [PaidFrom("pool", "unpaid")]
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> Pool { get; } = Lane.Output<Usd>(0, Aggregation.Min);
@@ -400,10 +403,13 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     {
         var price = OraclePrice[i];
         var isStillLagging = (marketPrice - price) * PreviousGap[i] > 0;
-        ArbitragePosition[i] *= Vec.Where(isStillLagging, Vec.Clamp((PreviousPrice[i] - price) / PreviousGap[i], 0, 1));
+        var keptShare = Vec.Where(isStillLagging, Vec.Clamp((PreviousPrice[i] - price) / PreviousGap[i], 0, 1));
+        ArbitragePosition[i] *= keptShare;
+        OpenArbitrageProfit[i] *= keptShare;
 
         var profitRate = Vec.Max(Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee, 0);
-        var room = Vec.Max(MaxOpenInterest(i) - ArbitragePosition[i], 0);
+        var limit = Vec.Min(GetCap(i), p.ReserveFactor * (Pool[i] + OpenArbitrageProfit[i]));
+        var room = Vec.Max(limit - ArbitragePosition[i], 0);
         var opened = Vec.Where(isOpen & (profitRate > 0), Vec.Min(p.InformedVolume * tick.Seconds, room));
         ArbitragePosition[i] += opened;
         return opened * profitRate;
@@ -438,6 +444,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var paidShare = Vec.Max(1 - Vec.Where(unpaid > 0, unpaid / claims), 0);
         Unpaid[i] += unpaid;
         LatencyArbitrageLoss[i] = arbitrageProfit * paidShare;
+        OpenArbitrageProfit[i] += LatencyArbitrageLoss[i];
         Manipulated[i] += AttackGain[i] * paidShare;
         Pool[i] -= payout;
         Earned[i] = -payout;

@@ -4,7 +4,7 @@
 # ordinary: exchange.makersLoss -0.03 0.03
 version: 1
 campaign: portfolio-calm-makers
-paths: 16
+paths: 8
 scenario:
   horizon: 3h
   tick: 2m

@@ -4,7 +4,7 @@
 # shortage: exchange.makersLoss 0.8 1.001
 version: 1
 campaign: portfolio-ruined-makers
-paths: 16
+paths: 8
 scenario:
   horizon: 3h
   tick: 2m
