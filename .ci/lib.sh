@@ -105,6 +105,10 @@ retry_download() {
   done
 }
 
+require_site() {
+  require_tools node npm && require "installed: the site's packages" retry_download npm ci --prefix site
+}
+
 # The launcher builds on its first use, which must precede the precompilation.
 require_build() {
   require "restore in locked mode" dotnet restore --locked-mode &&
@@ -156,13 +160,6 @@ run_long_tests() {
 
 has_passed() { grep -qs "testName=\"[^\"]*$1[^>]*outcome=\"Passed\"" "$results"/*.trx; }
 none_skipped_for() { ! grep -qs "<Message>.*$1" "$results"/*.trx; }
-
-# check_fault ID [SEED]: runs a fault case. An even seed aims the fault at a silo that is not the coordinator.
-check_fault() {
-  local title
-  title=$(grep -h -B 1 "^case_$1()" tests/faults/cases/*.sh | sed -n 's/^# //p')
-  check "$1: ${title%.}" as_root env "FAULTS_SEED=${2:-1}" tests/faults/all.sh "$1"
-}
 
 print_time() { printf '%-10s %3d min %02d s  %s\n' "$1" $(($2 / 60)) $(($2 % 60)) "${3:-}"; }
 

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [packages, deploy, python, contracts, test, faults]
+        stage: [packages, deploy, python, contracts, site, test, faults]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:

@@ -137,6 +137,7 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     /// <summary>With several silos, a task is taken over before the death of its previous silo is recorded.</summary>
     [Theory]
     [InlineData(1, 4), InlineData(2, 12), InlineData(3, 12), InlineData(4, 12)]
+    [Trait("Run", "Nightly")]
     public void The_suspects_of_two_owners_do_not_run_together(int silos, int seeds)
     {
         var options = Sweep with

@@ -11,6 +11,7 @@ namespace ScenarioGrid.Tests.Testing.Relations;
 
 /// <summary>The relations of the gate, on one configuration of the starter for an options desk.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class DeskStarterTests : IDisposable
 {
     private static readonly string Cases = Path.Combine(Corpus.Root, "tests", "cases", "options");
