@@ -18,6 +18,8 @@ internal static class KindPages
 
     private static readonly string[] SlotColumns = ["name", "takes", "required", "meaning", "kinds"];
 
+    private static readonly string[] PortColumns = ["name", "role", "unit", "meaning"];
+
     private static readonly string[] ParameterColumns =
         ["name", "default", "low", "high", "unit", "origin", "meaning"];
 
@@ -130,7 +132,8 @@ internal static class KindPages
         CreateParameterTable(kind),
         FactTable.FromText(
             "slots", SlotColumns, kind.Slots.Select(slot => CreateSlotRow(kind, slot, catalog))),
-        Ports("measures", kind, p => p.Aggregation != Aggregation.None),
+        CreateMeasureTable("measures", kind.Ports, kind),
+        WorkedMeasures.CreateFigureTable(kind),
         Ports("stress inputs", kind, p => p.Kind == LaneKind.StressInput),
         CreateReferenceCaseTable(kind),
         Ports("ports", kind,
@@ -166,14 +169,14 @@ internal static class KindPages
 
         var parameters = multiAsset.Parameters.Skip(kind.Parameters.Count).Select(p => ParameterRow(p));
         var slots = multiAsset.Slots.Where(slot => kind.Slots.All(other => other.Name != slot.Name));
+        var furtherPorts = multiAsset.Ports.Where(port => kind.FindPort(port.Name) is null);
         return
         [
             new FactTable("parameters of each asset of a book", ParameterColumns, [.. parameters]),
             FactTable.FromText(
                 "slots of each price factor, instead of those for one asset",
                 SlotColumns, slots.Select(slot => CreateSlotRow(multiAsset, slot, catalog))),
-            Ports("further measures with several assets", multiAsset,
-                port => port.Aggregation != Aggregation.None && kind.FindPort(port.Name) is null),
+            CreateMeasureTable("further measures with several assets", furtherPorts, multiAsset),
         ];
     }
 
@@ -225,9 +228,18 @@ internal static class KindPages
 
     private static string Number(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
-    private static FactTable Ports(string name, ComponentKind kind, Func<PortInfo, bool> belongs) => FactTable.FromText(
-        name, ["name", "role", "unit", "meaning"], kind.Ports.Where(belongs).Select(p => (IReadOnlyList<string>)
-            [p.Name, DescribeRole(p), Symbol(p.Unit), GetFirstSentence(XmlDocs.Summary(p))]));
+    private static FactTable Ports(string name, ComponentKind kind, Func<PortInfo, bool> belongs) =>
+        FactTable.FromText(name, PortColumns, kind.Ports.Where(belongs).Select(CreatePortRow));
+
+    private static FactTable CreateMeasureTable(string name, IEnumerable<PortInfo> ports, ComponentKind kind)
+    {
+        string[] CreateRow(PortInfo port) => [.. CreatePortRow(port), WorkedMeasures.Describe(kind, port)];
+        var measures = ports.Where(port => port.Aggregation != Aggregation.None);
+        return FactTable.FromText(name, [.. PortColumns, "worked cases"], measures.Select(CreateRow));
+    }
+
+    private static string[] CreatePortRow(PortInfo port) =>
+        [port.Name, DescribeRole(port), Symbol(port.Unit), GetFirstSentence(XmlDocs.Summary(port))];
 
     private static IReadOnlyList<FormattedValue> ParameterRow(ParameterInfo parameter) =>
     [
@@ -296,6 +308,11 @@ internal static class KindPages
         if (port.Fallback is { } fallback)
         {
             facts.Add(new Fact("value if the slot is not set", CellValues.Quantity(fallback, port.Unit)));
+        }
+
+        if (port.Aggregation != Aggregation.None)
+        {
+            facts.Add(Fact.FromText("worked cases", WorkedMeasures.Describe(kind, port)));
         }
 
         facts.AddRange(RiskFacts.List(port));

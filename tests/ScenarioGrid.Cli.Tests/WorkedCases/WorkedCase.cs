@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
 
-namespace ScenarioGrid.WorkedCases;
+namespace ScenarioGrid.Cli.Tests.WorkedCases;
 
 /// <summary>A campaign whose header states answers that were derived without the models' equations.</summary>
 /// <remarks>tests/cases/worked/README.md describes the format.</remarks>

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.WorkedCases;
+namespace ScenarioGrid.Cli.Tests.WorkedCases;
 
 /// <summary>A measure or a family of exact figures of one kind, such as the delay of a multisig bridge.</summary>
 /// <remarks>Kinds that share a part give it different inputs, so the case of one kind covers no other.</remarks>
