@@ -52,3 +52,4 @@ limits:                               # The smallest change that meets them is r
   - bridge.quorumLoss < 30M USD       # REPLACE: the loss to stolen signers' keys that you could cover, here 10 % of tvl
   - bridge.delayMax.p90 < 12h         # REPLACE: the longest wait that your service level allows
   - bridge.downtime.p90 < 4h
+  - owner.fixTime.mean < 5d           # the time within which an urgent fix must take effect

@@ -1,3 +1,8 @@
+using ScenarioGrid.Analysis;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+
 namespace ScenarioGrid.Cli.Tests.WorkedCases;
 
 /// <summary>Tests of the measures against the independent answers in <c>tests/cases/worked</c>.</summary>
@@ -19,6 +24,23 @@ public class WorkedCaseTests
     [MemberData(nameof(Names))]
     public void A_campaign_gives_the_answers_of_its_header(string name) =>
         Assert.All(Cases[name].Value.Run(), row => Assert.True(row.Answer.Admits(row.Mean), $"It is {row.Mean}."));
+
+    [Theory]
+    [InlineData("bridges/fast-refill", RunStatus.Pass)]
+    [InlineData("bridges/slow-refill", RunStatus.Fail)]
+    [InlineData("bridges/held-transfers", RunStatus.Fail)]
+    [InlineData("bridges/halt-with-a-fast-refill", RunStatus.Fail)]
+    [InlineData("governance/low-quorum", RunStatus.Pass)]
+    [InlineData("governance/quorum-above-turnout", RunStatus.Fail)]
+    [InlineData("governance/unreachable-quorum", RunStatus.Fail)]
+    public async Task A_limit_on_the_harm_to_honest_users_decides_the_status(string name, RunStatus expected)
+    {
+        var campaign = CampaignLoader.Load(Path.Combine(Folder, name + ".yaml"), BuiltInComponents.Catalog);
+
+        var result = await CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 1 });
+
+        Assert.Equal(expected, result.Assessment.Status);
+    }
 
     [Fact]
     public async Task Every_deciding_measure_has_an_ordinary_answer_and_one_under_shortage()
