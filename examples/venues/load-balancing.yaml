@@ -45,4 +45,4 @@ objectives:
 limits:
   - vaults.badDebt.p95 < 250k USD
   - router.regretLoss.mean < 50k USD
-  - router.waitingTime.mean < 5m
+  - vaults.lateLiquidations.mean < 1M USD

@@ -14,7 +14,7 @@ internal static class VenueAnswers
         ["spot", "sell", "soldBase", "proceeds", "hasLadder", "sellDepths", "reserveBase"];
 
     /// <summary>The inputs from a market for which a calm market at the venue's own price can be assumed.</summary>
-    private static readonly string[] MarketPorts = ["price", "volatility", "onChainShare"];
+    private static readonly string[] MarketPorts = ["price", "volatility"];
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)

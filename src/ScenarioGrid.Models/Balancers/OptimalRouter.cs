@@ -76,7 +76,7 @@ namespace ScenarioGrid.Models.Balancers;
 [MainParameters(
     "policy", "slippageLimit", "quoteInterval", "capacityPerBlock", "legGas", "retryPerBlock", "userSlippageLimit",
     "userPatience")]
-[MainMeasures("slippage", "backlog", "regret", "lateLiquidations")]
+[MainMeasures("slippage", "backlog", "regret", "regretLoss")]
 public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 {
     private const int RetryDraw = VenueQuotes.MaxVenues;
@@ -85,10 +85,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     private const double TicksPerQuoteInterval = 10;
 
     private readonly Parameters _p;
-
-    // The delay of this tick's liquidations within the tick, for the current vector of paths.
-    private Vec _blocksWaited;
-    private Vec _delayedValue;
 
     public OptimalRouter(Parameters p)
     {
@@ -189,7 +185,10 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     [Bounds(-1e-6, 1)] [DefinedWhen(nameof(Executed))]
     public Lane<Fraction> Regret { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    /// <summary>Value lost relative to the optimal split.</summary>
+    /// <summary>
+    /// Value that orders lost relative to their optimal split at the prices that they met. These prices include the
+    /// remaining impact of earlier orders. Amounts that are not sent do not count.
+    /// </summary>
     [DisplayName("loss against the best route")]
     public Lane<Usd> RegretLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -221,12 +220,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     [DisplayName("turnover of capital")]
     public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
-    /// <summary>
-    /// Numerical error of the optimal split: the largest relative deviation from equal marginal prices. It is 0 for
-    /// other policies.
-    /// </summary>
-    [Bounds(0, 1e-9)] public Lane<Number> KktResidual { get; } = Lane.Output<Number>(0, Aggregation.Max);
-
     /// <summary>Base in the sell orders that users cancelled.</summary>
     [Outflow("base")] public Lane<Token> UserCancelledBase { get; } = Lane.State<Token>();
 
@@ -236,13 +229,9 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     /// <summary>Value of the orders that users cancelled.</summary>
     [Bounds(0)] public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value of liquidations that were sent to venues after the block in which they were requested.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
-
-    /// <summary>Time during which more than 1 USD of liquidations was waiting.</summary>
-    [Bounds(0)] public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
-
-    /// <summary>Mean waiting time of the base in the liquidation backlog, maximum over time.</summary>
+    /// <summary>
+    /// Mean age of the liquidation sales in the backlog, maximum over time. Waiting orders are filled pro rata.
+    /// </summary>
     [Bounds(0)] [DefinedWhen("RoutedOrders.InFlightBase")] [DefinedWhen("RoutedOrders.BacklogBase")]
     public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
@@ -297,7 +286,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 
     protected override void Start(in Tick tick, int i)
     {
-        _blocksWaited = 0;
         PublishQuote(i, hasLadders: false);
         Publish(tick, i);
 
@@ -381,19 +369,15 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         var isUp = ChainIsUp[i];
         var retry = DrawRetriedShare(tick, i);
         CancelBeforeSending(tick, i);
-        _blocksWaited = 0;
-        _delayedValue = 0;
         var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
         var (userSell, userBuy) = User.AmountsToSend(i, isUp, retry);
         var sales = Send(split, tick, i, isSell: true, sell, userSell);
         var purchases = Send(split, tick, i, isSell: false, buy, userBuy);
         RecordSent(tick, i, sales, purchases);
         CancelAfterSending(tick, i);
-        LateLiquidations[i] += _delayedValue;
         Regret[i] = Vec.Max(sales.Regret, purchases.Regret);
         RegretLoss[i] = sales.Loss + purchases.Loss * MergedVenues.Spot[i];
         VenueShare[i] = Vec.Max(sales.Share, purchases.Share);
-        KktResidual[i] = Vec.Max(sales.Residual, purchases.Residual);
     }
 
     /// <summary>Draws the share of the backlog that is retried in the blocks of this tick.</summary>
@@ -463,22 +447,20 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         User.BacklogQuote[i] -= purchases;
     }
 
-    /// <summary>Removes the sent amounts from the backlogs and updates the waiting-time measures.</summary>
+    /// <summary>Removes the sent amounts from the backlogs and updates their mean age.</summary>
     private void RecordSent(in Tick tick, int i, in SideResult sales, in SideResult purchases)
     {
         var oldBase = RoutedOrders.BacklogBase[i];
-        var oldQuote = RoutedOrders.BacklogQuote[i];
         RoutedOrders.Send(i, sales.Sent, purchases.Sent);
         User.Send(i, sales.UserSent, purchases.UserSent);
         var backlog = RoutedOrders.BacklogBase[i];
-        if ((oldBase + oldQuote + backlog + LateLiquidations[i] + BacklogWaitProduct[i] > 0).None)
+        if ((oldBase + backlog + BacklogWaitProduct[i] > 0).None)
         {
             return;
         }
 
         // The backlog is sent before new orders, and its share of the accumulated waiting time is removed with it.
         var lateBase = Vec.Min(oldBase, sales.Sent);
-        LateLiquidations[i] = lateBase * MergedVenues.Spot[i] + Vec.Min(oldQuote, purchases.Sent);
         var carriedWait = Vec.Where(oldBase > 0, BacklogWaitProduct[i] * (1 - lateBase / oldBase));
         BacklogWaitProduct[i] = Vec.Where(backlog > 0, carriedWait + tick.Seconds * backlog);
         Lateness[i] = Vec.Where(backlog * MergedVenues.Spot[i] > 1, BacklogWaitProduct[i] / backlog);
@@ -489,7 +471,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     {
         Vec sent = 0;
         Vec userSent = 0;
-        Vec residual = 0;
         Vec largestShare = 0;
         Vec squaredShares = 0;
         LaneList legs = isSell ? Sales.Order : Purchases.Order;
@@ -510,12 +491,9 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         if ((order > 0).Any)
         {
             Venues.LoadInto(split, i, isSell, Venues.IsFresh, use);
-            residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
+            RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
             Limit(split, i, isSell, _p.SlippageLimit);
             sent = split.TotalIn();
-            var newInput = Vec.Max(sent - (isSell ? RoutedOrders.BacklogBase[i] : RoutedOrders.BacklogQuote[i]), 0);
-            _blocksWaited = Vec.Max(_blocksWaited, Vec.Where(sent > 0, pacing.BlocksWaited));
-            _delayedValue += pacing.DelayedShare * newInput * (isSell ? MergedVenues.Spot[i] : 1);
         }
 
         Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];
@@ -523,8 +501,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         if ((userOrder > 0).Any)
         {
             Venues.LoadInto(split, i, isSell, Venues.IsFresh, use);
-            var userResidual = SplitUsers(split, tick, i, isSell, liquidationLegs, userOrder);
-            residual = Vec.Select(userOrder > 0, Vec.Max(residual, userResidual), residual);
+            SplitUsers(split, tick, i, isSell, liquidationLegs, userOrder);
             userSent = Vec.Max(split.TotalIn() - sent, 0);
         }
 
@@ -551,8 +528,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
             userSent,
             Regret: Vec.Where(hasOutput, loss / best),
             Loss: Vec.Where(hasOutput, loss),
-            Share: Vec.Where(hasOutput, Vec.Min(largestShare, 1)),
-            residual);
+            Share: Vec.Where(hasOutput, Vec.Min(largestShare, 1)));
     }
 
     /// <summary>Returns the timing of one class of orders on one side.</summary>
@@ -597,14 +573,13 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     }
 
     /// <summary>Adds the users' legs to those of liquidations in <see cref="OptimalSplit.Amounts"/>.</summary>
-    /// <returns>The numerical error of the split, as in <see cref="KktResidual"/>.</returns>
-    private Vec SplitUsers(
+    private void SplitUsers(
         in OptimalSplit split, in Tick tick, int i, bool isSell, ReadOnlySpan<Vec> liquidationLegs, Vec userOrder)
     {
         // The optimal split of both classes, less the liquidation legs, is the optimal split of the user orders.
         var isSplitJointly = _p.Policy is SplitRule.Optimal or SplitRule.CongestionAware;
         var order = isSplitJointly ? split.TotalIn() + userOrder : userOrder;
-        var residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
+        RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
         for (var v = 0; v < split.Venues; v++)
         {
             split.Amounts[v] += isSplitJointly ? 0 : liquidationLegs[v];
@@ -623,8 +598,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         {
             split.Amounts[v] = split.Amounts[v] * scale + liquidationLegs[v];
         }
-
-        return residual;
     }
 
     /// <summary>
@@ -643,8 +616,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         var price = MergedVenues.Spot[i];
         RoutedOrders.PublishBacklog(i, price);
         User.PublishBacklog(i, price);
-        var waitedWithinTick = _blocksWaited * MergedVenues.RefillPorts.BlockInterval[i];
-        WaitingTime[i] = Vec.Select(RoutedOrders.Backlog[i] > 1, tick.Seconds, waitedWithinTick);
         Reserves[i] = Venues.TotalValue(i, price);
         Executed[i] = RoutedOrders.Proceeds[i] + RoutedOrders.SpentQuote[i] + User.Proceeds[i] + User.SpentQuote[i];
         var turnover = Executed[i] * (1 - Slippage[i]) / (Reserves[i] * tick.Years);
@@ -652,5 +623,5 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     }
 
     /// <summary>The routing result for the sell side or the buy side.</summary>
-    private readonly record struct SideResult(Vec Sent, Vec UserSent, Vec Regret, Vec Loss, Vec Share, Vec Residual);
+    private readonly record struct SideResult(Vec Sent, Vec UserSent, Vec Regret, Vec Loss, Vec Share);
 }

@@ -300,7 +300,7 @@ public sealed class PrincipalTokenVenue : Venue
         {
             venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
             var held = venue.HeldBase[i] * market + venue.HeldQuote[i];
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(1 - (Base * market + Quote) / held, 0, 1);
 
             // Record the flows that are not trades: the change in the asset's value and the protocol's fees.
             venue.VenuePorts.QuoteIn[i] += Vec.Max(venue.AssetRevaluation[i], 0);

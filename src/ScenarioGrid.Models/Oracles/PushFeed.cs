@@ -29,7 +29,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// A report needs a quorum of nodes. It is sent when it differs from the last one by more than deviation, or when the
 /// heartbeat is due, but only one report is pending at a time. Inclusion pauses while the chain is down or the gas
 /// price is above maxGasPrice. During a halt, nothing is sent, included or paid for, and the security module does not
-/// update.
+/// update. When an outage or congestion ends, a pending report waits no longer than a new one would.
 /// </para>
 /// <para>
 /// The price is the last included report. With osmDelay, it is the report that was current at the second-last multiple
@@ -186,7 +186,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [DelaysNoLosses]
         [Bounds(0, 2_592_000)] public Quantity<Second> InitialAge { get; init; } = new(0);
 
-        /// <summary>Time from a report to its inclusion on an uncongested chain.</summary>
+        /// <summary>
+        /// Time from a report to its inclusion on an uncongested chain. The next report is sent only after that.
+        /// </summary>
         [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> Latency { get; init; } = new(40);
 
@@ -564,6 +566,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     {
         var canInclude = p.MaxGasPrice.IsNone ? isUp : isUp & (GasCost.GasPrice[i] <= p.MaxGasPrice);
         var wait = p.Latency + p.CongestionShare * ChainDelay[i];
+        TimeToInclusion[i] = Vec.Min(TimeToInclusion[i], wait);
         var block = Vec.Max(BlockInterval[i], 1e-3);
         var period = _substeps.Count > 1 ? MeanTimeBetweenPushes(path, wait, block) : double.MaxValue;
         Span<Candidate> candidates = stackalloc Candidate[_substeps.Count];

@@ -490,7 +490,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
             venue.InRange[i] = InRange();
             var baseValue = venue._baseAtAnchor * market / venue.InitialPrice[i];
             var buyAndHoldValue = _holdScale * (baseValue + venue._quoteAtAnchor);
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / buyAndHoldValue - 1, -1.0, 0);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(1 - (Base * market + Quote) / buyAndHoldValue, 0, 1);
         }
 
         /// <summary>Returns the input that buys an output of base or quote, in units of the normalised grid.</summary>

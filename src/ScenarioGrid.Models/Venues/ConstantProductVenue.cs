@@ -139,7 +139,7 @@ public sealed class ConstantProductVenue : Venue
             venue.LiquidityPool.Tvl[i] = 2 * Quote;
             venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
             var loss = ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]);
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Max(loss, 0);
         }
 
         public readonly void PublishLadder(int i)

@@ -235,7 +235,7 @@ public sealed class HybridVenue : Venue
 
     protected override void Quote(in Tick tick, int i)
     {
-        OrderBook.Open(i);
+        OrderBook.Open(tick, i);
         OpenPool(tick, i);
         if (OrderBook.Pool.Exists)
         {

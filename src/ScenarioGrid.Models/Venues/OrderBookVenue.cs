@@ -61,7 +61,7 @@ public sealed class OrderBookVenue : Venue
 
     protected override void Quote(in Tick tick, int i)
     {
-        OrderBook.Open(i);
+        OrderBook.Open(tick, i);
         OrderBook.Quote(i);
     }
 

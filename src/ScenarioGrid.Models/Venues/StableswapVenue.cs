@@ -22,7 +22,6 @@ namespace ScenarioGrid.Models.Venues;
 /// spot          = par * (n * A + P / x) / (n * A + P * (n-1) / y)
 /// loss rate     = volatility^2 / 2 * price^2 * |dx / dprice| / value of the pool
 /// imbalance     = x / (x + y)
-/// depegLoopGain = |dprice / dimbalance|
 /// decay         = 2^(-h / emaHalfLife)
 /// ema(t)        = ema(t-1)^decay * spot(t-1)^(1 - decay)
 /// </code>
@@ -134,19 +133,13 @@ public sealed class StableswapVenue : Venue
     [Bounds(0)] public Lane<UsdPerToken> Ema { get; } = Lane.Output<UsdPerToken>(1);
 
     /// <summary>The invariant D, which is the pool's value if all coins were at par.</summary>
-    [Bounds(0)] public Lane<Usd> Invariant { get; } = Lane.Output<Usd>(1, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> Invariant { get; } = Lane.State<Usd>(1);
 
     /// <summary>
     /// Largest share of the base coin in the pool, valued at par. A share above 1/n (one half in a two-coin pool)
     /// indicates selling pressure on the base coin.
     /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> Imbalance { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
-
-    /// <summary>
-    /// Loop gain of a depeg: the price fall, as a share of the peg, per unit rise in the base coin's share of the pool.
-    /// At 1 or above, sales move the price by more than they shift the pool's balance.
-    /// </summary>
-    [Bounds(0)] public Lane<Number> DepegLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Gain or loss on the quote reserve from changes in the quote coin's price.</summary>
     [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
@@ -370,9 +363,8 @@ public sealed class StableswapVenue : Venue
             var value = price * x + y;
             var buyAndHoldValue = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
             venue.LiquidityPool.Tvl[i] = value * _invariant;
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / buyAndHoldValue - 1, -1.0, 0);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(1 - value / buyAndHoldValue, 0, 1);
             venue.Imbalance[i] = baseAtPar / (baseAtPar + Quote);
-            venue.DepegLoopGain[i] = _curve.PricePerShare(x, y, price);
         }
 
         public readonly void PublishLadder(int i)

@@ -176,7 +176,7 @@ public sealed class WeightedVenue : Venue
             venue.LiquidityPool.Tvl[i] = Quote / (1 - venue._weight);
             venue.PoolReport.Depth100[i] = Quote * venue._depthShare;
             var loss = WeightedPool.ImpermanentLoss(Spot / venue.InitialSpot[i], venue._weight);
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Max(loss, 0);
         }
 
         public readonly void PublishLadder(int i)

@@ -114,7 +114,7 @@ public class OptimalRouterTests
                 SetLadder(router, harness, 1, baseReserve: 1000, depth);
                 harness.Set(isSell ? router.RoutedOrders.Sell : router.RoutedOrders.Buy, isSell ? order : order * 2000);
                 harness.Step();
-                Assert.InRange(Value(router.KktResidual), 0, 1e-9);
+                Assert.InRange(GetResidual(router, isSell, isSell ? order : order * 2000), 0, 1e-9);
                 Assert.Equal(0, Value(router.Regret), 1e-12);
                 Assert.Equal(1, Value(router.MergedVenues.HasLadder));
             });
@@ -172,19 +172,16 @@ public class OptimalRouterTests
         harness.Set(router.Venues.Spot[0], 2000).Set(router.Venues.Inclusion[0], 1).Set(router.RoutedOrders.Sell, 30)
             .Step();
         Assert.Equal((10, 20), (Value(router.RoutedOrders.InFlightBase), Value(router.RoutedOrders.BacklogBase)));
-        Assert.Equal((12, 12, 0),
-            (Value(router.Lateness), Value(router.WaitingTime), Value(router.LateLiquidations)));
+        Assert.Equal(12, Value(router.Lateness));
         harness.Set(router.RoutedOrders.Sell, 0);
         Fill(router, harness, 0, share: 1);
         harness.Step();
         Assert.Equal(24, Value(router.Lateness), 1e-9);
-        Assert.Equal(10 * Value(router.MergedVenues.Spot), Value(router.LateLiquidations), 200.0);
         Fill(router, harness, 0, share: 1);
         harness.Step();
         Fill(router, harness, 0, share: 1);
         harness.Step();
-        Assert.Equal((0, 0, 0),
-            (Value(router.Lateness), Value(router.WaitingTime), Value(router.LateLiquidations)));
+        Assert.Equal(0, Value(router.Lateness));
     }
 
     [Fact]

@@ -16,6 +16,16 @@ internal static class RouterRig
 
     internal static readonly SplitRule[] Rules = Enum.GetValues<SplitRule>();
 
+    /// <summary>Returns the largest relative deviation of the optimal split from equal marginal prices.</summary>
+    internal static double GetResidual(OptimalRouter router, bool isSell, double order)
+    {
+        var count = router.Venues.Count;
+        var split = new OptimalSplit(
+            count, new Vec[OptimalSplit.ScratchPerVenue * count], new Vec[OptimalSplit.GeneralPerVenue * count]);
+        router.Venues.LoadInto(split, 0, isSell, isLatest: true, default);
+        return split.Residual(split.Solve(order))[0];
+    }
+
     internal static double[] Legs(OptimalRouter router) =>
         [.. Enumerable.Range(0, router.Sales.Order.Count).Select(v => Value(router.Sales.Order[v]))];
 

@@ -84,10 +84,10 @@ public class ConcentratedLiquidityVenueTests
         var high = Math.Exp(0.05);
         var baseAmount = LiquidityGrid.BaseBetween(1, high, 1)[0];
         var held = baseAmount * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
-        Assert.Equal(LiquidityPosition.Value(root, low, high, 1) / held - 1,
+        Assert.Equal(1 - LiquidityPosition.Value(root, low, high, 1) / held,
             Value(venue.LiquidityPool.ImpermanentLoss), 1e-9);
         harness.Set(venue.VenuePorts.MarketPrice, Price * 0.5).Step();
-        Assert.True(Value(venue.LiquidityPool.ImpermanentLoss) < -0.2);
+        Assert.True(Value(venue.LiquidityPool.ImpermanentLoss) > 0.2);
     }
 
     [Fact]

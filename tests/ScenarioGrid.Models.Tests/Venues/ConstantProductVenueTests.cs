@@ -63,8 +63,8 @@ public class ConstantProductVenueTests
                 Value(venue.VenuePorts.Fees) });
     }
 
-    private const double PinnedBase = 24602.774554941818;
-    private const double PinnedQuote = 51527900.993436716;
+    private const double PinnedBase = 24602.774554300162;
+    private const double PinnedQuote = 51527900.992094532;
 
     private const double PinnedFees = 211.69346031871746;
 }

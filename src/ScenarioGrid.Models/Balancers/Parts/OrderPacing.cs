@@ -12,14 +12,8 @@ namespace ScenarioGrid.Models.Balancers.Parts;
 /// <param name="SteadyShare">Share of the order that is spread evenly over the later blocks.</param>
 internal readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, Vec SteadyShare)
 {
-    /// <summary>Number of blocks for which the router's limits delay a part of the order.</summary>
-    public Vec BlocksWaited { get; private init; }
-
-    /// <summary>Share of the order that the router's limits delay beyond the first block.</summary>
-    public Vec DelayedShare { get; private init; }
-
     /// <summary>The use of the venues' depth, for which the order is split.</summary>
-    public DepthUse Use => new(SteadyShare + (1 - SteadyShare) * PacedDuration, RestoresEveryBlock: false);
+    public DepthUse Use { get; private init; }
 
     /// <summary>Creates the timing of an order.</summary>
     /// <param name="order">Input of the new and retried orders.</param>
@@ -34,12 +28,17 @@ internal readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, V
         var blocksNeeded = Vec.Select(prompt > maxPerBlock, Vec.Min(prompt / maxPerBlock, 1 + laterBlocks), 1);
         var paced = Vec.Clamp(schedule.Paced, prompt - prompt / blocksNeeded, prompt);
         var duration = Vec.Max(schedule.PacedDuration, (blocksNeeded - 1) / laterBlocks);
-        var isDelayed = isSpread & (paced > schedule.Paced);
+
+        // Price impact grows with the square of a block's input. Equal parts in evenBlocks blocks cost the same.
+        var first = prompt - paced;
+        var laterSquares = Vec.Where(duration > 0, paced * paced / duration) + steady * (2 * paced + steady);
+        var squares = first * first + laterSquares / laterBlocks;
+        var evenBlocks = Vec.Select(squares > 0, order * order / squares, 1);
+        var evenDuration = Vec.Where(isSpread, Vec.Clamp((evenBlocks - 1) / laterBlocks, 0, 1));
         return new OrderPacing(
             Vec.Where(isSpread, paced / order), Vec.Where(isSpread, duration), Vec.Where(isSpread, steady / order))
         {
-            BlocksWaited = Vec.Where(isDelayed, blocksNeeded - 1),
-            DelayedShare = Vec.Where(isDelayed, paced / order),
+            Use = new DepthUse(evenDuration, RestoresEveryBlock: false),
         };
     }
 

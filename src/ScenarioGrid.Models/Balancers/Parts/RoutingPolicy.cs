@@ -70,10 +70,10 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     public bool IgnoresPrices => p.Policy is SplitRule.Single or SplitRule.RoundRobin;
 
     /// <summary>
-    /// Splits an order according to the policy and the known quotes. For the optimal policy, it returns the residual
-    /// deviation from equal marginal prices. For purchases, gas costs are converted to base at the spot price.
+    /// Splits an order according to the policy and the known quotes. For purchases, gas costs are converted to base at
+    /// the spot price.
     /// </summary>
-    public Vec Split(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec spot, Vec order)
+    public void Split(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec spot, Vec order)
     {
         switch (p.Policy)
         {
@@ -113,11 +113,9 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
                 break;
             default:
                 var legCost = ToOutputUnits(GasCost.Compute(i, p.LegGas), isSell, spot);
-                var residual = split.Residual(split.Solve(order, legCost));
-                return Vec.Where(order > 0, residual);
+                split.Solve(order, legCost);
+                break;
         }
-
-        return 0;
     }
 
     /// <summary>Converts a leg's gas cost per block to its total in the output asset of the order.</summary>

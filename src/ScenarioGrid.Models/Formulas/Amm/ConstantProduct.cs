@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// input            = reserveIn * output / (gamma * (reserveOut - output))
 /// buy depth        = reserveQuote * (sqrt(1 + move) - 1)
 /// sell depth       = reserveQuote * (1 - sqrt(1 - move))
-/// impermanent loss = 2 * sqrt(ratio) / (1 + ratio) - 1
+/// impermanent loss = 1 - 2 * sqrt(ratio) / (1 + ratio)
 /// </code>
 /// <para>
 /// An arbitrageur buys base if the fair price is above spot / gamma, and sells it if the fair price is below gamma *
@@ -87,10 +87,10 @@ internal static class ConstantProduct
     }
 
     /// <summary>
-    /// Returns the impermanent loss relative to holding the initial tokens, as a negative share, after the price is
+    /// Returns the impermanent loss relative to holding the initial tokens, as a share, after the price is
     /// multiplied by <paramref name="ratio"/>.
     /// </summary>
-    public static Vec ImpermanentLoss(Vec ratio) => 2 * Vec.Sqrt(ratio) / (1 + ratio) - 1;
+    public static Vec ImpermanentLoss(Vec ratio) => 1 - 2 * Vec.Sqrt(ratio) / (1 + ratio);
 }
 
 /// <summary>An arbitrage trade. At most one of its two directions is non-zero.</summary>

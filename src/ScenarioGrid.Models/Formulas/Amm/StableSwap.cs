@@ -60,15 +60,4 @@ internal static class StableSwap
     /// </summary>
     public static Vec SmallRoot(Vec sum, Vec product) =>
         2 * product / (sum + Vec.Sqrt(Vec.Max(sum * sum - 4 * product, 0)));
-
-    /// <summary>
-    /// Returns the fall in the price of the first coin per unit rise in its share x/(x + y), along the curve. The
-    /// balances are in units of D, and the price is the one at those balances.
-    /// </summary>
-    public static Vec PricePerShare<TCurve>(this TCurve curve, Vec x, Vec y, Vec price)
-        where TCurve : struct, IStableCurve<TCurve>
-    {
-        var total = x + y;
-        return price / curve.Elasticity(x, y) * total * total / (y + price * x);
-    }
 }

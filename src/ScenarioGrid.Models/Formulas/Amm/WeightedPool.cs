@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// output           = reserveOut * (1 - (reserveIn / (reserveIn + gamma * input))^power)
 /// input            = reserveIn / gamma * ((reserveOut / (reserveOut - output))^(1 / power) - 1)
 /// loss rate        = w * (1 - w) * volatility^2 / 2
-/// impermanent loss = ratio^w / (w * ratio + 1 - w) - 1
+/// impermanent loss = 1 - ratio^w / (w * ratio + 1 - w)
 /// </code>
 /// <para>
 /// A trade that multiplies the spot price by m multiplies the base reserve by m^(w - 1) and the quote reserve by m^w.
@@ -59,11 +59,11 @@ internal static class WeightedPool
     }
 
     /// <summary>
-    /// Returns the impermanent loss relative to holding the initial tokens, as a negative share, after the price is
+    /// Returns the impermanent loss relative to holding the initial tokens, as a share, after the price is
     /// multiplied by <paramref name="ratio"/>.
     /// </summary>
     public static Vec ImpermanentLoss(Vec ratio, double weightBase) =>
-        LaneMath.Exp(weightBase * LaneMath.Log(ratio)) / (weightBase * ratio + (1 - weightBase)) - 1;
+        1 - LaneMath.Exp(weightBase * LaneMath.Log(ratio)) / (weightBase * ratio + (1 - weightBase));
 
     /// <summary>Returns the loss versus rebalancing per year, as a share of the pool's value.</summary>
     public static Vec LossRate(Vec volatility, double weightBase) =>

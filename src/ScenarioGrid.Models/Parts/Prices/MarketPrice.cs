@@ -292,12 +292,6 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     [Bounds(0.001, 1000)] public Lane<Number> DemandScale { get; } = Lane.Output<Number>(1);
 
     /// <summary>
-    /// Share of price discovery that happens on chain, which is the share of a price move at the venues that carries
-    /// over to the market.
-    /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> OnChainShare { get; } = Lane.Output<Fraction>(p.Feedback.Value);
-
-    /// <summary>
     /// Current annualised variance, including jumps and excluding shocks. Option market makers use it as their forecast
     /// for the next few hours.
     /// </summary>

@@ -132,7 +132,9 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     [DisplayName("largest oracle lag")]
     public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    /// <summary>Time in which the price is not up to date.</summary>
+    /// <summary>
+    /// Time in which the price is older than staleAge, or a halt, a chain outage or a guard keeps it from updating.
+    /// </summary>
     public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Time during which a guard of the oracle rejected the price, or its rate limit held it back.</summary>

@@ -110,7 +110,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     /// <summary>Recorded price relative to the initial spot price, as a log ratio or in price ticks.</summary>
     public Lane<Number> Recorded { get; } = Lane.State<Number>();
 
-    /// <summary>Time since the pool was last touched.</summary>
+    /// <summary>Time since the pool was last touched while it was trading.</summary>
     public Lane<Second> TimeSinceTouch { get; } = Lane.State<Second>();
 
     /// <summary>Initial spot price.</summary>
@@ -200,7 +200,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
             touched &= tick.Uniform(substep, i) < TouchProbability(seconds);
         }
 
-        TimeSinceTouch[i] = Vec.Select(touched, 0, TimeSinceTouch[i] + seconds);
+        TimeSinceTouch[i] = Vec.Select(touched & VenueIsUp[i], 0, TimeSinceTouch[i] + seconds);
         return touched;
     }
 

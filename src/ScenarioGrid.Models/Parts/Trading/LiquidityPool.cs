@@ -116,7 +116,8 @@ public enum ArbitrageTiming
 /// </para>
 /// <para>
 /// A tick of many blocks stands for many small arbitrage trades, which pay more in fees than a single large one. The
-/// difference is added to the fees and the volume (see <see cref="ArbitrageFees"/>).
+/// difference is added to the fees and the volume (see <see cref="ArbitrageFees"/>). In a steady trend, these trades
+/// are valued at the market prices of their blocks, so n blocks cost providers 1 / n of the profit of a single trade.
 /// </para>
 /// <para>
 /// Source: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing" (2022). The
@@ -167,9 +168,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     [BorneBy("liquidity providers", "lpReturn", "impermanentLoss")]
     public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Loss relative to holding the initial reserves, excluding fees.</summary>
-    [Peak(IsLowest = true)]
-    [Bounds(-1, 0)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    /// <summary>Share of the value of holding the initial reserves that providers lose, excluding fees.</summary>
+    [Peak]
+    [Bounds(0, 1)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Absolute log deviation |ln spot/market| at the end of each tick, averaged over time.</summary>
     public Lane<Number> Mispricing { get; } = Lane.Output<Number>(0, Aggregation.Mean);
@@ -243,16 +244,20 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         var reservesBefore = (curve.Base, curve.Quote);
         var hasLeftQueue = TimeInQueue[i] + tick.Seconds >= QueueTime[i];
         TimeInQueue[i] = Vec.Where(!hasLeftQueue, TimeInQueue[i] + tick.Seconds);
+        Vec trendCost = 0;
         if (p.Arbitrage)
         {
-            AddFeesOfBlocks(tick, i, ref curve, Arbitrage(i, ref curve, canTrade & hasLeftQueue));
+            var profit = Arbitrage(i, ref curve, canTrade & hasLeftQueue);
+            trendCost = GetTrendCost(tick, i, curve.Base - reservesBefore.Base, profit);
+            _loss -= trendCost;
+            AddFeesOfBlocks(tick, i, ref curve, profit - trendCost);
             PriceRoughness.Observe(tick, i, ports.MarketPrice[i]);
         }
 
         Store(i, ref curve);
         curve.PublishLadder(i);
         ports.SaveOpeningFlows(i, _flows);
-        report?.Open(ports, i, reservesBefore, TCurve.KeepsFees ? 0 : _flows.Fees);
+        report?.Open(ports, i, reservesBefore, trendCost + (TCurve.KeepsFees ? 0 : _flows.Fees));
     }
 
     /// <summary>Executes the tick's orders and noise trades on the curve that <see cref="Quote"/> left.</summary>
@@ -501,6 +506,22 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         var trading = new ArbitrageFees(fee, sigma, convexity, GasCost.Compute(i, p.ArbitrageGas));
         var missing = trading.ComputeMissing(profit, roughness, tick.Seconds, block);
         Cross(ref curve, Vec.Where(applies & (convexity > 0), missing / (2 * fee)));
+    }
+
+    /// <summary>
+    /// Returns the part of an arbitrage profit that is only due to valuing a steady trend at the tick's last price.
+    /// </summary>
+    private Vec GetTrendCost(in Tick tick, int i, Vec baseBought, Vec profit)
+    {
+        var block = ports.RefillPorts.BlockInterval[i];
+        var applies = (profit > 0) & (tick.Seconds > block);
+        if (applies.None)
+        {
+            return 0;
+        }
+
+        var move = PriceRoughness.GetSteadyMove(tick, i, ports.MarketPrice[i]);
+        return Vec.Where(applies, Vec.Clamp(-0.5 * move * baseBought, 0, profit) * (1 - block / tick.Seconds));
     }
 
     /// <summary>Executes the arbitrage trade and returns its profit before gas.</summary>

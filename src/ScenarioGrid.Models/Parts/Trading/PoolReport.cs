@@ -11,7 +11,8 @@ public sealed class PoolReport : Part
 
     /// <summary>
     /// Return of the liquidity providers in excess of holding the same assets and trading them at the market price. It
-    /// is their gain from noise traders, orders and arbitrageurs, divided by the pool's value.
+    /// is their gain from noise traders, orders and arbitrageurs, divided by the pool's value. It excludes the fall
+    /// in value of the coins that they hold, and so most of the impermanentLoss of a gradual move.
     /// </summary>
     [DisplayName("return of liquidity providers")]
     public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Aggregation.Total);
@@ -20,8 +21,8 @@ public sealed class PoolReport : Part
     [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Records the providers' return from the arbitrage before the tick's orders.</summary>
-    public void Open(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec feesPaid) =>
-        LpReturn[i] = GetReturn(ports, i, before, feesPaid);
+    public void Open(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec gainOutsideReserves) =>
+        LpReturn[i] = GetReturn(ports, i, before, gainOutsideReserves);
 
     /// <summary>
     /// Publishes the tick's measures. <paramref name="before"/> holds the reserves just before the orders.

@@ -19,6 +19,12 @@ public sealed class PriceRoughness : Part
     private const double SampleWeight = 0.25;
     private const double MeanOfSmallerSample = 1 - 2 / Math.PI;
 
+    /// <summary>Squared number of standard deviations beyond which a move is not random.</summary>
+    private const double MinSquaredDeviations = 16;
+
+    /// <summary>Annualised variance of the market price, excluding jumps.</summary>
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.diffusionVariance?", fallback: 0);
+
     /// <summary>Latest price that was observed, or 0 before the first.</summary>
     public Lane<UsdPerToken> RoughnessPrice { get; } = Lane.State<UsdPerToken>();
 
@@ -30,6 +36,17 @@ public sealed class PriceRoughness : Part
 
     /// <summary>Estimated variance of returns per second.</summary>
     public Lane<Number> RoughnessVariance { get; } = Lane.State<Number>();
+
+    /// <summary>Returns the change to this tick's price if it continues a clear trend, and otherwise 0.</summary>
+    public Vec GetSteadyMove(in Tick tick, int i, Vec price)
+    {
+        var change = price - RoughnessPrice[i];
+        var move = change / price;
+        var trend = RoughnessTrend[i] * tick.Seconds;
+        var variance = Vec.Max(MarketVariance[i] * tick.Years, RoughnessVariance[i] * tick.Seconds);
+        var isSteady = (move * move > MinSquaredDeviations * variance) & (Vec.Abs(move - trend) < Vec.Abs(trend));
+        return Vec.Where(isSteady, change);
+    }
 
     /// <summary>Adds this tick's price to the estimate.</summary>
     public void Observe(in Tick tick, int i, Vec price)

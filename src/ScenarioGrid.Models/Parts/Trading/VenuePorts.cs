@@ -179,7 +179,8 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
-    /// Largest execution shortfall of sell or buy orders relative to the spot price before them, including the fee.
+    /// Largest shortfall of one tick's sales or purchases relative to the spot price before them, including the fee.
+    /// It excludes the impact of earlier ticks, so a sale that spans several ticks can cost its sender more.
     /// </summary>
     [Bounds(0, 1)] [DefinedWhen(nameof(SoldBase))] [DefinedWhen(nameof(SpentQuote))]
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
@@ -291,11 +292,10 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         Vec.Clamp(LiquidityMultiple[i] * MarketLiquidity[i], MinMultiple, MaxMultiple);
 
     /// <summary>
-    /// Publishes the execution results of this tick's orders and returns the sellers' slippage. <paramref name="best"/>
-    /// holds the prices for the next seller and buyer. <paramref name="before"/> holds the spot prices before the sales
-    /// and before the purchases.
+    /// Publishes the execution results of this tick's orders. <paramref name="best"/> holds the prices for the next
+    /// seller and buyer. <paramref name="before"/> holds the spot prices before the sales and before the purchases.
     /// </summary>
-    public Vec Settle(int i, Fill sold, Fill bought, (Vec Bid, Vec Ask) best, (Vec Sale, Vec Purchase) before)
+    public void Settle(int i, Fill sold, Fill bought, (Vec Bid, Vec Ask) best, (Vec Sale, Vec Purchase) before)
     {
         OrderFlow[i] = bought.In - sold.Out;
         if ((sold.In + sold.Out + bought.In + bought.Out > 0).None)
@@ -308,7 +308,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
             BuyFill[i] = 0;
             Slippage[i] = 0;
             (AverageSellPrice[i], AverageBuyPrice[i]) = best;
-            return 0;
+            return;
         }
 
         SoldBase[i] = sold.In;
@@ -321,7 +321,6 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         AverageBuyPrice[i] = Vec.Select(bought.Out > 0, bought.In / bought.Out, best.Ask);
         var sellSlippage = OrderFill.Shortfall(sold.In * before.Sale, sold.Out);
         Slippage[i] = Vec.Max(sellSlippage, OrderFill.Shortfall(bought.In, bought.Out * before.Purchase));
-        return sellSlippage;
     }
 }
 

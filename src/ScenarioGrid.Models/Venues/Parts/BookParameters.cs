@@ -70,7 +70,10 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     [Plausible(0.6, 1.9)]
     [Bounds(0.5, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
 
-    /// <summary>Half-spread that market makers quote in calm markets. The default is 1 bp.</summary>
+    /// <summary>
+    /// Half-spread that market makers quote in calm markets, unless the mean absolute price move during their latency
+    /// is larger. The default is 1 bp.
+    /// </summary>
     [Bounds(0, 0.05)] public Quantity<Fraction> HalfSpread { get; init; } = new(0.0001);
 
     /// <summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
+
 namespace ScenarioGrid.Models.Venues.Parts;
 
 /// <summary>On-chain settlement of an order book's matches, which takes time and can fail.</summary>
@@ -16,16 +18,12 @@ public sealed class BookSettlement(BookParameters p) : Part
     private const double MaxStdDevs = 10;
 
     private readonly double _sqrtLatency = Math.Sqrt(p.SettlementLatency / Tick.SecondsPerYear);
-    private double _decay;
 
     /// <summary>Value of the book's matches that failed to settle.</summary>
     [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of the book's matches that have not yet settled on the chain.</summary>
     [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
-
-    public void Begin(in Tick tick) =>
-        _decay = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;
 
     /// <summary>Returns the probability that this tick's matches fail to settle, given the annual volatility.</summary>
     public Vec FailureProbability(Vec sigma)
@@ -46,20 +44,24 @@ public sealed class BookSettlement(BookParameters p) : Part
     /// <summary>
     /// Settles earlier matches while the chain is up, and adds this tick's matches to the unsettled value.
     /// </summary>
+    /// <param name="tick">The tick.</param>
     /// <param name="i">Index of the vector of paths.</param>
     /// <param name="chainIsUp">Paths on which the chain is up.</param>
     /// <param name="matched">Value matched in the tick.</param>
     /// <param name="blocks">Number of blocks over which the matches are spread, at least 1.</param>
     /// <param name="blockInterval">Time between blocks.</param>
-    public void Settle(int i, Mask chainIsUp, Vec matched, Vec blocks, Vec blockInterval)
+    public void Settle(in Tick tick, int i, Mask chainIsUp, Vec matched, Vec blocks, Vec blockInterval)
     {
-        var stillOpen = p.SettlementLatency > 0 ? matched : 0;
-        if (p.SettlementLatency > 0 && (blocks > 1).Any)
+        if (p.SettlementLatency == 0)
         {
-            var settledPerBlock = -LaneMath.Expm1(-blockInterval / p.SettlementLatency);
-            stillOpen *= Vec.Select(blocks > 1, (1 - _decay) / (settledPerBlock * blocks), 1);
+            return;
         }
 
-        Unsettled[i] = Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + stillOpen;
+        // With this share per step, a match waits settlementLatency on average, and at least one step.
+        var step = Vec.Min(blockInterval, tick.Seconds);
+        var share = Vec.Min(step / p.SettlementLatency, 1);
+        var settled = Recovery.Compound(share, tick.Seconds / step);
+        var stillOpen = matched * Vec.Select(blocks > 1, settled / (share * blocks), 1);
+        Unsettled[i] = (1 - Vec.Where(chainIsUp, settled)) * Unsettled[i] + stillOpen;
     }
 }

@@ -228,6 +228,26 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         return (taken, loss);
     }
 
+    /// <summary>Returns the loss of <see cref="Snipe"/> on the previous tick's quotes, and leaves them there.</summary>
+    public Vec GetStaleLoss(int i, Vec top, Vec fair, double shareAfterFee)
+    {
+        var limit = IsAsk ? fair * shareAfterFee : fair / shareAfterFee;
+        if (_shape is not null)
+        {
+            var side = new ShapedSide(_shape, top, Sizes[i] + ConsumedDepth[i], Sizes[i]);
+            var end = side.DistanceAt(limit);
+            return Vec.Abs(side.ValueTo(end) - side.BaseTo(end) * fair);
+        }
+
+        Vec loss = 0;
+        for (var j = 0; j < _grid.Levels; j++)
+        {
+            loss += Vec.Where(IsWithinLimit(j, limit / top), Sizes[j, i] * Vec.Abs(top * _grid.Factor[j] - fair));
+        }
+
+        return loss;
+    }
+
     /// <summary>Executes an order against this side and the pool, best price first.</summary>
     public void Execute(ref HybridExecution execution, in BookPool pool, int i)
     {

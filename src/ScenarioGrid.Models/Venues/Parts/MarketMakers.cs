@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Venues.Parts;
@@ -20,13 +21,15 @@ namespace ScenarioGrid.Models.Venues.Parts;
 /// target        = min(-withdrawal, ln(m)) + max(ln(m), 0)
 /// ln(D)         = target + (ln(previous D) - target) * exp(-rate * h)
 /// anchor        = market price * exp(-gap * exp(-h / L))
-/// stale price   = market price * exp(-gap * sqrt(L / h * (1 - exp(-h / L))))
+/// stale price   = market price * exp(-gap * min(sqrt(L / h * (1 - exp(-2 * h / L))), 1))
 /// mean move     = volatility * sqrt(L in years) * sqrt(2 / pi)
 /// quoted spread = 2 * max(halfSpread * (1 + spreadSensitivity * excess), mean move)
 /// </code>
 /// <para>
-/// Quotes that have not yet been updated are centred on the stale price. If L is much shorter than a tick, its mean
-/// distance from the market price is the mean move.
+/// Quotes that have not yet been updated are centred on the stale price. If L is at most a tick, its mean distance
+/// from the market price is the mean move. A jump takes no time, so it meets the old quotes in full unless L is 0.
+/// Market makers are assumed to replace at once the further quotes that they lose in this way. In a clear trend, the
+/// stale price is the market price of L ago.
 /// </para>
 /// <para>
 /// The fee is not added to the half-spread, because market makers do not pay it. Takers of stale quotes do pay it,
@@ -42,26 +45,22 @@ public sealed class MarketMakers(BookParameters p) : Part
     private const double HighPeriodSeconds = 10_800;
     private const double MaxHalfSpread = 0.25;
 
-    private double _seconds;
+    /// <summary>Standard deviations beyond which a move counts as a trend if the next tick continues it.</summary>
+    private const double MinTrendDeviations = 3;
+
     private double _fallingDecay;
     private double _risingDecay;
     private QuoteLag _baseLag;
     private QuoteLag _lag;
     private Vec _gap;
+    private Vec _jump;
     private Vec _excessVolatility;
 
     /// <summary>Time that quote updates take to pass through the gateway.</summary>
     public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", fallback: 0);
 
-    /// <summary>Share of a price move at the venues that carries over to the market price.</summary>
-    public Lane<Fraction> OnChainShare { get; } = Lane.Input<Fraction>("market.onChainShare");
-
-    /// <summary>
-    /// Loop gain of liquidity withdrawal: the further fall per unit of price fall, caused by market makers withdrawing
-    /// and sales becoming more expensive. It is withdrawalByDrawdown times the sellers' slippage times the share that
-    /// carries over to the market price.
-    /// </summary>
-    [Bounds(0)] public Lane<Number> FlightLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    /// <summary>Path of the market price within a tick.</summary>
+    public IntratickPath IntratickPath { get; } = new("market");
 
     /// <summary>Half-spread that market makers quote.</summary>
     [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
@@ -78,15 +77,17 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <summary>Highest price in each of the last eight three-hour periods.</summary>
     public RingBuffer<UsdPerToken> Highs { get; } = new(8, 1);
 
-    public void Start(int i, Vec price)
+    public void Start(int i, Vec price, Vec volatility)
     {
+        var meanMove = StaleQuote.MeanMove(volatility, p.MakerLatency);
+        QuotedHalfSpread[i] = Vec.Clamp(meanMove, p.HalfSpread, MaxHalfSpread);
+        IntratickPath.PreviousLogPrice[i] = LaneMath.Log(price);
         Anchor[i] = price;
         Highs.Fill(i, price);
     }
 
     public void Begin(in Tick tick)
     {
-        _seconds = tick.Seconds;
         _baseLag = QuoteLag.Create(p.MakerLatency, tick.Seconds);
         _fallingDecay = LaneMath.Exp(-p.WithdrawalRate * tick.Years);
         _risingDecay = LaneMath.Exp(-p.ReturnRate * tick.Years);
@@ -129,13 +130,27 @@ public sealed class MarketMakers(BookParameters p) : Part
         return target + gap * Vec.Select(gap > 0, fallingDecay, risingDecay);
     }
 
-    /// <summary>Returns the price around which the stale quotes are centred.</summary>
-    public Vec StalePrice(int i, Vec price)
+    /// <summary>Returns the price around which the stale quotes are centred. Call it once per tick.</summary>
+    public Vec StalePrice(in Tick tick, int i, Vec price)
     {
         var delay = GatewayDelay[i];
         _gap = LaneMath.Log(price / Anchor[i]);
-        _lag = (delay > 0).Any ? QuoteLag.Create(p.MakerLatency + delay, _seconds) : _baseLag;
-        return price * LaneMath.Exp(-_gap * _lag.Lag);
+        _lag = (delay > 0).Any ? QuoteLag.Create(p.MakerLatency + delay, tick.Seconds) : _baseLag;
+        var previousRate = IntratickPath.PreviousRate[i];
+        var path = IntratickPath.Advance(tick, i, LaneMath.Log(price));
+        _jump = Vec.Where(_lag.Seconds > 0, path.Jump);
+
+        var isClear = Vec.Abs(previousRate) * Math.Sqrt(tick.Seconds) > MinTrendDeviations * path.Volatility;
+        var trend = Vec.Where(isClear, Vec.Clamp(path.Rate, Vec.Min(previousRate, 0), Vec.Max(previousRate, 0)));
+        var randomGap = _gap - trend * tick.Seconds / (1 - _lag.Residual);
+        return price * LaneMath.Exp(-randomGap * _lag.Lag - trend * _lag.Seconds);
+    }
+
+    /// <summary>Returns the paths on which a jump meets stale quotes, and the centre of these quotes.</summary>
+    public (Mask HasJump, Vec StalePrice) FindJump(Vec price)
+    {
+        var hasJump = !Vec.Equal(_jump, 0);
+        return (hasJump, hasJump.Any ? price * LaneMath.Exp((_jump - _gap) * _lag.Lag - _jump) : price);
     }
 
     /// <summary>
@@ -150,10 +165,6 @@ public sealed class MarketMakers(BookParameters p) : Part
         QuotedHalfSpread[i] = Vec.Min(widened, MaxHalfSpread);
         return Vec.Abs(Anchor[i] - before) < 0.5 * p.TickSize * before;
     }
-
-    /// <summary>Publishes the loop gain of liquidity withdrawal, given the sellers' slippage.</summary>
-    public void PublishLoopGain(int i, Vec slippage) =>
-        FlightLoopGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
 
     /// <summary>Records the price and returns the 24-hour high.</summary>
     private Vec UpdateHigh(int i, Vec price)
@@ -179,7 +190,8 @@ public sealed class MarketMakers(BookParameters p) : Part
         {
             var latencyInTicks = seconds / tickSeconds;
             var residual = Vec.Where(latencyInTicks > 0, LaneMath.Exp(-1.0 / latencyInTicks));
-            return new QuoteLag(seconds, Vec.Sqrt(latencyInTicks * (1 - residual)), residual);
+            var lag = Vec.Min(Vec.Sqrt(latencyInTicks * (1 - residual * residual)), 1);
+            return new QuoteLag(seconds, lag, residual);
         }
     }
 }

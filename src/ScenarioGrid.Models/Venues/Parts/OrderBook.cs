@@ -132,8 +132,8 @@ public sealed class OrderBook : Part
     public Lane<Usd> TwoSidedDepth { get; } = Lane.State<Usd>();
 
     /// <summary>
-    /// Capital in the book and the pool, divided by the combined depth of both sides at 100 bps. It is capped at one
-    /// million.
+    /// Capital of the pool and the market makers, even while they withdraw their quotes, divided by the mean depth of
+    /// both sides together at 100 bps. It is capped at one million.
     /// </summary>
     [Bounds(0, 1.000001e6)] [MeanOver(nameof(TwoSidedDepth), IsLevel = true)]
     public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Aggregation.Mean);
@@ -147,7 +147,10 @@ public sealed class OrderBook : Part
     /// </summary>
     [Bounds(0, 0)] public Lane<Count> TradeThroughs { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
-    /// <summary>Loss of the market makers to arbitrageurs who take their stale quotes.</summary>
+    /// <summary>
+    /// Loss of the market makers to arbitrageurs who take their stale quotes, at every jump and once in each block or
+    /// shorter tick.
+    /// </summary>
     [BorneBy("market makers")]
     [DisplayName("loss of market makers")]
     [Bounds(0)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -198,7 +201,7 @@ public sealed class OrderBook : Part
         _chainUp = _fair > 0;
         _bookUp = _chainUp;
         Clear(i);
-        MarketMakers.Start(i, _fair);
+        MarketMakers.Start(i, _fair, _ports.MarketVolatility[i]);
         Asks.Start(i, _capitalPerSide, _fair);
         Bids.Start(i, _capitalPerSide, _fair);
         SetTopPrices(_fair, _p.HalfSpread);
@@ -211,18 +214,18 @@ public sealed class OrderBook : Part
         _seconds = tick.Seconds;
         NoiseTraders.Begin(tick, _calmDepth / CalmDepthPerReserve, 0.5 * _p.Turnover * _p.Liquidity * tick.Years);
         MarketMakers.Begin(tick);
-        BookSettlement.Begin(tick);
     }
 
     /// <summary>Updates the target depth, replenishes the book, snipes stale quotes and places new quotes.</summary>
-    public void Open(int i)
+    public void Open(in Tick tick, int i)
     {
         ReadInputs(i);
         var sequencerIsUp = SequencerIsUp[i];
         Clear(i);
         var sigma = _ports.MarketVolatility[i];
         var multiple = MarketMakers.UpdateDepth(i, _fair, sigma, _ports.TargetLiquidityMultiple(i));
-        var stalePrice = MarketMakers.StalePrice(i, _fair);
+        var stalePrice = MarketMakers.StalePrice(tick, i, _fair);
+        var jumpLoss = GetJumpLoss(i);
         Asks.TargetSize = _capitalPerSide * multiple / _fair;
         Bids.TargetSize = Asks.TargetSize;
 
@@ -241,7 +244,8 @@ public sealed class OrderBook : Part
             var asks = Asks.Snipe(i, _bookUp, stalePrice * (1 + halfSpread), _fair, _shareAfterFee);
             (sniped, var loss) = Bids.Snipe(i, _bookUp, stalePrice * (1 - halfSpread), _fair, _shareAfterFee);
             Flows.BaseOut = asks.Taken;
-            MakerLoss[i] = (asks.Loss + loss) * Vec.Max(_seconds / _ports.RefillPorts.BlockInterval[i], 1);
+            var blocks = Vec.Max(_seconds / _ports.RefillPorts.BlockInterval[i], 1);
+            MakerLoss[i] = Vec.Select(jumpLoss > 0, jumpLoss, (asks.Loss + loss) * blocks);
         }
 
         ArePricesUnchanged[i] = MarketMakers.UpdateQuotes(i, _fair, sigma);
@@ -316,7 +320,8 @@ public sealed class OrderBook : Part
         TimeWithoutQuotes[i] = Vec.Select((bid > 0) & (ask < double.PositiveInfinity), 0, tick.Seconds);
         Depth100[i] = _ports.SellDepths[LiquidityLadder.OnePercentIndex, i] * spot;
         Depth[i] = Depth100[i];
-        var capital = _ports.ReserveBase[i] * spot + _ports.ReserveQuote[i];
+        var makersCapital = 2 * _capitalPerSide * Vec.Max(MarketMakers.DepthMultiple[i], 1);
+        var capital = makersCapital + Pool.Base * spot + Pool.Quote;
         var twoSidedDepth = Depth[i] + _ports.BuyDepths[LiquidityLadder.OnePercentIndex, i];
         TwoSidedDepth[i] = Vec.Max(twoSidedDepth, capital / MaxCapitalPerDepth);
         CapitalPerDepth[i] = Vec.Where(capital > 0, capital / TwoSidedDepth[i]);
@@ -333,9 +338,24 @@ public sealed class OrderBook : Part
         var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
         var blocks = _seconds / _ports.RefillPorts.BlockInterval[i];
         TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, blocks);
-        BookSettlement.Settle(i, _chainUp, Matched, _noiseBlocks, _ports.RefillPorts.BlockInterval[i]);
+        BookSettlement.Settle(tick, i, _chainUp, Matched, _noiseBlocks, _ports.RefillPorts.BlockInterval[i]);
         Publish(tick, i);
         _ports.Spot[i] = Vec.Select(_manipulatedPrice > 0, _manipulatedPrice, _ports.Spot[i]);
+    }
+
+    /// <summary>Returns the market makers' loss on the quotes that a jump in this tick passes through.</summary>
+    private Vec GetJumpLoss(int i)
+    {
+        var (hasJump, stalePrice) = MarketMakers.FindJump(_fair);
+        if (hasJump.None)
+        {
+            return 0;
+        }
+
+        var halfSpread = MarketMakers.QuotedHalfSpread[i];
+        var askLoss = Asks.GetStaleLoss(i, stalePrice * (1 + halfSpread), _fair, _shareAfterFee);
+        var bidLoss = Bids.GetStaleLoss(i, stalePrice * (1 - halfSpread), _fair, _shareAfterFee);
+        return Vec.Where(hasJump & _bookUp, askLoss + bidLoss);
     }
 
     private void ReadInputs(int i)
@@ -537,7 +557,7 @@ public sealed class OrderBook : Part
 
         bid = Vec.Select(bid > 0, bid, mid) * _shareAfterFee;
         ask = Vec.Select(ask < double.PositiveInfinity, ask, mid) / _shareAfterFee;
-        MarketMakers.PublishLoopGain(i, _ports.Settle(i, sold, bought, (bid, ask), (mid, mid)));
+        _ports.Settle(i, sold, bought, (bid, ask), (mid, mid));
     }
 
     /// <summary>

@@ -55,7 +55,7 @@ public class VenueQuotesTests
         Assert.Equal(40_000 / 2000.0, Value(router.Sales.Order[0]), 1e-9);
         Assert.True(Value(router.Sales.Order[2]) > 2.59325110387179);
         Assert.Equal(50, Legs(router).Sum(), 1e-9);
-        Assert.Equal(0, Value(router.KktResidual), 1e-9);
+        Assert.Equal(0, GetResidual(router, isSell: true, 50), 1e-9);
         harness.Set(router.RoutedOrders.Sell, 500).Set(router.Venues.Inclusion[1], 0.5).Step();
         double[] maxLegs = [20, 20_000 / 2020.0, 40_000 / 1980.0];
         Assert.All(maxLegs.Zip(Legs(router)), p => Assert.Equal(p.First, p.Second, 1e-9));

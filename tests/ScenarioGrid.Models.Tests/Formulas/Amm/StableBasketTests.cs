@@ -42,9 +42,8 @@ public class StableBasketTests
                 basket.BalancesAtPrice(Math.Exp(skew), ref basketRatio));
             Vec u = x / d[0];
             Vec v = y / d[0];
-            var price = pair.Price(x, y, d);
-            AssertClose((pair.Elasticity(u, v), pair.PricePerShare(u, v, price)),
-                (basket.Elasticity(u, v), basket.PricePerShare(u, v, price)));
+            var elasticity = pair.Elasticity(u, v)[0];
+            Assert.Equal(elasticity, basket.Elasticity(u, v)[0], 1e-9 * elasticity);
 
             static void AssertClose((Vec First, Vec Second) one, (Vec First, Vec Second) two)
             {
@@ -115,21 +114,19 @@ public class StableBasketTests
         {
             const double Step = 1e-7;
             var basket = new StableBasket(a * n, n);
-            (double X, double Share, double Price) At(double shift)
+            double At(double shift)
             {
                 Vec ratio = 1;
-                var (x, y) = basket.BalancesAtPrice(Math.Exp(log + shift), ref ratio);
-                return (x[0], (x / (x + y))[0], Math.Exp(log + shift));
+                var (balance, _) = basket.BalancesAtPrice(Math.Exp(log + shift), ref ratio);
+                return balance[0];
             }
 
             Vec start = 1;
             var low = At(-Step);
             var high = At(Step);
             var (x, y) = basket.BalancesAtPrice(Math.Exp(log), ref start);
-            var slope = (low.X - high.X) / (2 * Step);
+            var slope = (low - high) / (2 * Step);
             Assert.Equal(slope, basket.Elasticity(x, y)[0], 1e-3 * slope + 1e-6);
-            var perShare = (high.Price - low.Price) / (low.Share - high.Share);
-            Assert.Equal(perShare, basket.PricePerShare(x, y, Math.Exp(log))[0], 1e-3 * perShare + 1e-6);
         });
 
     [Fact]

@@ -130,36 +130,6 @@ public class StableSwapTests
         });
 
     [Fact]
-    public void Price_per_share_is_the_slope_of_the_price_in_the_share_of_the_pool() =>
-        Gen.Select(Amplification, Gen.Double[0.05, 0.95]).Sample((ann, share) =>
-        {
-            (double Share, double Price) At(double x)
-            {
-                var y = Pair(ann).OtherBalances(x, 1.0)[0];
-                return (x / (x + y), StableBalances.Price([x, y], i: 0, j: 1, ann));
-            }
-
-            const double Step = 1e-5;
-            var low = At(share * (1 - Step));
-            var high = At(share * (1 + Step));
-            var slope = (low.Price - high.Price) / (high.Share - low.Share);
-            Vec x = share;
-            var y = Pair(ann).OtherBalances(share, 1.0);
-            Assert.Equal(slope, Pair(ann).PricePerShare(x, y, At(share).Price)[0], 1e-3 * slope + 1e-6);
-        });
-
-    [Theory]
-    [InlineData(0.8, false)]
-    [InlineData(0.92, true)]
-    public void At_an_amplification_of_100_a_run_is_self_reinforcing_above_a_share_of_nine_tenths(
-        double share, bool selfReinforcing)
-    {
-        var price = StableBalances.Price([share, 1 - share], i: 0, j: 1, ann: 200);
-        var d = StableBalances.Invariant([share, 1 - share], ann: 200);
-        Assert.Equal(selfReinforcing, Pair(200).PricePerShare(share / d, (1 - share) / d, price)[0] > 1);
-    }
-
-    [Fact]
     public void Elasticity_is_the_slope_of_the_curve_in_the_log_price() =>
         Gen.Select(Gen.Double[-3, 3], Amplification).Sample((log, ann) =>
         {

@@ -108,8 +108,8 @@ public class WeightedPoolTests
             Assert.Equal(even, WeightedPool.ImpermanentLoss(ratio, 0.5)[0], 1e-12);
 
             // The exception is a collapse of the base price, because the 80/20 pool holds more of the base.
-            var worst = ratio > 0.2 ? even : -1;
-            Assert.InRange(WeightedPool.ImpermanentLoss(ratio, 0.8)[0], worst - 1e-12, 1e-12);
+            var worst = ratio > 0.2 ? even : 1;
+            Assert.InRange(WeightedPool.ImpermanentLoss(ratio, 0.8)[0], -1e-12, worst + 1e-12);
             Assert.Equal(ArbitrageLoss.LossRate(ratio), WeightedPool.LossRate(ratio, 0.5)[0], 1e-9 * ratio * ratio);
         });
 

@@ -39,7 +39,6 @@ public class VenuePortsTests
         new Harness(testVenue).Set(ports.Sell, 10).Set(ports.Buy, 4000).Step();
         Assert.Equal((0.8, 1), (Value(ports.SellFill), Value(ports.BuyFill)));
         Assert.Equal((1950, 4000 / 1.9), (Value(ports.AverageSellPrice), Value(ports.AverageBuyPrice)));
-        Assert.Equal(0.025, Value(testVenue.SellSlippage), 1e-12);
         Assert.Equal(0.05, Value(ports.Slippage), 1e-12);
     }
 
@@ -92,8 +91,6 @@ public class VenuePortsTests
     {
         public VenuePorts VenuePorts { get; } = new(isLadder: false);
 
-        public Lane<Fraction> SellSlippage { get; } = Lane.State<Fraction>();
-
         public Lane<Number> TargetMultiple { get; } = Lane.State<Number>();
 
         public Fill Sold { get; init; }
@@ -102,7 +99,7 @@ public class VenuePortsTests
 
         protected override void Step(in Tick tick, int i)
         {
-            SellSlippage[i] = VenuePorts.Settle(i, Sold, Bought, (1990, 2010), (2000, 2000));
+            VenuePorts.Settle(i, Sold, Bought, (1990, 2010), (2000, 2000));
             TargetMultiple[i] = VenuePorts.TargetLiquidityMultiple(i);
         }
     }

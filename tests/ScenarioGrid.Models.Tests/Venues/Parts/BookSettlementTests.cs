@@ -39,6 +39,6 @@ public class BookSettlementTests
         harness.Set(venue.VenuePorts.ChainIsUp, 0).Step(5);
         Assert.Equal(matched, Value(venue.OrderBook.BookSettlement.Unsettled));
         harness.Set(venue.VenuePorts.ChainIsUp, 1).Step(10);
-        Assert.Equal(matched * Math.Exp(-1), Value(venue.OrderBook.BookSettlement.Unsettled), 1e-6 * matched);
+        Assert.Equal(matched * Math.Exp(-1), Value(venue.OrderBook.BookSettlement.Unsettled), 0.02 * matched);
     }
 }

@@ -137,16 +137,14 @@ public class BookSideTests
     public void Stale_quotes_in_shape_mode_are_sniped_up_to_the_market_price()
     {
         var (venue, harness) = Make(Shaped with { MakerLatency = new(1200), HalfSpread = new(0) });
-        harness.Set(venue.VenuePorts.MarketVolatility, 0).Set(venue.VenuePorts.MarketPrice, 1.01 * Price).Step();
-        var gap = Math.Log(1.01) * Math.Sqrt(100 * (1 - Math.Exp(-0.01)));
-        var stalePrice = 1.01 * Price * Math.Exp(-gap);
-        var end = (1.01 * Price / stalePrice - 1) / PriceRange;
+        harness.Set(venue.VenuePorts.MarketVolatility, 0).Step().Set(venue.VenuePorts.MarketPrice, 1.01 * Price).Step();
+        var end = 0.01 / PriceRange;
         var size = 25e6 / (1.01 * Price) * end * end;
         Assert.Equal(size, Value(venue.OrderBook.Asks.ConsumedDepth), 1e-9 * size);
 
         // The density rises linearly from the stale best price to the market price, so the mean loss per unit is one
         // third of that distance.
-        var lost = size * (1.01 * Price - stalePrice) / 3;
+        var lost = 25e6 * end * end * 0.01 / 3;
         Assert.Equal(lost, Value(venue.OrderBook.MakerLoss), 1e-6 * lost);
     }
 

@@ -45,18 +45,6 @@ public class MarketMakersTests
     }
 
     [Fact]
-    public void The_withdrawal_loop_gain_is_positive_only_with_on_chain_price_discovery()
-    {
-        var (venue, harness) = Make(Quiet with { WithdrawalByDrawdown = new(2) });
-        harness.Set(venue.VenuePorts.Sell, 1000).Step();
-        Assert.Equal(0, Value(venue.OrderBook.MarketMakers.FlightLoopGain));
-        harness.Set(venue.OrderBook.MarketMakers.OnChainShare, 0.5).Step();
-        var gain = Value(venue.OrderBook.MarketMakers.FlightLoopGain);
-        Assert.Equal(2 * 0.5 * Value(venue.VenuePorts.Slippage), gain, 1e-12);
-        Assert.True(gain > 0);
-    }
-
-    [Fact]
     public void Drawdown_is_measured_from_the_24_hour_high()
     {
         var p = Quiet with { WithdrawalRate = new(1e6), ReturnRate = new(1e6), WithdrawalByDrawdown = new(2) };
@@ -82,6 +70,8 @@ public class MarketMakersTests
         };
         var (venue, harness) = Make(p, Paths, Tick);
         harness.Set(venue.VenuePorts.MarketVolatility, 0);
+        harness.Set(venue.OrderBook.MarketMakers.IntratickPath.MarketVariance, Sigma * Sigma);
+        harness.Set(venue.OrderBook.MarketMakers.QuotedHalfSpread, 0);
         var stdDev = Sigma * Math.Sqrt(Tick / ScenarioGrid.Kernel.Components.Tick.SecondsPerYear);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
@@ -103,6 +93,18 @@ public class MarketMakersTests
         Assert.True(error < 0.02 * expected);
     }
 
+    [Theory]
+    [InlineData(1.9, false)]
+    [InlineData(2.1, true)]
+    public void A_fall_of_5_bps_a_second_passes_a_half_spread_of_10_bps_in_two_seconds(double latency, bool loses)
+    {
+        var p = Quiet with { MakerLatency = new(latency), HalfSpread = new(0.001), TakerFee = new(0) };
+        var (venue, harness) = Make(p);
+        harness.Set(venue.VenuePorts.MarketVolatility, 0);
+        harness.Step(10, tick => harness.Set(venue.VenuePorts.MarketPrice, Price * Math.Exp(-0.0005 * 12 * tick)));
+        Assert.Equal(loses, Value(venue.OrderBook.MakerLoss) > 0);
+    }
+
     [Fact]
     public void The_reference_price_of_market_makers_lags_by_their_latency()
     {
@@ -121,6 +123,7 @@ public class MarketMakersTests
         {
             var (venue, harness) = Make(Quiet with { TakerFee = new(0.0001) });
             harness.Set(venue.OrderBook.MarketMakers.GatewayDelay, delay).Set(venue.VenuePorts.Sell, 1);
+            harness.Set(venue.OrderBook.MarketMakers.IntratickPath.MarketVariance, 25);
             harness.Step(50, tick => harness.Set(venue.VenuePorts.MarketPrice, Price * (tick % 2 == 0 ? 1.003 : 1)));
             return (Value(venue.OrderBook.MakerLoss), Value(venue.VenuePorts.Slippage));
         }

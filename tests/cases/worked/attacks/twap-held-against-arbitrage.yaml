@@ -25,9 +25,9 @@ scenario:
                 refillTime: 0s, turnover: 0 /yr, liquiditySpeed: 0 /yr}
     deep-twap: {kind: twap-oracle, venue: deep-pool, window: 10m}
   stress:
-    - {name: rich, at: 2m, attack: twap-manipulation, target: rich-twap, targetMultiple: 1.21, holdTime: 0s,
-       exposure: 20k tokens, collateral: 0 USD, repeat: false, budget: 50M USD}
-    - {name: poor, at: 2m, attack: twap-manipulation, target: poor-twap, targetMultiple: 1.21, holdTime: 0s,
-       exposure: 20k tokens, collateral: 0 USD, repeat: false, budget: 1M USD}
-    - {name: deep, at: 2m, attack: twap-manipulation, target: deep-twap, targetMultiple: 1.21, holdTime: 0s,
-       exposure: 20k tokens, collateral: 0 USD, repeat: false, budget: 500M USD}
+    - {name: rich, at: 2m, attack: twap-manipulation, target: rich-twap, sizing: fixed, targetMultiple: 1.21,
+       holdTime: 0s, exposure: 20k tokens, collateral: 0 USD, repeat: false, budget: 50M USD}
+    - {name: poor, at: 2m, attack: twap-manipulation, target: poor-twap, sizing: fixed, targetMultiple: 1.21,
+       holdTime: 0s, exposure: 20k tokens, collateral: 0 USD, repeat: false, budget: 1M USD}
+    - {name: deep, at: 2m, attack: twap-manipulation, target: deep-twap, sizing: fixed, targetMultiple: 1.21,
+       holdTime: 0s, exposure: 20k tokens, collateral: 0 USD, repeat: false, budget: 500M USD}

@@ -15,5 +15,6 @@ scenario:
                 refillTime: 0s, turnover: 0 /yr, liquiditySpeed: 0 /yr}
     push-twap: {kind: twap-oracle, venue: push-pool, window: 1m}
   stress:
-    - {name: push, at: 2m, attack: twap-manipulation, target: push-twap, targetMultiple: 1.21, holdTime: 0s,
-       exposure: 20k tokens, collateral: 0 USD, repeat: false, regime: proposer-control, proposerShare: 90 %}
+    - {name: push, at: 2m, attack: twap-manipulation, target: push-twap, sizing: fixed, targetMultiple: 1.21,
+       holdTime: 0s, exposure: 20k tokens, collateral: 0 USD, repeat: false, regime: proposer-control,
+       proposerShare: 90 %}

@@ -1,7 +1,9 @@
 # How much waits, and for how long, if 100k USD a block arrive for ten minutes at a router that passes 50k?
-# Half of the 5M USD is left after ten minutes, and takes ten more to clear. The last order waits ten minutes.
+# Half of the 5M USD is left after ten minutes, and takes ten more to clear. Waiting orders are filled pro rata, so the
+# remainder of an order is in proportion to its time of arrival. Their mean age is then a third of ten minutes, and 800
+# s at the end.
 # shortage: router.backlog 2350000 2650000
-# shortage: router.lateness 480 720
+# shortage: router.lateness 740 860
 version: 1
 campaign: router-at-capacity
 seed: 1

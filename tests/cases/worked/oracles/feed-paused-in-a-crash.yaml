@@ -1,6 +1,6 @@
 # How wrong and how old is a feed that is paused from minute 50 to 170, if the price falls by 20 % at minute 60?
 # The error is ln(1 / 0.8) = 0.223 for 111 of 360 minutes, or 0.069 on average. The report of minute 0 is replaced after
-# 171 minutes, of which 51 are beyond the stale age. An oracle that builds on the feed is as old.
+# 171 minutes, and the feed is out of service for the last 121. An oracle that builds on the feed is as old.
 # Pushes follow at minutes 170, 230, 290 and 350. Each burns 300k gas at 20 gwei and 2000 USD, which is 12 USD. The host
 # charges a quarter of 400 USD.
 # A feed that never resumes is wrong for 300 minutes: 0.186 on average. One that may move by 10 % an hour is held back
@@ -9,7 +9,7 @@
 # shortage: feed.lagMax 0.22 0.226
 # shortage: feed.pushes 3.9 4.1
 # shortage: feed.age 10100 10400
-# shortage: feed.staleTime 2900 3200
+# shortage: feed.staleTime 7100 7400
 # shortage: feed.pushCost 43 56
 # shortage: feed.hostingCost 99 101
 # shortage: rate.age 10100 10400

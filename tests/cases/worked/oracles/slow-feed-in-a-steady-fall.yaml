@@ -1,9 +1,10 @@
 # How far behind is a feed whose pushes take 20 minutes to land, while the price falls by 30 % in six hours?
-# The log price falls by 0.099 % a minute, so a report leaves every 5.1 minutes, and 66 of them land in time. The
-# published price is 20 to 25 minutes old: an error of 2.2 % on average and 2.5 % at most.
-# shortage: feed.pushes 58 70
-# shortage: feed.lag 0.02 0.024
-# shortage: feed.lagMax 0.023 0.027
+# The log price falls by 0.099 % a minute, and a report leaves when the one before has landed. The first leaves at
+# minute 5, so 17 land in time. The published price is then 20 to 40 minutes old: an error of 3 % on average and 4 % at
+# most. The first 25 minutes lower the mean to 2.85 %.
+# shortage: feed.pushes 16.5 17.5
+# shortage: feed.lag 0.026 0.031
+# shortage: feed.lagMax 0.037 0.042
 version: 1
 campaign: slow-feed-in-a-steady-fall
 seed: 1

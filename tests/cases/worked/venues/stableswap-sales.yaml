@@ -1,8 +1,9 @@
 # What do sellers of 400k USD a block lose in a stableswap pool that arbitrageurs restore after each block?
-# Curve's invariant with A = 100 pays 399,681 USD from a pool of 10M. With the fee of 4 bps, they lose 0.12 %. After 90
-# % of the liquidity has left, it pays 392,125 USD, and they lose 2.0 %.
-# ordinary: deep.slippage 0.0011 0.0013
-# shortage: thin.slippage 0.019 0.021
+# Curve's invariant with A = 100 pays 399,681 USD from a pool of 10M. With the fee of 4 bps, they lose 0.12 %. Arbitrage
+# stops 4 bps below the peg, so four of the first minute's five blocks lose that too: 0.152 %. After 90 % of the
+# liquidity has left, the pool pays 391,101 USD from that point, and they lose 2.2 %.
+# ordinary: deep.slippage 0.00142 0.00162
+# shortage: thin.slippage 0.021 0.023
 version: 1
 campaign: stableswap-sales
 seed: 1
