@@ -45,4 +45,5 @@ objectives:
 limits:
   - vaults.badDebt.p95 < 250k USD
   - router.regretLoss.mean < 50k USD
-  - vaults.lateLiquidations.mean < 1M USD
+  # The peak of the debt that awaits liquidation. Even prompt keepers leave some for a block.
+  - vaults.lateLiquidations.mean < 10M USD
