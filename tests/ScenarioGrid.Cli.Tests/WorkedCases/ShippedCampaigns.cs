@@ -93,6 +93,7 @@ internal sealed class ShippedCampaigns : IDisposable
               instances:
                 lending: {kind: cdp-lending, positions: {file: book.csv, assets: assets.csv}}
                 pool: {kind: constant-product-venue}
+                ether: {kind: constant-product-venue}
                 bridge: {kind: multisig-bridge}
             """);
         var parts = LoadText($$$"""
@@ -106,13 +107,16 @@ internal sealed class ShippedCampaigns : IDisposable
                 eth: {kind: gbm-market, spot: 2000 USD}
                 feed: {kind: push-feed, market: eth}
                 pool: {market: eth}
+                ether: {market: eth}
                 lending: {oracles: {ETH: feed}, routers: {ETH: pool}}
             """);
-        var members = parts.Instances.Where(instance => instance.Name is "lending" or "pool" or "bridge")
-            .Select(instance => new SystemMember(instance.Name, "ethereum", instance) { Asset = "rsETH" });
+        SystemMember Get(string name, string? asset) =>
+            new(name, "ethereum", parts.Instances.First(instance => instance.Name == name)) { Asset = asset };
+        SystemMember[] members =
+            [Get("lending", null), Get("pool", "rsETH"), Get("ether", "WETH"), Get("bridge", "rsETH")];
 
         var errors = new List<string>();
-        var system = CoupledSystem.Create([.. members], new Dictionary<string, string>(), errors);
+        var system = CoupledSystem.Create(members, new Dictionary<string, string>(), errors);
         var text = system is null ? null : SystemCampaign.Create(system, new StarterQuestion(), null, errors);
         Assert.True(text is not null, string.Join('\n', errors));
         return LoadText(text);
