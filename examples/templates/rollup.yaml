@@ -58,6 +58,6 @@ limits:
   - rollup.annualLoss < 45M USD       # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
   # This probability presumes that the false claim above is made. An annual rate also counts how rarely that happens.
   - rollup.fraudAccepted.prob < 2 %   # REPLACE: the probability of this attack's success that your policy tolerates
-  # These limits bound what the safeguards cost: a longer window, a higher threshold and a longer upgrade delay.
-  - rollup.withdrawalDelay.mean < 10d # REPLACE: the wait for a withdrawal that your users tolerate
-  - owner.fixTime.mean < 5d           # REPLACE: the time within which an urgent fix must take effect
+  # REPLACE both limits on the cost of a longer window, a higher threshold and a longer upgrade delay.
+  - rollup.withdrawalDelay.mean < 10d # the wait for a withdrawal that your users tolerate
+  - owner.fixTime.mean < 5d           # the time within which an urgent fix must take effect

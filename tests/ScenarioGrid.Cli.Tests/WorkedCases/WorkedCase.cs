@@ -46,7 +46,7 @@ internal sealed class WorkedCase
         if (words is not [_, var condition, var name, var low, var high] || _plan.Campaign.IndexOfMeasure(name) < 0)
         {
             throw new FormatException($"'{string.Join(' ', words)}' must name a measure and two bounds. "
-                + "An exact figure must also appear in an objective.");
+                + "An exact figure must also appear in an objective or a limit.");
         }
 
         var terms = KindMeasure.GetTerms(_plan, 0, _plan.Campaign.IndexOfMeasure(name)).ToList();

@@ -1,5 +1,6 @@
 # Expected: Fail LimitExceeded
 # The empty fund is stated without a proposal.
+# The price gaps. In a gradual fall, an exchange without a fund deleverages accounts before they owe much.
 version: 1
 campaign: insurance-fund-emptied
 seed: 1
@@ -15,5 +16,5 @@ scenario:
     perps: {kind: perpetual-margin, oracle: feed, router: book, openInterest: 200M USD, leverage: 2.5, cohorts: 8,
       marginMode: cross, initialInsuranceFund: 0 USD}
   stress:
-  - {name: crash, at: 30m, shock: price-jump, market: eth, size: -25 %, fall: 20m, recovery: 0s}
+  - {name: crash, at: 30m, shock: price-jump, market: eth, size: -25 %, fall: 0s, recovery: 0s}
 limits: [perps.badDebt.p75 < 1M USD]

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "77408d55ef4093e0f45a32f5b75645f5dd3463c995ca096babd5f844aa821062";
+    public const string Hash = "c8d6834b169244607b4c7fdf4f179fe25640358829f907252905b793937e03ef";
 
     private const string Text = """
         version: 1

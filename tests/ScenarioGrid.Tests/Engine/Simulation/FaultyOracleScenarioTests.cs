@@ -50,10 +50,11 @@ public class FaultyOracleScenarioTests
 
         foreach (var staleAge in new[] { 4 * 3600, 30 * 86_400 })
         {
-            // The attacker takes all the cash. The collateral left behind covers about three quarters of it.
+            // The attacker takes all the cash, at an LTV of 80.5 %. After the fall, the collateral covers 60 / 80.5 of
+            // it, which leaves 11M. A day of volatility moves that by 1M.
             var mean = CampaignRuns.RunMeans(campaign, ("feed.staleAge", staleAge));
             Assert.InRange(mean("thief.borrowed"), 42e6, 44e6);
-            Assert.InRange(mean("aave.attackBadDebt"), 8e6, 12e6);
+            Assert.InRange(mean("aave.attackBadDebt"), 9.5e6, 12.5e6);
         }
     }
 

@@ -8,6 +8,14 @@ namespace ScenarioGrid.Tests.Models.Security;
 /// <summary>Tests that no safeguard of a template is free.</summary>
 public class StrictSafeguardTests
 {
+    /// <summary>The current settings of each template, which a proposal must repeat.</summary>
+    private static readonly Dictionary<string, string[]> Current = new()
+    {
+        ["bridge"] = ["bridge.bucketCapacity: 300M USD", "owner.threshold: 2"],
+        ["rollup"] = ["rollup.window: 7d", "rollup.watchers: 1"],
+        ["governance"] = ["dao.quorum: 400k tokens", "dao.timelock: 2d"],
+    };
+
     [Theory]
     [InlineData("bridge", "bridge.bucketCapacity: 1k USD", "bridge.delayMax")]
     [InlineData("bridge", "bridge.bucketCapacity: 20M USD, bridge.bucketRate: 400k USD/d", "bridge.delayMax")]
@@ -22,7 +30,8 @@ public class StrictSafeguardTests
     public void An_absurdly_strict_setting_breaches_a_limit_that_the_current_one_meets(
         string template, string settings, string measure)
     {
-        string[] overrides = ["paths=64", $"presets={{proposal: {{{settings}}}}}"];
+        var proposal = settings.Split(", ").UnionBy(Current[template], setting => setting.Split(':')[0]);
+        string[] overrides = ["paths=64", $"presets={{proposal: {{{string.Join(", ", proposal)}}}}}"];
         var campaign = CampaignLoader.Load(ExampleFiles.Paths[template], BuiltInComponents.Catalog, overrides);
         var limit = campaign.Limits.Single(candidate => candidate.Measure == campaign.IndexOfMeasure(measure));
         var statistic = campaign.Statistics.ToList().IndexOf(limit.Statistic);

@@ -11,6 +11,8 @@
 # shortage: comet.failureLoss.WETH 5494500 5505500
 # shortage: aave-book.failureLoss.WETH 4495500 4504500
 # shortage: comet-book.failureLoss.WETH 4495500 4504500
+# shortage: maker.liquidatableAtOnce 2647400 2652600
+# shortage: maker.failureLoss.WETH 5494500 5505500
 version: 1
 campaign: threshold-cut-with-tight-cap
 paths: 8
@@ -35,7 +37,7 @@ scenario:
       routers: {ETH: eth-pool, BTC: btc-pool}, positions: {file: four-loans.csv, assets: tight-caps.csv},
       assets: {WETH: {liquidationThreshold: 55 %}}}
     maker: {kind: maker-lending, policy: passive, oracle: eth-feed, router: eth-pool, positions: {file: three-loans.csv,
-      assets: assets.csv}, liquidationRatio: 1.818}
+      assets: tight-caps.csv}, liquidationRatio: 1.818}
   stress:
     - {name: aave-pause, at: 0s, shock: pause, target: aave, for: 40m}
     - {name: aave-book-pause, at: 0s, shock: pause, target: aave-book, for: 40m}
@@ -49,3 +51,6 @@ objectives:
   comet-failureloss-weth: {report: comet.failureLoss.WETH}
   aave-book-failureloss-weth: {report: aave-book.failureLoss.WETH}
   comet-book-failureloss-weth: {report: comet-book.failureLoss.WETH}
+limits:
+  - maker.liquidatableAtOnce < 1M USD
+  - maker.failureLoss.WETH < 1M USD

@@ -12,6 +12,8 @@
 # ordinary: aave.failureLoss.WETH 7792200 7807800
 # ordinary: aave-book.failureLoss.WETH 8391600 8408400
 # ordinary: comet-book.failureLoss.WETH 8391600 8408400
+# ordinary: maker.liquidatableAtOnce 1498500 1501500
+# ordinary: maker.failureLoss.WETH 8391600 8408400
 version: 1
 campaign: threshold-cut
 paths: 8
@@ -36,7 +38,7 @@ scenario:
       routers: {ETH: eth-pool, BTC: btc-pool}, positions: {file: four-loans.csv, assets: wide-caps.csv},
       assets: {WETH: {liquidationThreshold: 70 %}}}
     maker: {kind: maker-lending, policy: passive, oracle: eth-feed, router: eth-pool, positions: {file: three-loans.csv,
-      assets: assets.csv}, liquidationRatio: 1.4286}
+      assets: wide-caps.csv}, liquidationRatio: 1.4286}
 objectives:
   answer: minimise aave.liquidatableAtStart.mean
   aave-book-liquidatableatonce: {report: aave-book.liquidatableAtOnce}
@@ -44,3 +46,6 @@ objectives:
   aave-failureloss-weth: {report: aave.failureLoss.WETH}
   aave-book-failureloss-weth: {report: aave-book.failureLoss.WETH}
   comet-book-failureloss-weth: {report: comet-book.failureLoss.WETH}
+limits:
+  - maker.liquidatableAtOnce < 1M USD
+  - maker.failureLoss.WETH < 1M USD
