@@ -3,7 +3,7 @@ version: 1
 campaign: challenge-window
 description: >-
   Is a challenge window of 7 days with two watchers safe, and if not, what is the smallest change that makes it safe? An
-  attacker can bribe block builders to censor challenges, or make a false claim and hope that every watcher is offline.
+  attacker can bribe block builders to censor challenges, or make a false claim and hope that every watcher is absent.
   A longer window raises the bribes, but locks capital and delays withdrawals. The defenders have 1M USD for priority
   fees.
 seed: 20240601

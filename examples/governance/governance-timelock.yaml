@@ -50,7 +50,7 @@ assumptions:
   pool.refillTime: [5m]
 objectives:
   loss: minimise loss.mean
-  decision-time: {report: dao.decisionTime.p50}
+  decision-time: {report: dao.decisionTime.mean}
 limits:
   - dao.isCaptured.prob < 2 %
   # This is 5 % of the deposits in the lending market.

@@ -47,9 +47,13 @@ uncertainties:                        # stress cases, in which the limits must h
 labels:
   bridge.bucketCapacity: Outflow limit
   owner.threshold: Signatures for an upgrade
+objectives:                           # These are only reported. The cost is that of the whole horizon.
+  wait: {report: bridge.delayMax.p90}
+  cost: {report: bridge.livenessCost.p50}
 limits:                               # The smallest change that meets them is recommended.
   - bridge.annualLoss < 9M USD        # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
   - bridge.quorumLoss < 30M USD       # REPLACE: the loss to stolen signers' keys that you could cover, here 10 % of tvl
   - bridge.delayMax.p90 < 12h         # REPLACE: the longest wait that your service level allows
+  - bridge.refillUsed.p90 < 100 %     # Above this, even a large bucket runs dry after the horizon.
   - bridge.downtime.p90 < 4h
-  - owner.fixTime.mean < 5d           # the time within which an urgent fix must take effect
+  - owner.fixTime.mean < 5d           # REPLACE: the time within which an urgent fix must take effect

@@ -52,8 +52,8 @@ sweep:                                # REPLACE: the alternatives to compare
 uncertainties:                        # stress cases, in which the limits must hold too
   dao.detectionTime: [3d]
 objectives:
-  speed: minimise dao.decisionTime.p50
+  speed: minimise dao.decisionTime.mean
 limits:                               # REPLACE: what your risk policy tolerates
   - dao.isCaptured.prob < 2 %
   - dao.quorumProbability.mean > 75 % # Honest proposals must still reach the quorum.
-  - dao.decisionTime.p50 < 21d        # This includes votes that are repeated for lack of a quorum.
+  - dao.decisionTime.mean < 21d       # This includes votes that are repeated for lack of a quorum.

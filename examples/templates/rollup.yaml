@@ -7,7 +7,7 @@ draft: true                           # Delete this line when the values are you
 description: >-
   Do the challenge window and the watchers of an optimistic rollup stop a false claim, and what do bugs and stolen
   upgrade keys cost a year? The attacker can exhaust the defenders' bonds, bribe block builders to censor challenges, or
-  hope that every watcher is offline.
+  hope that every watcher is absent.
 paths: 512
 scenario:
   horizon: 21d                        # longer than twice the longest window, plus the airgap
@@ -52,7 +52,7 @@ uncertainties:                        # stress cases, in which the limits must h
 labels:
   rollup.window: Challenge window
 objectives:                           # Neither decides, so the smallest change that passes is recommended.
-  cost: {report: rollup.lockedCost.mean}
+  cost: {report: rollup.lockedCost.mean}  # over the horizon, unlike annualLoss
   delay: {report: rollup.withdrawalDelay.mean}
 limits:
   - rollup.annualLoss < 45M USD       # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl

@@ -35,7 +35,17 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var ofRows = rows?.Levels.Select(axes[0].Apply) ?? [[]];
         var cases = ofRows.SelectMany(_ => columns.Axis.Levels, (row, level) => Join(row, columns.Apply(level)));
         var squares = await SimulateSquaresAsync([.. cases]).ConfigureAwait(false);
-        return new StressMap(settings, limit, rows, columns.Axis, squares);
+        return new StressMap(settings, ChooseShownLimit(squares), rows, columns.Axis, squares);
+    }
+
+    /// <summary>Returns the given limit, unless it holds with one figure everywhere while another one breaks.</summary>
+    private int ChooseShownLimit(Estimate[][] squares)
+    {
+        var simulated = Array.FindAll(squares, square => square.Length > 0);
+        var isUnaffected = Campaign.Limits[limit].Evaluate(tested[limit]).Verdict == Verdict.Pass
+            && simulated.All(square => Axis.IsSame(square[limit].Value, tested[limit].Value));
+        var worst = LimitResult.FindTightest(Campaign, simulated.Select(s => LimitResult.FindSimulated(Campaign, s)));
+        return isUnaffected && worst is { Outcome.Margin: < 0 } ? worst.Limit : limit;
     }
 
     /// <summary>Returns the levels that fit into the rows. The tested one is always among them.</summary>

@@ -72,13 +72,13 @@ internal static class GovernorCampaign
             uncertainties:
               dao.detectionTime: [2d]
             objectives:
-              decision-time: minimise dao.decisionTime.p50
+              decision-time: minimise dao.decisionTime.mean
               loss: {report: dao.stolen.mean}
             limits:
               - dao.isCaptured.prob < 2 %
               - dao.stolen.mean < {{ValueText.Dollars(LimitShare * figures.Treasury)}}  # 2 % of the treasury
               - dao.quorumProbability.mean > 75 %  # Honest proposals must still reach the quorum.
-              - dao.decisionTime.p50 < {{maxDecisionTime}}  # two votes and the longest timelock above
+              - dao.decisionTime.mean < {{maxDecisionTime}}  # two votes and the longest timelock above
             """;
     }
 }

@@ -21,15 +21,17 @@ namespace ScenarioGrid.Models.Margin;
 /// share closed  = min(dt / holdingTime, 1), or 1 once its equity is at most maintenanceMargin * q * P
 /// long profit   = max(q * P - C, -C / leverage)
 /// short profit  = max(C - q * P, -C / leverage)
-/// arbitrage     = min(informedVolume * dt, min(openInterestCap, reserveFactor * pool) - A)
+/// arbitrage     = min(informedVolume * dt, n * min(openInterestCap, reserveFactor * pool) - A)
 ///                 * max(|M / P - 1| - 2 * tradeFee, 0)
+/// n             = (move of P in the tick / (M - P))^2, at least 1 and at most one per block
 /// fees          = tradeFee * (opened + closed) + borrowFee * q * P * dt
 /// next pool     = pool + fees - profits paid - arbitrage - manipulators' profit
 /// </code>
 /// <para>
 /// Without a file of positions, each side starts with its mean demand of one holdingTime, as far as the caps allow.
 /// Arbitrageurs hold positions of A dollars until the oracle catches up. They close the same share of them as P has
-/// covered of its distance from M, and all of them when the two prices cross.
+/// covered of its distance from M, and all of them when the two prices cross. In a long tick they do so n times,
+/// which is the number of random steps of that distance that make up the oracle's move.
 /// </para>
 /// <para>If the pool cannot pay all claims in a tick, it pays them pro rata. The remainder counts as unpaid.</para>
 /// <para>
@@ -410,8 +412,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var profitRate = Vec.Max(Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee, 0);
         var limit = Vec.Min(GetCap(i), p.ReserveFactor * (Pool[i] + OpenArbitrageProfit[i]));
         var room = Vec.Max(limit - ArbitragePosition[i], 0);
-        var opened = Vec.Where(isOpen & (profitRate > 0), Vec.Min(p.InformedVolume * tick.Seconds, room));
-        ArbitragePosition[i] += opened;
+        var gapsCovered = (price - (PreviousPrice[i] - PreviousGap[i])) / (marketPrice - price);
+        var roundTrips = Vec.Min(gapsCovered * gapsCovered, tick.Seconds / Keepers.DefaultBlockSeconds);
+        var turnover = room + limit * Vec.Max(roundTrips - 1, 0);
+        var opened = Vec.Where(isOpen & (profitRate > 0), Vec.Min(p.InformedVolume * tick.Seconds, turnover));
+        ArbitragePosition[i] += Vec.Min(opened, room);
         return opened * profitRate;
     }
 

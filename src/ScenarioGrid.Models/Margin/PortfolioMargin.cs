@@ -183,7 +183,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Share of the market makers' positions taken over by liquidators, or bankrupt at the end.</summary>
+    /// <summary>Share of the market makers' options taken over by liquidators, or bankrupt at the end.</summary>
     [DisplayName("share of makers closed")] [CreditLoss]
     [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 

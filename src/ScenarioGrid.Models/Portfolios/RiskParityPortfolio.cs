@@ -194,6 +194,10 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public LaneList<Number> ImpactsPerDollar { get; } =
         Lane.Inputs<Number>("venues/market.impactPerDollar?", fallback: 0);
 
+    /// <summary>Share of the earlier impact on each price that remains after this tick.</summary>
+    public LaneList<Fraction> ImpactsRetained { get; } =
+        Lane.Inputs<Fraction>("venues/market.impactRetained?", fallback: 1);
+
     /// <summary>Change of each log price that the portfolio's trades have caused.</summary>
     public Lane<Number> OwnImpacts { get; } = Lane.State<Number>(rows: MaxTokens);
 
@@ -399,7 +403,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             Cash[i] += proceeds - spent;
             var unaffectedPrice = ExecutionCost.RemoveImpact(PreviousPrices[a, i], OwnImpacts[a, i]);
             TradingCost[i] += (sold - bought) * unaffectedPrice + (spent - proceeds);
-            OwnImpacts[a, i] += (spent - proceeds) * ImpactsPerDollar[a][i];
+            OwnImpacts[a, i] = OwnImpacts[a, i] * ImpactsRetained[a][i] + (spent - proceeds) * ImpactsPerDollar[a][i];
             PreviousPrices[a, i] = Prices[a][i];
         }
     }

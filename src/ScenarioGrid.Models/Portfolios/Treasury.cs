@@ -181,11 +181,12 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var (nativeSold, nativeProceeds, _) = NativeSales.Settle(i);
         EtherHeld[i] = Vec.Max(EtherHeld[i] - etherSold, 0);
         NativeHeld[i] = Vec.Max(NativeHeld[i] - nativeSold, 0);
-        SaleCost[i] = EtherCost.Settle(i, EtherSales, etherSold, etherProceeds)
+        var lossWithinTick = NativeCost.GetLossWithinTick(i, nativeProceeds, Math.Min(tick.Seconds, p.SaleTime));
+        SaleCost[i] = lossWithinTick + EtherCost.Settle(i, EtherSales, etherSold, etherProceeds)
             + NativeCost.Settle(i, NativeSales, nativeSold, nativeProceeds);
         EtherCost.Record(i, EtherMarketPrice[i]);
         NativeCost.Record(i, NativeMarketPrice[i]);
-        InTransit[i] += etherProceeds + nativeProceeds;
+        InTransit[i] += etherProceeds + nativeProceeds - lossWithinTick;
         var arrivedShare = Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
         var arrived = InTransit[i] * arrivedShare;
         InTransit[i] -= arrived;

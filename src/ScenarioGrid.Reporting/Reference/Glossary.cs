@@ -84,7 +84,10 @@ public sealed partial class Glossary(ComponentCatalog catalog)
         {
             var member = name[(owner.Name.Length + 1)..];
             var suggestion = Suggestion.Text(member, GetMemberNames(owner));
-            return $"{owner.NameWithArticle} has no '{member}'{suggestion}";
+            return owner.HasExactFigures && suggestion.Length == 0
+                ? $"{owner.NameWithArticle} has no parameter, slot or measure '{member}'; 'scenariogrid exposure' "
+                    + "defines the exact figures of a campaign"
+                : $"{owner.NameWithArticle} has no '{member}'{suggestion}";
         }
 
         return $"'{name}' is not a kind, statistic, shock, crisis, unit, key, term or protocol{Hint(name)}";

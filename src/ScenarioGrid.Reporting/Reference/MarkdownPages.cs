@@ -53,7 +53,8 @@ public sealed partial class MarkdownPages
             + "`scenariogrid explain NAME --all` adds the ports. See also the [kinds by protocol](#protocols), "
             + "[crises](crises.md), [statistics](statistics.md) and [units](units.md).";
         yield return "Each table of measures shows whether [worked cases](../../validation.md#worked-cases) compare a "
-            + "measure with an independent answer, in an ordinary case and under shortage.";
+            + "measure with an independent answer, in an ordinary case and under shortage. A measure with none may "
+            + "still have other tests.";
         var families = _index["kinds"].Rows.GroupBy(row => row[0].Text, row => new[] { row[1].Text, row[2].Text })
             .Select(family => FactTable.FromText(family.Key, ["name", "meaning"], family));
         foreach (var table in families.Concat([_index["attacks"], _index["shocks"], _index["protocols"]]))

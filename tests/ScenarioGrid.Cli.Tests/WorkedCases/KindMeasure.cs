@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Tests.WorkedCases;
 
@@ -37,7 +38,7 @@ internal sealed record KindMeasure(string Kind, string Name)
         {
             var occupant = plan.WiringVariants.ResolveInstance(owner, settings);
             var kind = campaign.Instances.First(instance => instance.Name == occupant).Kind;
-            return new KindMeasure(kind.Name, name.Split('.')[0]);
+            return new KindMeasure(kind.Name, WorkedMeasures.GetFamily(name));
         }
     }
 

@@ -79,6 +79,6 @@ public class WorkedCaseTests
     private static string Format(IGrouping<KindMeasure, WorkedCase.Answer> answers)
     {
         var conditions = answers.Select(answer => answer.IsShortage ? "shortage" : "ordinary").Distinct();
-        return $"{answers.Key}: {string.Join(", ", conditions.Order(StringComparer.Ordinal))}";
+        return $"{answers.Key.Kind} {answers.Key.Name} {string.Join(", ", conditions.Order(StringComparer.Ordinal))}";
     }
 }

@@ -68,7 +68,7 @@ public sealed record EscrowParameters : PartParameters
     /// <summary>Rule that allocates the shortfall after a theft.</summary>
     public LossAllocation LossAllocation { get; init; }
 
-    /// <summary>Mean size of a transfer (unverified).</summary>
+    /// <summary>Mean size of a transfer (unverified). A token bucket with less capacity pays none.</summary>
     [Bounds(1, 1e12)] public Quantity<Usd> TransferSize { get; init; } = new(20_000);
 
     /// <summary>Confirmation rule for deposits on the source chain.</summary>
@@ -224,6 +224,14 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>True while the bridge is paused.</summary>
     [DisplayName("share of time paused")]
     public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
+
+    /// <summary>Value requested over the refill of the token bucket, or 0 without one. Above 100 %, any bucket runs dry
+    /// in the end, even if it lasts until the horizon.</summary>
+    [DisplayName("share of the refill used")]
+    [Bounds(0)] public Lane<Fraction> RefillUsed { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+
+    /// <summary>True until the queue from a halt is paid. Its age has the halt, so finality must omit it.</summary>
+    public FlagLane HasHaltBacklog { get; } = FlagLane.State();
 
     /// <summary>Cumulative capital cost of withdrawals that are queued, held or in transit.</summary>
     [DisplayName("cost of waiting capital")]
@@ -387,18 +395,20 @@ public sealed class Escrow(EscrowParameters p) : Part
         var requested = Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested);
         var notHeld = Enqueue(i, requested);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
-        var lacksFunds = Pay(i, up, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
+        Mask fitsBucket = OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
+        var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
         ScenarioLoss[i] += reorgLoss;
 
-        UsualRollupFinality[i] = Vec.Select(isRunning, RollupFinality[i], UsualRollupFinality[i]);
+        HasHaltBacklog[i] = !ChainIsUp[i] | (HasHaltBacklog[i] & (Ready[i] + AwaitingLimiter[i] > 0));
+        UsualRollupFinality[i] = Vec.Select(isRunning & !HasHaltBacklog[i], RollupFinality[i], UsualRollupFinality[i]);
         var capacity = OutflowLimit.MaxBucketOutflow(0);
         var allowance = p.Limits.HasBucket ? OutflowLimit.Tokens[i] : capacity;
         var service = new Waits.Service(allowance, capacity, p.Limits.BucketRate)
         {
             TransitTime = Confirmations.GetUsualTime(i) + UsualRollupFinality[i] + verificationTime,
-            IsStopped = !isRunning | lacksFunds,
+            IsStopped = !isRunning | !fitsBucket | lacksFunds,
             Pause = PauseRemaining[i],
             StallAge = stallAge,
             LongestStall = signers?.LongestStall[i] ?? Vec.Zero,
@@ -430,6 +440,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         }
 
         var waits = Waits.Step(tick, i, demand, service, hold);
+        RefillUsed[i] = p.Limits.HasBucket ? demand.Requested / Math.Max(p.Limits.BucketRate * tick.Seconds, 1e-9) : 0;
         Held[i] = Large.Sum[i];
         Queue[i] = demand.Queue + Held[i];
         Delay[i] = waits.Delay;

@@ -39,7 +39,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
     /// <summary>Upper estimate of adlLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
     public Lane<Usd> PeakAdlLoss { get; } = Lane.Output<Usd>();
 
-    /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
+    /// <summary>Bad debt deducted pro rata from all profitable traders, apart from their adlLoss.</summary>
     [BorneBy("profitable traders", "badDebt", "peakBadDebt")] [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Portfolios.Parts;
@@ -5,7 +6,7 @@ namespace ScenarioGrid.Models.Portfolios.Parts;
 /// <summary>The cost of one trader's fills, relative to the price that the market would have without them.</summary>
 /// <remarks>
 /// <code>
-/// own impact        = sum over earlier fills of net dollars spent * lasting impact per dollar
+/// own impact        = sum over earlier fills of net dollars spent * lasting impact per dollar, less any reversion
 /// unaffected price  = market price at the fill * exp(-own impact)
 /// cost              = net dollars spent - net tokens bought * unaffected price
 /// </code>
@@ -24,6 +25,9 @@ public sealed class ExecutionCost(string slot) : Part
     /// <summary>Lasting change of the log market price per dollar of net purchases.</summary>
     public Lane<Number> ImpactPerDollar { get; } = Lane.Input<Number>(slot + "/market.impactPerDollar?", fallback: 0);
 
+    /// <summary>Share of the earlier impact that remains after this tick.</summary>
+    public Lane<Fraction> ImpactRetained { get; } = Lane.Input<Fraction>(slot + "/market.impactRetained?", fallback: 1);
+
     /// <summary>Change of the log market price that the settled fills have caused.</summary>
     public Lane<Number> OwnImpact { get; } = Lane.State<Number>();
 
@@ -41,12 +45,22 @@ public sealed class ExecutionCost(string slot) : Part
         RecentPrices[0, i] = marketPrice;
     }
 
+    /// <summary>Returns what a steady sale loses to its lasting impact before the market moves in the next tick.
+    /// </summary>
+    /// <remarks>Tokens worth v dollars fetch ln(1 + k * v) / k if each dollar lowers the log price by k.</remarks>
+    public Vec GetLossWithinTick(int i, Vec proceeds, double seconds)
+    {
+        var laterBlocksShare = Math.Max(1 - Keepers.DefaultBlockSeconds / seconds, 0);
+        var impact = proceeds * ImpactPerDollar[i] * ImpactRetained[i] * laterBlocksShare;
+        return (impact > 0).Any ? Vec.Where(impact > 0, proceeds * (1 - LaneMath.Log1p(impact) / impact)) : 0;
+    }
+
     /// <summary>Returns the cost of the net sales that the venue reports in this tick.</summary>
     public Vec Settle(int i, Orders<Token> venue, Vec sold, Vec proceeds)
     {
         var marketPrice = Vec.Select(venue.Latency[i] > 1, RecentPrices[1, i], RecentPrices[0, i]);
         var cost = sold * RemoveImpact(marketPrice, OwnImpact[i]) - proceeds;
-        OwnImpact[i] -= proceeds * ImpactPerDollar[i];
+        OwnImpact[i] = OwnImpact[i] * ImpactRetained[i] - proceeds * ImpactPerDollar[i];
         return cost;
     }
 }

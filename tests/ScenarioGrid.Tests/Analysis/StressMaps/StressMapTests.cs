@@ -44,6 +44,16 @@ public sealed class StressMapTests
         }
     }
 
+    [Theory]
+    [InlineData("btc.price.p50 > 999 USD", 1)]
+    [InlineData("btc.price.p50 > 2000 USD", 0)]
+    public async Task A_limit_that_no_stress_moves_is_shown_only_if_it_is_breached(string unaffected, int shown)
+    {
+        var map = await MapAsync(Run($"{unaffected}, eth.price.p50 > 550 USD", $"{Crash}, size: -30 %}}"));
+
+        Assert.Equal(shown, map!.Limit);
+    }
+
     [Fact]
     public async Task A_what_if_has_the_same_map_as_a_run_with_its_settings()
     {

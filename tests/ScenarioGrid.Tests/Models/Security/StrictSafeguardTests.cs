@@ -17,8 +17,10 @@ public class StrictSafeguardTests
     };
 
     [Theory]
-    [InlineData("bridge", "bridge.bucketCapacity: 1k USD", "bridge.delayMax")]
+    [InlineData("bridge", "bridge.bucketCapacity: 1 USD, bridge.bucketRate: 30M USD/d", "bridge.delayMax")]
+    [InlineData("bridge", "bridge.bucketCapacity: 100k USD", "bridge.delayMax")]
     [InlineData("bridge", "bridge.bucketCapacity: 20M USD, bridge.bucketRate: 400k USD/d", "bridge.delayMax")]
+    [InlineData("bridge", "bridge.bucketRate: 400k USD/d", "bridge.refillUsed")]
     [InlineData("bridge", "bridge.threshold: 19", "bridge.downtime")]
     [InlineData("bridge", "owner.threshold: 7", "owner.fixTime")]
     [InlineData("bridge", "owner.upgradeDelay: 90d", "owner.fixTime")]

@@ -1,6 +1,6 @@
 # How much waits after a day of 1,000 USD/s?
 # 86.4M USD meet a bucket of 5M and a refill of 17.3M, which leaves 64.1M.
-# shortage: bridge.queue 48090000 80150000
+# shortage: bridge.queue 62840000 65400000
 version: 1
 campaign: queue-after-a-rush
 paths: 8
