@@ -54,6 +54,6 @@ limits:                               # The smallest change that meets them is r
   - bridge.annualLoss < 9M USD        # REPLACE: the expected loss a year that your policy tolerates, here 3 % of tvl
   - bridge.quorumLoss < 30M USD       # REPLACE: the loss to stolen signers' keys that you could cover, here 10 % of tvl
   - bridge.delayMax.p90 < 12h         # REPLACE: the longest wait that your service level allows
-  - bridge.refillUsed.p90 < 100 %     # Above this, even a large bucket runs dry after the horizon.
+  - bridge.refillUsed.p90 < 100 %     # Above this, even a large bucket runs dry if such months repeat.
   - bridge.downtime.p90 < 4h
-  - owner.fixTime.mean < 5d           # REPLACE: the time within which an urgent fix must take effect
+  - owner.fixTime.mean < 3d           # REPLACE: the time within which an urgent fix must take effect

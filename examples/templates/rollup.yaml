@@ -60,4 +60,4 @@ limits:
   - rollup.fraudAccepted.prob < 2 %   # REPLACE: the probability of this attack's success that your policy tolerates
   # REPLACE both limits on the cost of a longer window, a higher threshold and a longer upgrade delay.
   - rollup.withdrawalDelay.mean < 10d # the wait for a withdrawal that your users tolerate
-  - owner.fixTime.mean < 5d           # the time within which an urgent fix must take effect
+  - owner.fixTime.mean < 3d           # the time within which an urgent fix must take effect

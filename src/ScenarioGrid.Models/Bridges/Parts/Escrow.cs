@@ -226,7 +226,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Value requested over the refill of the token bucket, or 0 without one. Above 100 %, any bucket runs dry
-    /// in the end, even if it lasts until the horizon.</summary>
+    /// if the demand of the horizon, including any rush, repeats.</summary>
     [DisplayName("share of the refill used")]
     [Bounds(0)] public Lane<Fraction> RefillUsed { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
@@ -414,6 +414,10 @@ public sealed class Escrow(EscrowParameters p) : Part
             LongestStall = signers?.LongestStall[i] ?? Vec.Zero,
         };
         PublishWaits(tick, i, new Waits.Demand(requested, joined, Ready[i] + AwaitingLimiter[i]), service);
+
+        // The halt also held up the value that was already in transit, which the queue does not contain.
+        var heldUp = Vec.Where(isRunning, requested * Vec.Max(RollupFinality[i] - UsualRollupFinality[i], 0));
+        LivenessCost[i] += heldUp * (p.CapitalCost / Tick.SecondsPerYear);
     }
 
     /// <summary>

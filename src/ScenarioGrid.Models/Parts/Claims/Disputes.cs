@@ -76,7 +76,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 
     /// <summary>
     /// Maximum number of fraudulent claims per year, reached when fraud is clearly profitable. Typically 0.01 to 0.1
-    /// (unverified).
+    /// (unverified). At most one is made per tick, and none while another is open.
     /// </summary>
     [Bounds(0, 100_000), Uncertain("more fraud", AdverseDirection.Higher)]
     public Quantity<PerYear> FraudRate { get; init; } = new(0.05);
@@ -232,7 +232,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>Time until the griefing challenge ends.</summary>
     public Lane<Second> GriefTimeRemaining { get; } = Lane.State<Second>();
 
-    /// <summary>Bonds of open claims and challenges.</summary>
+    /// <summary>Bonds of an open fraudulent claim and of open challenges, but not those of honest claims.</summary>
     [Balance("usd")] [Bounds(0)] public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>True while a fraudulent claim is open.</summary>
