@@ -85,8 +85,8 @@ public class ExampleTests
         }
 
         var normal = LateLiquidations(severity: 0);
-        var expensive = LateLiquidations(severity: 2);
-        Assert.True(expensive > 1.01 * normal, $"late liquidations: {normal} normally, {expensive} with expensive gas");
+        var expensive = LateLiquidations(severity: 4);
+        Assert.True(expensive > 1.3 * normal, $"late liquidations: {normal} normally, {expensive} with expensive gas");
     }
 
     /// <summary>

@@ -39,6 +39,8 @@ public class BookSettlementTests
         harness.Set(venue.VenuePorts.ChainIsUp, 0).Step(5);
         Assert.Equal(matched, Value(venue.OrderBook.BookSettlement.Unsettled));
         harness.Set(venue.VenuePorts.ChainIsUp, 1).Step(10);
-        Assert.Equal(matched * Math.Exp(-1), Value(venue.OrderBook.BookSettlement.Unsettled), 0.02 * matched);
+
+        // A mean wait of ten blocks settles a tenth in each.
+        Assert.Equal(matched * Math.Pow(0.9, 10), Value(venue.OrderBook.BookSettlement.Unsettled), 1e-6 * matched);
     }
 }

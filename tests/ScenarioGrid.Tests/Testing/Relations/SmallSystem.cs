@@ -32,7 +32,10 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
         new("options", "crash.size=-1 %", [EndBeforeLoss, RaiseHazards]) { DivisibleInstances = ["vault"] },
         new("options-arbitrage", "crash.size=-1 %", [Split, AddTinyCut, RaiseHazards]),
         new("options-margin", "crash.size=-1 %", [Split, EndBeforeLoss, RaiseHazards]),
-        new("portfolios", "crash.size=-1 %", [RaiseHazards]) { DivisibleInstances = ["balanced", "parity", "reserve"] },
+        new("portfolios", "crash.size=-1 %", [EndBeforeLoss, RaiseHazards])
+        {
+            DivisibleInstances = ["balanced", "parity", "reserve"],
+        },
         new("portfolios-treasury", "crash.size=-1 %", [AddTinyCut, RaiseHazards]) { DivisibleInstances = ["dao"] },
         new("bridges", "bridge.detectionTime=10m", [Split, EndWithinStress]),
         new("bridges-sale", "bridge.bucketCapacity=500k USD", [Split]),
