@@ -455,6 +455,9 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
     /// <summary>The protocol's share of bonuses, in collateral.</summary>
     [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
+    /// <summary>Collateral that closed accounts keep. It no longer backs the debt of their cohort.</summary>
+    [Balance("base")] public Lane<Token> Released { get; } = Lane.State<Token>();
+
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => _p.Loans.Borrowers.Debt.Value;
 
@@ -585,6 +588,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
 
         var leavesOthers = closesAccounts & (liquidatedShare >= byBlockSpace) & (liquidatedShare < 1);
         var removed = Vec.Select(leavesOthers, liquidatedShare * position.Collateral, collateralSeized);
+        Released[i] += removed - collateralSeized;
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - removed, 0));
