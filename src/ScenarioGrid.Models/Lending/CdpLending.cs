@@ -455,9 +455,6 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
     /// <summary>The protocol's share of bonuses, in collateral.</summary>
     [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
-    /// <summary>Collateral that closed accounts keep. It no longer backs the debt of their cohort.</summary>
-    [Balance("base")] public Lane<Token> Released { get; } = Lane.State<Token>();
-
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => _p.Loans.Borrowers.Debt.Value;
 
@@ -560,7 +557,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
 
         // They stop after the round that makes the position healthy. Closing some accounts does not heal the others.
         var closesAccounts = (closeFactor >= 1) & !exhaustsCollateral & (position.Debt > position.Size)
-            & !Loans.IsSingleAccount(position);
+            & !Loans.IsSingleAccount(position) & Loans.IsCohort(position);
         var blockShare = _p.Loans.Liquidators.LiquidationsPerBlock * sharePerPosition;
         var roundCapacity = Vec.Min(keepers.GetRoundCapital(i) / maxRepayment, blockShare);
         var firstSellable = budget.FirstBids.GetSellable(context.Price, netBonusFactor);
@@ -586,9 +583,9 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
         budget.Capital = Vec.Max(budget.Capital - debtRepaid, 0);
         context.RecordLiquidations(liquidatedShare * terms.Calls * position.Debt / position.Size);
 
+        // What closed accounts keep stays in the market's total, but no longer backs their cohort.
         var leavesOthers = closesAccounts & (liquidatedShare >= byBlockSpace) & (liquidatedShare < 1);
         var removed = Vec.Select(leavesOthers, liquidatedShare * position.Collateral, collateralSeized);
-        Released[i] += removed - collateralSeized;
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - removed, 0));

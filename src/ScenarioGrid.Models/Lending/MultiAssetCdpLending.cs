@@ -138,21 +138,9 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
         var leavesOthers = ClosesAccounts(position, call, i) & (share > 0) & (share >= byBlockSpace) & (share < 1);
         var othersValue = (1 - share) * position.Value;
         loans.RecordLiquidation(ref position, share, closed, _planner.Selection, badDebt, i);
-        Release(ref position, Vec.Select(leavesOthers, othersValue / position.UnitValue, position.CollateralShare), i);
+        position.CollateralShare = Vec.Select(leavesOthers, othersValue / position.UnitValue, position.CollateralShare);
+        loans.BookRows.CollateralShare[position.Index, i] = position.CollateralShare;
         return continues;
-    }
-
-    /// <summary>Removes the collateral that closed accounts keep, because it no longer backs their row.</summary>
-    private void Release(ref RowPosition position, Vec remainingShare, int i)
-    {
-        var released = position.CollateralShare - remainingShare;
-        foreach (ref readonly var leg in position.Legs.AsSpan())
-        {
-            MultiAssetLoans.PriceFactors.Balances[leg.Factor].BaseOut[i] += released * leg.Collateral;
-        }
-
-        position.CollateralShare = remainingShare;
-        MultiAssetLoans.BookRows.CollateralShare[position.Index, i] = remainingShare;
     }
 
     /// <summary>Returns the paths on which a call repays accounts of a merged row and leaves them collateral.</summary>

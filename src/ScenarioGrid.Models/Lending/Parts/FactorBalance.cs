@@ -12,7 +12,7 @@ internal sealed class FactorBalance : Part
     /// <summary>Collateral pledged in this tick.</summary>
     [Inflow("base")] public Lane<Usd> BaseIn { get; } = Lane.State<Usd>();
 
-    /// <summary>Collateral paid to keepers, sold by borrowers or left to closed accounts in this tick.</summary>
+    /// <summary>Collateral paid to keepers or sold by borrowers in this tick.</summary>
     [Outflow("base")] public Lane<Usd> BaseOut { get; } = Lane.State<Usd>();
 
     /// <summary>Debt of all rows, including interest.</summary>

@@ -472,6 +472,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         return position.IsLiquidatable.Any;
     }
 
+    /// <summary>Returns true unless a position is the attacker's loan.</summary>
+    public static bool IsCohort(in Position position) => position.Number >= FirstCohortNumber;
+
     /// <summary>Returns the paths on which a position is one account of a book.</summary>
     public Mask IsSingleAccount(in Position position)
     {
