@@ -367,7 +367,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         logPrice += pressure;
         var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (logPrice + _logStart - LogPar[i]);
         reverted = Vec.Max(reverted, Vec.Where((knownBacking < SoundBacking) & (gap < 0), _repricedShare));
-        MarketPrice.ImpactRetained[i] = 1 - reverted;
+        MarketPrice.ImpactDecay[i] = p.PegReversion * (1 - Run[i]);
         logPrice += gap * reverted + multiple * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * normal;
         var jump = p.JumpIntensity > 0
             ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * multiple * multiple)

@@ -176,7 +176,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     protected override void Step(in Tick tick, int i)
     {
         PriceCheck.Update(tick, i);
-        Rebalancer.Settle(i);
+        Rebalancer.Settle(tick, i);
         var tokens = Rebalancer.Tokens[i];
         Rebalancer.Cash[i] -= Vec.Max(-Rebalancer.Cash[i], 0) * (p.BorrowRate * tick.Years);
         var cash = Rebalancer.Cash[i];

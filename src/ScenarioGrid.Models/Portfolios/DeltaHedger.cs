@@ -88,7 +88,7 @@ public sealed class DeltaHedger : QuotingComponent
 
     protected override void BeginTick(in Tick tick) => Rebalancer.Begin(tick);
 
-    protected override void Quote(in Tick tick, int i) => HedgeAccount.Revalue(i, optionValue: 0);
+    protected override void Quote(in Tick tick, int i) => HedgeAccount.Revalue(tick, i, optionValue: 0);
 
     protected override void Step(in Tick tick, int i)
     {

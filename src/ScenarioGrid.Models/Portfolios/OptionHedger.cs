@@ -196,7 +196,7 @@ public sealed class OptionHedger : QuotingComponent
             Order[c, i] = tick.IsFirst ? Order[c, i] : 0;
         }
 
-        HedgeAccount.Revalue(i, SumHeld(i, Mark));
+        HedgeAccount.Revalue(tick, i, SumHeld(i, Mark));
     }
 
     protected override void Step(in Tick tick, int i)

@@ -194,9 +194,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public LaneList<Number> ImpactsPerDollar { get; } =
         Lane.Inputs<Number>("venues/market.impactPerDollar?", fallback: 0);
 
-    /// <summary>Share of the earlier impact on each price that remains after this tick.</summary>
-    public LaneList<Fraction> ImpactsRetained { get; } =
-        Lane.Inputs<Fraction>("venues/market.impactRetained?", fallback: 1);
+    /// <summary>Rate at which each impact decays.</summary>
+    public LaneList<PerYear> ImpactDecays { get; } = Lane.Inputs<PerYear>("venues/market.impactDecay?", fallback: 0);
 
     /// <summary>Change of each log price that the portfolio's trades have caused.</summary>
     public Lane<Number> OwnImpacts { get; } = Lane.State<Number>(rows: MaxTokens);
@@ -319,7 +318,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     protected override void Step(in Tick tick, int i)
     {
         Span<Vec> covariance = stackalloc Vec[Prices.Count * Prices.Count];
-        Settle(i);
+        Settle(tick, i);
         if (ReturnSampler.IsDue(tick))
         {
             UpdateCovariances(tick, i);
@@ -392,7 +391,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         }
     }
 
-    private void Settle(int i)
+    private void Settle(in Tick tick, int i)
     {
         TradingCost[i] = 0;
         for (var a = 0; a < Prices.Count; a++)
@@ -403,7 +402,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             Cash[i] += proceeds - spent;
             var unaffectedPrice = ExecutionCost.RemoveImpact(PreviousPrices[a, i], OwnImpacts[a, i]);
             TradingCost[i] += (sold - bought) * unaffectedPrice + (spent - proceeds);
-            OwnImpacts[a, i] = OwnImpacts[a, i] * ImpactsRetained[a][i] + (spent - proceeds) * ImpactsPerDollar[a][i];
+            OwnImpacts[a, i] = ExecutionCost.Decay(OwnImpacts[a, i], ImpactDecays[a][i], tick.Seconds)
+                + (spent - proceeds) * ImpactsPerDollar[a][i];
             PreviousPrices[a, i] = Prices[a][i];
         }
     }

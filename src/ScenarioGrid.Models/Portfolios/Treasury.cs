@@ -182,8 +182,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         EtherHeld[i] = Vec.Max(EtherHeld[i] - etherSold, 0);
         NativeHeld[i] = Vec.Max(NativeHeld[i] - nativeSold, 0);
         var lossWithinTick = NativeCost.GetLossWithinTick(i, nativeProceeds, Math.Min(tick.Seconds, p.SaleTime));
-        SaleCost[i] = lossWithinTick + EtherCost.Settle(i, EtherSales, etherSold, etherProceeds)
-            + NativeCost.Settle(i, NativeSales, nativeSold, nativeProceeds);
+        SaleCost[i] = lossWithinTick + EtherCost.Settle(tick, i, EtherSales, etherSold, etherProceeds)
+            + NativeCost.Settle(tick, i, NativeSales, nativeSold, nativeProceeds);
         EtherCost.Record(i, EtherMarketPrice[i]);
         NativeCost.Record(i, NativeMarketPrice[i]);
         InTransit[i] += etherProceeds + nativeProceeds - lossWithinTick;

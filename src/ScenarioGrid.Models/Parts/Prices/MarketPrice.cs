@@ -228,8 +228,8 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Lasting change of the log price per dollar of net purchases by orders.</summary>
     public Lane<Number> ImpactPerDollar { get; } = Lane.Output<Number>();
 
-    /// <summary>Share of the earlier impact that remains after this tick. It is 1 unless the price reverts.</summary>
-    public Lane<Fraction> ImpactRetained { get; } = Lane.Output<Fraction>(1);
+    /// <summary>Rate at which the impact of trades decays. It is 0 unless the price reverts.</summary>
+    public Lane<PerYear> ImpactDecay { get; } = Lane.Output<PerYear>();
 
     /// <summary>Initial depth of all venues per 1 % of price impact.</summary>
     public Lane<Usd> InitialDepth { get; } = Lane.Inbox<Usd>();

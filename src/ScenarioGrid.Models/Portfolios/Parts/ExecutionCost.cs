@@ -25,8 +25,8 @@ public sealed class ExecutionCost(string slot) : Part
     /// <summary>Lasting change of the log market price per dollar of net purchases.</summary>
     public Lane<Number> ImpactPerDollar { get; } = Lane.Input<Number>(slot + "/market.impactPerDollar?", fallback: 0);
 
-    /// <summary>Share of the earlier impact that remains after this tick.</summary>
-    public Lane<Fraction> ImpactRetained { get; } = Lane.Input<Fraction>(slot + "/market.impactRetained?", fallback: 1);
+    /// <summary>Rate at which that impact decays.</summary>
+    public Lane<PerYear> ImpactDecay { get; } = Lane.Input<PerYear>(slot + "/market.impactDecay?", fallback: 0);
 
     /// <summary>Change of the log market price that the settled fills have caused.</summary>
     public Lane<Number> OwnImpact { get; } = Lane.State<Number>();
@@ -37,6 +37,10 @@ public sealed class ExecutionCost(string slot) : Part
     /// <summary>Returns the price that the market would have without the given change of its log price.</summary>
     public static Vec RemoveImpact(Vec price, Vec impact) =>
         (Vec.Abs(impact) > 0).Any ? price * LaneMath.Exp(Vec.Clamp(-impact, -MaxLogImpact, MaxLogImpact)) : price;
+
+    /// <summary>Returns what remains of an impact after some time, at an annual rate of decay.</summary>
+    public static Vec Decay(Vec impact, Vec rate, double seconds) =>
+        (rate > 0).Any ? impact * LaneMath.Exp(rate * (-seconds / Tick.SecondsPerYear)) : impact;
 
     /// <summary>Records this tick's market price. Call it once per tick, after <see cref="Settle"/>.</summary>
     public void Record(int i, Vec marketPrice)
@@ -51,16 +55,16 @@ public sealed class ExecutionCost(string slot) : Part
     public Vec GetLossWithinTick(int i, Vec proceeds, double seconds)
     {
         var laterBlocksShare = Math.Max(1 - Keepers.DefaultBlockSeconds / seconds, 0);
-        var impact = proceeds * ImpactPerDollar[i] * ImpactRetained[i] * laterBlocksShare;
+        var impact = Decay(proceeds * ImpactPerDollar[i], ImpactDecay[i], seconds) * laterBlocksShare;
         return (impact > 0).Any ? Vec.Where(impact > 0, proceeds * (1 - LaneMath.Log1p(impact) / impact)) : 0;
     }
 
     /// <summary>Returns the cost of the net sales that the venue reports in this tick.</summary>
-    public Vec Settle(int i, Orders<Token> venue, Vec sold, Vec proceeds)
+    public Vec Settle(in Tick tick, int i, Orders<Token> venue, Vec sold, Vec proceeds)
     {
         var marketPrice = Vec.Select(venue.Latency[i] > 1, RecentPrices[1, i], RecentPrices[0, i]);
         var cost = sold * RemoveImpact(marketPrice, OwnImpact[i]) - proceeds;
-        OwnImpact[i] = OwnImpact[i] * ImpactRetained[i] - proceeds * ImpactPerDollar[i];
+        OwnImpact[i] = Decay(OwnImpact[i], ImpactDecay[i], tick.Seconds) - proceeds * ImpactPerDollar[i];
         return cost;
     }
 }

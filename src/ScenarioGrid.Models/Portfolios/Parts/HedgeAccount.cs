@@ -42,13 +42,13 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
     }
 
     /// <summary>Settles earlier orders and publishes the profit, given the value of any options held.</summary>
-    public void Revalue(int i, Vec optionValue)
+    public void Revalue(in Tick tick, int i, Vec optionValue)
     {
         var price = MarketPrice[i];
         var purchases = rebalancer.Purchases.Open[i] - rebalancer.Purchases.Due(i);
         var sales = rebalancer.Sales.Open[i] - rebalancer.Sales.Due(i);
         var unreportedGain = (purchases / PreviousPrice[i] - sales) * (price - PreviousPrice[i]);
-        rebalancer.Settle(i);
+        rebalancer.Settle(tick, i);
         var value = rebalancer.Cash[i] + rebalancer.Tokens[i] * price + unreportedGain + optionValue;
         Profit[i] = value - PreviousValue[i];
         PreviousValue[i] = value;

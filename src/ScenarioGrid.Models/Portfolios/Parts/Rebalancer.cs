@@ -105,13 +105,13 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     public void Begin(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
 
     /// <summary>Updates the balances with the results of earlier orders.</summary>
-    public void Settle(int i)
+    public void Settle(in Tick tick, int i)
     {
         var (sold, proceeds, _) = Sales.Settle(i);
         var (spent, bought, _) = Purchases.Settle(i);
         Tokens[i] += bought - sold;
         Cash[i] += proceeds - spent;
-        TradingCost[i] = ExecutionCost.Settle(i, Sales, sold - bought, proceeds - spent);
+        TradingCost[i] = ExecutionCost.Settle(tick, i, Sales, sold - bought, proceeds - spent);
     }
 
     /// <summary>

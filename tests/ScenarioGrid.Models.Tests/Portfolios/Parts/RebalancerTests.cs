@@ -52,7 +52,7 @@ public partial class RebalancerTests
             (10, 0, 1), (rebalancer.TokensAfterOpenOrders(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
         Assert.Equal((4, -4), (rebalancer.TradingCost[0][0], rebalancer.Cash[0][0]), Near);
         harness.Set(rebalancer.Purchases.Fill, 1).Set(rebalancer.Purchases.AveragePrice, 100 / (1 - Fee));
-        rebalancer.Settle(0);
+        rebalancer.Settle(tick: default, 0);
         Assert.Equal((9.97, -1004), (rebalancer.Tokens[0][0], rebalancer.Cash[0][0]), Near);
         Assert.Equal(3, rebalancer.TradingCost[0][0], 1e-9);
     }
