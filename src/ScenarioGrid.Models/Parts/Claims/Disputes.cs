@@ -76,7 +76,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 
     /// <summary>
     /// Maximum number of fraudulent claims per year, reached when fraud is clearly profitable. Typically 0.01 to 0.1
-    /// (unverified). At most one is made per tick, and none while another is open.
+    /// (unverified). None is made while another is open.
     /// </summary>
     [Bounds(0, 100_000), Uncertain("more fraud", AdverseDirection.Higher)]
     public Quantity<PerYear> FraudRate { get; init; } = new(0.05);
