@@ -56,7 +56,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         public KeyParameters Keys { get; init; } = new() { Signers = new(12), Threshold = new(9) };
 
         /// <summary>Availability of the signers, who are people rather than servers.</summary>
-        public SignerAvailabilityParameters Attendance { get; init; } =
+        public SignerAvailabilityParameters Signing { get; init; } =
             new() { Availability = new(0.9), OutageTime = new(604_800), SigningTime = new(14_400) };
 
         /// <summary>Delay until an upgrade takes effect. With 0, upgrades are immediate.</summary>
@@ -116,8 +116,8 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             {
                 for (var away = 0; away <= unsigned; away++)
                 {
-                    var signingRate = (unsigned - away) / Math.Max(Attendance.SigningTime, 1e-9);
-                    var returnRate = away / Attendance.OutageTime.Value;
+                    var signingRate = (unsigned - away) / Math.Max(Signing.SigningTime, 1e-9);
+                    var returnRate = away / Signing.OutageTime.Value;
                     var afterReturn = away > 0 ? remaining[away - 1] : 0;
                     remaining[away] =
                         (1 + signingRate * remaining[away] + returnRate * afterReturn) / (signingRate + returnRate);
@@ -127,7 +127,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             var timeToQuorum = remaining[0];
             for (var away = 1; away <= signers; away++)
             {
-                var probability = BinomialTail.AtLeast(signers, away, 1 - Attendance.Availability);
+                var probability = BinomialTail.AtLeast(signers, away, 1 - Signing.Availability);
                 timeToQuorum += probability * (remaining[away] - remaining[away - 1]);
             }
 

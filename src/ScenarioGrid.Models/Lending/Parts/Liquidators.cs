@@ -55,7 +55,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
         public Quantity<Usd> KeeperCapital { get; init; } = new(50e6);
 
         /// <summary>
-        /// Maximum number of liquidations in a block in which keepers act (30M gas / 350k). They react anew for each
+        /// Maximum number of liquidations in a block in which keepers act (30M gas / 350k). They react again for each
         /// block, so a keeperLatency of one block leaves 37 % of the blocks unused. A fraction is a partial
         /// liquidation.
         /// </summary>

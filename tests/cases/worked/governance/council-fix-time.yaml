@@ -2,7 +2,8 @@
 # It notices the incident after five hours. If all are present and each signs in six hours on average, the first
 # signature takes two hours and the second three more. With a delay of a day, the fix takes 34 hours.
 # If all three must sign, and each is away half of the time for six days on average, the last to return decides. One,
-# two or three are away with odds of 3, 3 and 1 in 8, and take 6, 9 or 11 days. That is seven days, or 173 hours in all.
+# two or three are away with probabilities of 3/8, 3/8 and 1/8, and take 6, 9 or 11 days.
+# That is seven days, or 173 hours in all.
 # ordinary: majority.fixTime 122000 122800
 # shortage: unanimous.fixTime 621000 624600
 version: 1

@@ -1,7 +1,7 @@
 # What does a holding period of seven days cost the users of a running rollup in ten days?
 # A withdrawal waits for the next state root or proof, for finality and for seven days: about 7.03 days.
-# Users withdraw 1M USD a day, and capital costs 0.1 % a day. The 10M cost 10M x 0.703 % = 70.3k USD, whoever advances
-# them. Providers pay 3M at once, and charge for their capital and 5 bps: 3M x 0.753 % = 22.6k USD.
+# Users withdraw 1M USD a day, and capital costs 0.1 % a day. The 10M cost 10M x 0.703 % = 70.3k USD, even if a
+# provider advances them. Providers pay 3M at once, and charge for their capital and 5 bps: 3M x 0.753 % = 22.6k USD.
 # ordinary: optimistic.withdrawalDelay 605000 611000
 # ordinary: optimistic.lockedCost 68600 72100
 # ordinary: optimistic.fastExitFee 22000 23200
