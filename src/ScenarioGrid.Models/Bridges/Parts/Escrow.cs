@@ -396,7 +396,6 @@ public sealed class Escrow(EscrowParameters p) : Part
         var notHeld = Enqueue(i, requested);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
         Mask fitsBucket = OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
-        Downtime[i] = Vec.Select(fitsBucket, Downtime[i], tick.Seconds);
         var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
