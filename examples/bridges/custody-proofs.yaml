@@ -29,7 +29,7 @@ scenario:
   correlations:
     - {between: [btc, own-token], correlation: 0.6}
   stress:
-    - {at: 20d, shock: price-jump, market: own-token, size: -70 %, fall: 30d, recovery: 0s}
+    - {at: 20d, shock: price-jump, market: own-token, size: -70 %, fall: 30d}
     - {at: 20d, shock: liquidity-flight, venue: pool}
     - {at: 22d, shock: chain-halt, chain: ethereum, for: 5h}
 measures:

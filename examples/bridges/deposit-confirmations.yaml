@@ -25,7 +25,7 @@ scenario:
   correlations:
     - {between: [btc, eth], correlation: 0.8}
   stress:
-    - {at: 5d, shock: price-jump, market: btc, size: -50 %, fall: 2d, recovery: 0s}
+    - {at: 5d, shock: price-jump, market: btc, size: -50 %, fall: 2d}
     - {name: miner, at: 10d, attack: double-spend, target: btc-desk, budget: 30M USD}
     - {name: staker, at: 10d, attack: double-spend, target: eth-desk, budget: 30M USD}
 measures:

@@ -29,7 +29,7 @@ scenario:
              limit: token-bucket, bucketRate: 200 USD/s, bucketCapacity: 20M USD, council: owner}
     owner: {kind: security-council, signers: 12, threshold: 9}
   stress:
-    - {at: 5d, shock: price-jump, market: eth, size: -20 %, fall: 6h, recovery: 0s}
+    - {at: 5d, shock: price-jump, market: eth, size: -20 %, fall: 6h}
     - {name: outage, at: 5d, shock: pause, target: east, for: 15h}
     - {name: takeover, at: 20d, shock: host-takeover, host: east, for: 4h}
     - {name: thieves, at: 15d, attack: stale-price-borrow, lending: vaults, venue: pool, chain: rollup, budget: 5M USD,

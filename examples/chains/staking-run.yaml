@@ -21,7 +21,7 @@ scenario:
                  slashedShare: 100 %, exitLimit: 0.1 /d}
     services: {kind: restaking-network, stake: validators, value: 300M USD, restakedShare: 5 %}
   stress:
-    - {at: 10d, shock: price-jump, market: eth, size: -60 %, fall: 3d, recovery: 0s}
+    - {at: 10d, shock: price-jump, market: eth, size: -60 %, fall: 3d}
     - {name: briber, at: 10d, attack: validator-bribery, target: validators, budget: 10B USD}
     - {at: 20d, shock: validators-offline, stake: validators}
 measures:

@@ -23,7 +23,7 @@ scenario:
     exchange: {kind: portfolio-margin, chain: ethereum, oracle: feed, surface: surface, router: venues, pricer: pricer,
                initialInsuranceFund: 20M USD}
   stress:
-    - {name: crash, at: 1d, shock: price-jump, market: eth, size: -16 %, fall: 3h, recovery: 0s}
+    - {name: crash, at: 1d, shock: price-jump, market: eth, size: -16 %, fall: 3h}
     - {name: rush, at: 1d, shock: gas-demand, chain: ethereum, multiple: 2, for: 24h}
 sweep:
   pricer.library: [lyra-utils, solady, premia]

@@ -22,7 +22,7 @@ scenario:
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues,
                initialInsuranceFund: 20M USD}
   stress:
-    - {name: fall, at: 5d, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 0s}
+    - {name: fall, at: 5d, shock: price-jump, market: eth, size: -25 %, fall: 40m}
     - {at: 5d, shock: volatility, market: eth, multiple: 1.8, for: 12h}
     - {name: halt, at: 5d, shock: chain-halt, chain: rollup, for: 20m}
     - {at: 5d, shock: liquidity-flight, venue: venues, fraction: 60 %, halfLife: 10m, for: 2h, recovery: 12h}

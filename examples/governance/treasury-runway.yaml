@@ -23,8 +23,8 @@ scenario:
   correlations:
     - {between: [eth, own], correlation: 0.7}
   stress:
-    - {at: 90d, shock: price-jump, market: eth, size: -40 %, fall: 30d, recovery: 0s}
-    - {at: 90d, shock: price-jump, market: own, size: -60 %, fall: 30d, recovery: 0s}
+    - {at: 90d, shock: price-jump, market: eth, size: -40 %, fall: 30d}
+    - {at: 90d, shock: price-jump, market: own, size: -60 %, fall: 30d}
 uncertainties:
   eth.drift: [-0.5 /yr]
   thin.liquidity: [100M USD]

@@ -25,7 +25,7 @@ scenario:
     fund: {kind: insurance-fund, covered: [bridge, vaults], claimRate: 0.5 /yr, meanClaim: 10M USD}
     market: {kind: service-level, parts: [rollup, pool, feed, vaults, bridge], hold: 6h, toleratedDelay: 6h}
   stress:
-    - {name: crash, at: 5d, shock: price-jump, market: eth, size: -35 %, fall: 12h, recovery: 0s}
+    - {name: crash, at: 5d, shock: price-jump, market: eth, size: -35 %, fall: 12h}
     - {name: flight, at: 126h, shock: liquidity-flight, venue: pool, fraction: 70 %, halfLife: 36h}
     - {name: halt, at: 132h, shock: chain-halt, chain: rollup, for: 8h}
     - {name: run, at: 6d, shock: bridge-run, bridge: bridge, multiple: 6, for: 2d}

@@ -46,10 +46,10 @@ scenario:
 
   # Prices do not recover. A recovery would hide the losses on accounts that keepers fail to liquidate.
   stress:
-    - {at: 12h, name: eth-crash, shock: price-jump, market: eth, size: -25 %, fall: 12h, recovery: 0s}
-    - {at: 12h, name: btc-crash, shock: price-jump, market: btc, size: -20 %, fall: 12h, recovery: 0s}
-    - {at: 12h, name: link-crash, shock: price-jump, market: link, size: -30 %, fall: 12h, recovery: 0s}
-    - {at: 18h, name: depeg, shock: price-jump, market: steth, size: -12 %, fall: 2h, recovery: 0s}
+    - {at: 12h, name: eth-crash, shock: price-jump, market: eth, size: -25 %, fall: 12h}
+    - {at: 12h, name: btc-crash, shock: price-jump, market: btc, size: -20 %, fall: 12h}
+    - {at: 12h, name: link-crash, shock: price-jump, market: link, size: -30 %, fall: 12h}
+    - {at: 18h, name: depeg, shock: price-jump, market: steth, size: -12 %, fall: 2h}
     - {at: 12h, shock: liquidity-flight, venue: steth-depth, fraction: 80 %, halfLife: 2h}
 sweep:
   lending.assets.wstETH.thresholdCut: [0 %, 2 %, 4 %, 6 %, 8 %, 10 %]

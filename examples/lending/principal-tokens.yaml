@@ -35,7 +35,7 @@ scenario:
              borrowersAdapt: true, initialInsuranceFund: 1M USD}
   stress:
     - {name: rates, at: 10d, shock: rate-jump, market: pt, rise: 30 %/yr, riseTime: 2d, halfLife: 14d}
-    - {name: depeg, at: 20d, shock: price-jump, market: asset, size: -20 %, fall: 5d, recovery: 0s, severity: 0}
+    - {name: depeg, at: 20d, shock: price-jump, market: asset, size: -20 %, fall: 5d, severity: 0}
 sweep:
   lender.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
   lender.oracle: [linear, prompt, weekly]

@@ -28,7 +28,7 @@ invariants:
 replay:
   step: 30m
   actions:
-    price-falls: {shock: price-jump, market: eth, size: -25 %, fall: 10m, recovery: 0s}
+    price-falls: {shock: price-jump, market: eth, size: -25 %, fall: 10m}
   campaign:
     version: 1
     campaign: lending-replayed

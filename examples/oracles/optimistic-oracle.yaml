@@ -24,7 +24,7 @@ scenario:
     # The example studies censorship alone, and assumes that disputers can always fund their bonds.
     - {name: bribes, at: 12h, attack: challenge-censorship, target: oracle, budget: 40M USD, claim: 100M USD,
        defenderBudget: 100k USD, resourceRatio: none}
-    - {name: crash, at: 30h, shock: price-jump, market: eth, size: -40 %, fall: 12h, recovery: 0s}
+    - {name: crash, at: 30h, shock: price-jump, market: eth, size: -40 %, fall: 12h}
 measures:
   # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.
   loss: vaults.badDebt + vaults.bonusPaid + oracle.watchingCost

@@ -24,7 +24,7 @@ scenario:
             tenor: 28d, rollTime: 0s}
     hedger: {kind: delta-hedger, book: vault, router: mainnet, chain: hedger.router.chain}
   stress:
-    - {at: 14d, shock: price-jump, market: eth, size: -20 %, fall: 2h, recovery: 0s}
+    - {at: 14d, shock: price-jump, market: eth, size: -20 %, fall: 2h}
     - {name: full, at: 14d, shock: chain-halt, chain: ethereum, for: 1h}
     - {name: stop, at: 14d, shock: chain-halt, chain: rollup, for: 3h}
     - {at: 14d, shock: liquidity-flight, venue: mainnet, fraction: 60 %, halfLife: 10m, for: 6h, recovery: 1d}

@@ -46,10 +46,10 @@ scenario:
     - {at: 180d, shock: volatility, market: eth, multiple: 3, for: 21d}
     - {at: 180d, shock: volatility, market: sol, multiple: 3, for: 21d}
     - {at: 180d, shock: volatility, market: gold, multiple: 3, for: 21d}
-    - {name: btc-fall, at: 180d, shock: price-jump, market: btc, size: -45 %, fall: 10d, recovery: 0s}
-    - {name: eth-fall, at: 180d, shock: price-jump, market: eth, size: -50 %, fall: 10d, recovery: 0s}
-    - {name: sol-fall, at: 180d, shock: price-jump, market: sol, size: -60 %, fall: 10d, recovery: 0s}
-    - {name: gold-fall, at: 180d, shock: price-jump, market: gold, size: -12 %, fall: 10d, recovery: 0s}
+    - {name: btc-fall, at: 180d, shock: price-jump, market: btc, size: -45 %, fall: 10d}
+    - {name: eth-fall, at: 180d, shock: price-jump, market: eth, size: -50 %, fall: 10d}
+    - {name: sol-fall, at: 180d, shock: price-jump, market: sol, size: -60 %, fall: 10d}
+    - {name: gold-fall, at: 180d, shock: price-jump, market: gold, size: -12 %, fall: 10d}
     - {at: 180d, shock: liquidity-flight, venue: btc-pool, fraction: 60 %, for: 21d, recovery: 5d}
     - {at: 180d, shock: liquidity-flight, venue: eth-pool, fraction: 60 %, for: 21d, recovery: 5d}
     - {at: 180d, shock: liquidity-flight, venue: sol-pool, fraction: 60 %, for: 21d, recovery: 5d}

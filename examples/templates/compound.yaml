@@ -46,7 +46,7 @@ scenario:
       initialInsuranceFund: 1M USD    # REPLACE: the reserves that cover bad debt of this market, or 0 USD
   stress:
     # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints it.
-    - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
+    - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
 current:                              # In every configuration, the positions grow until the cap is full.

@@ -38,7 +38,7 @@ scenario:
       initialInsuranceFund: 10M USD   # REPLACE: the balance of the fund
   stress:
     # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints it.
-    - {name: crash, at: 1h, shock: price-jump, market: underlying, size: -25 %, fall: 40m, recovery: 0s}
+    - {name: crash, at: 1h, shock: price-jump, market: underlying, size: -25 %, fall: 40m}
     - {at: 1h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}
 current:
   exchange.priceRange: 16 %           # REPLACE: the largest price move in your portfolio margin specification

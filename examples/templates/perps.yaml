@@ -32,7 +32,7 @@ scenario:
       tradersAdapt: true
   stress:
     # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints it.
-    - {name: crash, at: 30m, shock: price-jump, market: underlying, size: -25 %, fall: 40m, recovery: 0s}
+    - {name: crash, at: 30m, shock: price-jump, market: underlying, size: -25 %, fall: 40m}
     - {at: 30m, shock: liquidity-flight, venue: book, fraction: 80 %, halfLife: 8m, for: 40m, recovery: 1h}
 current:
   perps.initialMargin: 5 %            # REPLACE: 1 / maximum leverage, from the contract specification

@@ -38,8 +38,8 @@ scenario:
   correlations:
     - {between: [eth, token], correlation: 0.7}
   stress:
-    - {name: eth-crash, at: 90d, shock: price-jump, market: eth, size: -40 %, fall: 30d, recovery: 0s}
-    - {name: token-crash, at: 90d, shock: price-jump, market: token, size: -60 %, fall: 30d, recovery: 0s}
+    - {name: eth-crash, at: 90d, shock: price-jump, market: eth, size: -40 %, fall: 30d}
+    - {name: token-crash, at: 90d, shock: price-jump, market: token, size: -60 %, fall: 30d}
 current:                              # REPLACE: your treasury policy, if it plans any sales
   dao.saleShare: 0 %
   dao.runway: 0s

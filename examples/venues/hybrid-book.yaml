@@ -20,7 +20,7 @@ scenario:
     vaults: {kind: cdp-lending, chain: host, oracle: oracle, router: exchange, debt: 80M USD, cohorts: 32,
              positionSize: 20k USD, borrowersAdapt: true, initialInsuranceFund: 1M USD}
   stress:
-    - {at: 2h, shock: price-jump, market: sol, size: -31 %, fall: 40m, recovery: 0s}
+    - {at: 2h, shock: price-jump, market: sol, size: -31 %, fall: 40m}
     - {at: 2h, shock: volatility, market: sol, multiple: 3, for: 3h}
     - {name: withdrawal, at: 2h, shock: liquidity-flight, venue: exchange, fraction: 98 %, halfLife: 5m, for: 2h,
        recovery: 6h}

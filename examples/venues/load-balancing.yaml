@@ -25,7 +25,7 @@ scenario:
              cohorts: 32, liquidationThreshold: 85 %, minInitialHealthFactor: 1.05, initialInsuranceFund: 1M USD}
   stress:
     - {at: 6h, shock: volatility, market: eth, multiple: 2, for: 24h}
-    - {at: 8h, shock: price-jump, market: eth, size: -35 %, fall: 3h, recovery: 0s}
+    - {at: 8h, shock: price-jump, market: eth, size: -35 %, fall: 3h}
     - {at: 8h, shock: gas-demand, chain: ethereum, multiple: 2.2, for: 12h}
     - {name: flight, at: 8h, shock: liquidity-flight, venue: deep, fraction: 85 %, halfLife: 12h}
 measures:

@@ -14,7 +14,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     vault: {kind: cppi-vault, market: eth, oracle: feed, capital: 1M USD, floor: 85 %}
   stress:
-    - {at: 24h, shock: price-jump, market: eth, size: -35 %, fall: 6h, recovery: 0s}
+    - {at: 24h, shock: price-jump, market: eth, size: -35 %, fall: 6h}
     - {at: 25h, shock: chain-halt, chain: ethereum, for: 3h}
 sweep:
   vault.multiplier: [2, 3, 4, 6]

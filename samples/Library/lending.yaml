@@ -15,7 +15,7 @@ scenario:
     # A question about the long run: borrowers keep their health factors under every threshold.
     loans: {kind: cdp-lending, chain: ethereum, oracle: feed, router: router, debt: 50M USD, borrowersAdapt: true}
   stress:
-    - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 1h, recovery: 0s}
+    - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 1h}
 sweep:
   loans.liquidationThreshold: [75 %, 80 %, 85 %, 90 %]
 objectives:

@@ -24,7 +24,7 @@ public sealed partial class CampaignSchema
     private const string NameOrGroup = "[A-Za-z*][A-Za-z0-9_*-]*";
     private const string GroupOrSlot = NameOrGroup + @"(\.[A-Za-z0-9_-]+)*";
     private const string SumTerm = @$"(([-0-9][^*+]*\* *)?{GroupOrSlot}|[-0-9][^*+]*)";
-    private const string NumberPattern = @"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
+    private const string NumberPattern = @"[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
     private const string NameOrSlot = Name + @"(\.[A-Za-z0-9_-]+)*";
     private const string Sum = @$"{SumTerm}( *\+ *{SumTerm})*";
     /// <summary>A measure with its statistic, or an exact figure, which may end in any token symbol.</summary>

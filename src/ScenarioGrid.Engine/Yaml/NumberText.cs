@@ -4,7 +4,7 @@ namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>The strict parser of numbers and Boolean values in campaign files.</summary>
 /// <remarks>
-/// A number is <c>-?digits[.digits][(e|E)[+-]digits]</c> with ASCII digits and no needless leading zero. YAML readers
+/// A number is <c>[+-]digits[.digits][(e|E)[+-]digits]</c> with ASCII digits and no needless leading zero. YAML readers
 /// disagree about <c>010</c>, <c>0x10</c>, <c>1_000</c>, <c>1:30</c> and <c>yes</c>, so none of these is accepted.
 /// </remarks>
 internal static class NumberText
@@ -79,7 +79,7 @@ internal static class NumberText
     /// <param name="integerLength">The length of the sign and digits before any decimal point or exponent.</param>
     internal static int Scan(ReadOnlySpan<char> text, out int integerLength)
     {
-        var sign = text is ['-', ..] ? 1 : 0;
+        var sign = text is ['-' or '+', ..] ? 1 : 0;
         var end = sign + CountDigits(text[sign..]);
         integerLength = end;
         var hasNeedlessZero = end > sign + 1 && text[sign] == '0';

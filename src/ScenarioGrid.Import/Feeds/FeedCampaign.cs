@@ -27,7 +27,7 @@ internal static class FeedCampaign
                 chain: {kind: proof-of-stake-chain}  # Ethereum's blocks and gas prices
                 feed: {market: market, chain: chain, latency: 40s}
               stress:
-                - {name: crash, at: 1h, shock: price-jump, market: market, size: -16 %, fall: 40m, recovery: 0s}
+                - {name: crash, at: 1h, shock: price-jump, market: market, size: -16 %, fall: 40m}
             sweep:
               feed.deviation: [{{string.Join(", ", deviations.Select(value => ValueText.Percent(value)))}}]
             current: {feed.deviation: {{ValueText.Percent(deviation)}}}

@@ -55,7 +55,7 @@ internal static class PoolCampaign
                 lending: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, liquidationThreshold: 75 %,
                           liquidationBonus: 7.5 %, policy: passive, cohorts: 16}{{correlations}}
               stress:
-                - {name: crash, at: 1h, shock: price-jump, market: base, size: {{size}}, fall: 12h, recovery: 0s}
+                - {name: crash, at: 1h, shock: price-jump, market: base, size: {{size}}, fall: 12h}
                 - {name: flight, at: 1h, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 2h}
             sweep:
               lending.debt: [{{string.Join(", ", debts)}}]

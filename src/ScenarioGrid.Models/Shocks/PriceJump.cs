@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A sharp fall or rise of the price, followed by an exponential recovery.</summary>
+/// <summary>A sharp fall or rise of the price, which is permanent unless a recovery is stated.</summary>
 /// <remarks>
 /// <para>t is the time since the onset:</para>
 /// <code>
@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code>
 /// <para>
 /// Source of the default: on 10 October 2025, from 20:50 to 21:30 UTC, ETH fell by 12 to 16 %, BTC by 12 to 14 %, SOL
-/// by 31 % and smaller tokens by 70 to 90 %. The recovery is assumed, not calibrated.
+/// by 31 % and smaller tokens by 70 to 90 %.
 /// </para>
 /// </remarks>
 /// <example><code>
@@ -22,8 +22,9 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("price-jump", "market", "logShift")]
 [ShockPhrase(
-    "{target} rises by {size}[ in {fall}]", IfNegative = "{target} falls by {size}[ in {fall}]", Size = "size",
-    Scale = SizeScale.RelativeChange)]
+    "{target} rises by {size}[ in {fall}][ and returns with a half-life of {recovery}]",
+    IfNegative = "{target} falls by {size}[ in {fall}][ and recovers with a half-life of {recovery}]",
+    Size = "size", Scale = SizeScale.RelativeChange)]
 [MainParameters("size", "fall", "recovery")]
 public sealed class PriceJump(PriceJump.Parameters p) : Shock
 {
@@ -44,7 +45,7 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
 
         /// <summary>Half-life of the recovery of the log price. 0 makes the move permanent.</summary>
         [DisplayName("recovery", Zero = "never")]
-        [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(86_400);
+        [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(0);
     }
 
     public override double MaxChangePerTick => Decay.MaxLogPriceChangePerTick;

@@ -13,7 +13,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 200M USD, cohorts: 8, borrowersAdapt: true}
   stress:
-    - {at: 12h, shock: price-jump, market: eth, size: -50 %, fall: 2h}
+    - {at: 12h, shock: price-jump, market: eth, size: -50 %, fall: 2h, recovery: 24h}
     - {at: 13h, shock: chain-halt, chain: ethereum, for: 6h}
 sweep:
   vaults.liquidationThreshold: [70 %, 80 %]

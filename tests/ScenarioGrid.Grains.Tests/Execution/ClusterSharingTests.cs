@@ -31,7 +31,7 @@ public sealed class ClusterSharingTests
             feed: {kind: push-feed, chain: chain, market: eth}
             vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 60M USD, cohorts: 4}
           stress:
-            - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 30m}
+            - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 30m, recovery: 24h}
         sweep:
           vaults.liquidationThreshold: {from: 70 %, to: 85 %, steps: 6}
           btc.volatility: {from: 40 %/yr, to: 85 %/yr, steps: 10}

@@ -20,9 +20,9 @@ public class PriceJumpTests
     }
 
     [Fact]
-    public void Fall_and_recovery_times_of_zero_give_a_permanent_jump()
+    public void A_jump_is_permanent_unless_a_recovery_is_stated()
     {
-        var shock = new PriceJump(new() { Size = new(0.5), Fall = new(0), Recovery = new(0) });
+        var shock = new PriceJump(new() { Size = new(0.5), Fall = new(0) });
 
         Assert.Equal(1.5, Math.Exp(shock.ValueAt(seconds: 0, severity: 1)), 1e-15);
         Assert.Equal(1.5, Math.Exp(shock.ValueAt(seconds: 1e9, severity: 1)), 1e-15);

@@ -14,7 +14,7 @@ scenario:
     perps: {kind: pool-perpetuals, oracle: feed, market: eth, pool: 50M USD, volume: 300M USD/d,
       informedVolume: 0 USD/d}
   stress:
-  - {name: rally, at: 1d, shock: price-jump, market: eth, size: 60 %, fall: 6h, recovery: 0s}
+  - {name: rally, at: 1d, shock: price-jump, market: eth, size: +60 %, fall: 6h, recovery: 0s}
 limits: [perps.providerLoss.p75 < 25 %]
 current: {perps.openInterestCap: 10M USD}
 presets:

@@ -12,6 +12,6 @@ scenario:
     perps: {kind: pool-perpetuals, oracle: feed, market: eth, pool: 50M USD, openInterestCap: 40M USD,
       volume: 300M USD/d, informedVolume: 0 USD/d}
   stress:
-    - {name: rally, at: 4h, shock: price-jump, market: eth, size: 60 %, fall: 6h, recovery: 0s}
+    - {name: rally, at: 4h, shock: price-jump, market: eth, size: +60 %, fall: 6h, recovery: 0s}
 limits:
   - perps.providerLoss.p50 < 5 %

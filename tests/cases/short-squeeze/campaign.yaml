@@ -12,6 +12,6 @@ scenario:
     lending: {kind: cdp-lending, rules: aave-3.0, oracles: {CRV: feed}, routers: {CRV: venue}, policy: passive,
               positions: {file: positions.csv, assets: assets.csv}}
   stress:
-    - {at: 1h, shock: price-jump, market: crv, size: 54 %, fall: 6h, recovery: 3h}
+    - {at: 1h, shock: price-jump, market: crv, size: +54 %, fall: 6h, recovery: 3h}
 limits:
   - lending.badDebt.p99 < 440k USD

@@ -32,7 +32,7 @@ internal static class ReferenceSimulation
             lending: {kind: cdp-lending, chain: chain, oracle: twap, router: router, debt: 100M USD,
                       initialInsuranceFund: 1M USD}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 30m}
+            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 30m, recovery: 24h}
         objectives:
           losses: minimise lending.badDebt.mean
           volume: maximise pool.volume.mean

@@ -10,5 +10,5 @@ roles:
   debt: market of the borrowed token (the lender's borrowed slot)
   venues: venues that trade the token
 stress:
-  - {shock: price-jump, market: debt, size: 70 %, fall: 4h, recovery: 2d}
+  - {shock: price-jump, market: debt, size: +70 %, fall: 4h, recovery: 2d}
   - {shock: liquidity-flight, venue: venues, fraction: 50 %, halfLife: 2h, for: 12h, recovery: 2d}

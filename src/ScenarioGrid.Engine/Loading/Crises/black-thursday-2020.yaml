@@ -23,6 +23,6 @@ stress:
   - {shock: whipsaw, market: btc, volatility: 310 %/yr, for: 2d}
   - {shock: correlation, market: eth, weight: 50 %, for: 2d}
   - {shock: correlation, market: btc, weight: 50 %, for: 2d}
-  - {shock: price-jump, market: dai, size: 10 %, fall: 1d, recovery: 2d}
+  - {shock: price-jump, market: dai, size: +10 %, fall: 1d, recovery: 2d}
   - {shock: gas-demand, chain: chain, multiple: 2.45, for: 2d}
   - {shock: liquidity-flight, venue: venues, fraction: 57 %, halfLife: 4h}

@@ -7,4 +7,4 @@ source: >-
 roles:
   dai: market of DAI that the oracle reads (the lender's borrowed slot)
 stress:
-  - {shock: price-jump, market: dai, size: 30 %, fall: 10m, recovery: 15m}
+  - {shock: price-jump, market: dai, size: +30 %, fall: 10m, recovery: 15m}

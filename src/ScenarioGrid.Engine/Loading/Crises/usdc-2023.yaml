@@ -17,7 +17,7 @@ roles:
 stress:
   - {at: 24h, shock: price-jump, market: usdc, size: -13 %, fall: 8h, recovery: 10h}
   - {at: 24h, shock: price-jump, market: dai, size: -12 %, fall: 8h, recovery: 10h}
-  - {at: 24h, shock: price-jump, market: usdt, size: 6 %, fall: 8h, recovery: 10h}
+  - {at: 24h, shock: price-jump, market: usdt, size: +6 %, fall: 8h, recovery: 10h}
   - {at: 24h, shock: price-jump, market: frax, size: -11.5 %, fall: 8h, recovery: 10h}
   - {shock: price-path, market: eth, shape: svb-2023}
   - {at: 24h, shock: liquidity-flight, venue: pools, fraction: 57 %, halfLife: 6h, for: 60h, recovery: 2d}

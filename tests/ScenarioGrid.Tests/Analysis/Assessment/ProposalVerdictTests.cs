@@ -129,7 +129,8 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
         var book = new Book(
             $"{Columns}\nCRV,1610,0,0,ETH,0,1000,1,{caps}\nUSDC,1,0.85,0.05,USD,0.8,9e7,0,,",
             "1,USDC,10000,0,\n1,CRV,0,1,");
-        const string Rally = "scenario.stress=[{at: 24s, shock: price-jump, market: eth, size: 40 %, fall: 0s}]";
+        const string Rally =
+            "scenario.stress=[{at: 24s, shock: price-jump, market: eth, size: +40 %, fall: 0s, recovery: 24h}]";
 
         var (data, _) = await RunAsync(Create(book, "lending.badDebt.p50 < 9M USD", Propose(change), Rally));
 

@@ -28,7 +28,7 @@ public sealed class SlotLimitTests
 
     private const string Crash = $$"""
         {{Header}}
-          stress: [{at: 30m, shock: price-jump, market: eth, size: -70 %, fall: 0s}]
+          stress: [{at: 30m, shock: price-jump, market: eth, size: -70 %, fall: 0s, recovery: 24h}]
           instances:
             eth: {kind: gbm-market}
         """;
@@ -135,7 +135,7 @@ public sealed class SlotLimitTests
     [Theory]
     [InlineData("key-compromise, organisations: 1, target: bridge", RunStatus.Pass)]
     [InlineData("key-compromise, organisations: 1, target: token.bridge", RunStatus.Pass)]
-    [InlineData("price-jump, size: -1 %, market: token.underlying", RunStatus.NotTested)]
+    [InlineData("price-jump, size: -1 %, market: token.underlying, recovery: 24h", RunStatus.NotTested)]
     public void A_resisted_theft_tests_the_sale_of_stolen_funds(string shock, RunStatus expected)
     {
         var campaign = TestCampaigns.Parse($$"""
@@ -238,7 +238,7 @@ public sealed class SlotLimitTests
         var sweep = $"sweep: {{feed.market: [{string.Join(", ", numbers.Select(n => $"m{n}"))}]}}";
         var text = $$"""
             {{Header}}
-              stress: [{at: 1h, shock: price-jump, market: {{shocked}} }]
+              stress: [{at: 1h, shock: price-jump, recovery: 24h, market: {{shocked}} }]
               instances: { {{string.Join(", ", markets)}}, feed: {kind: push-feed, market: m0} }
             uncertainties: { {{string.Join(", ", numbers.Select(n => $"m{n}: [s{n}]"))}} }
             {{(sweepsSlot ? sweep : "")}}

@@ -101,7 +101,7 @@ public sealed class StressMapTests
     [Fact]
     public async Task A_square_that_breaches_another_limit_is_never_shown_as_holding()
     {
-        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: 20 %, recovery: 0s}";
+        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, recovery: 0s}";
 
         var screen = await DescribeAsync(
             "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Crash}, size: -30 %}}, {Rally}");
@@ -155,7 +155,7 @@ public sealed class StressMapTests
     [Fact]
     public async Task A_shock_that_can_break_another_limit_comes_before_one_without_effect()
     {
-        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: 20 %, recovery: 0s}";
+        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, recovery: 0s}";
 
         var outcome = Run(
             "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Flight}, {Crash}, size: -30 %}}, {Rally}");
@@ -197,7 +197,8 @@ public sealed class StressMapTests
     [InlineData("24h", false)]
     public async Task A_price_move_has_a_map_only_if_it_ends_within_the_horizon(string fall, bool hasMap)
     {
-        var campaign = Create("eth.price.p50 > 1 USD", $"{{at: 1h, shock: price-jump, market: eth, fall: {fall}}}");
+        var campaign = Create(
+            "eth.price.p50 > 1 USD", $"{{at: 1h, shock: price-jump, market: eth, fall: {fall}, recovery: 24h}}");
 
         Assert.Equal(hasMap, await MapWhatIfAsync(campaign) is not null);
     }

@@ -39,7 +39,7 @@ public sealed class SharingTests
           correlations:
             - {between: [btc, eth], correlation: 0.5}
           stress:
-            - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 30m, jitter: 20m}
+            - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 30m, jitter: 20m, recovery: 24h}
         measures:
           loss: vaults.badDebt + pool.fees
         objectives:

@@ -159,7 +159,7 @@ public sealed class CaseSetUpTests
             twap: {kind: twap-oracle, chain: chain, venue: pool{{window}}}
             vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 60M USD, cohorts: 4}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -40 %}
+            - {at: 1h, shock: price-jump, market: eth, size: -40 %, recovery: 24h}
         measures:
           loss: vaults.badDebt + pool.fees
         objectives:

@@ -176,7 +176,7 @@ public class FaultyOracleScenarioTests
     [Fact]
     public void Redeemers_take_collateral_that_the_oracle_undervalues()
     {
-        const string Rally = "{at: 6h, shock: price-jump, market: eth, size: 20 %, fall: 0s, recovery: 0s}";
+        const string Rally = "{at: 6h, shock: price-jump, market: eth, size: +20 %, fall: 0s, recovery: 0s}";
 
         var mean = Run("liquity-lending", [FrozenFeed, Rally]);
 

@@ -55,7 +55,7 @@ public class OracleChoiceScenarioTests
                 twap: {kind: twap-oracle, venue: pool, window: 10m}
               stress:
                 - {at: 10m, shock: gas-demand, chain: arb, multiple: {{demand}}, for: 4h}
-                - {at: 2h, shock: price-jump, market: eth, size: -30 %, fall: 1h}
+                - {at: 2h, shock: price-jump, market: eth, size: -30 %, fall: 1h, recovery: 24h}
             objectives: {speed: minimise twap.lag.mean}
             """)("twap.lag");
 

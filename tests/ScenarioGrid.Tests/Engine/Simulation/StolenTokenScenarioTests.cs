@@ -116,7 +116,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
     public void A_later_move_of_the_underlying_does_not_change_the_division_of_the_loss(string size)
     {
         string[] settings = ["wrapped.underlying=other", "other.volatility=0 %/yr", "thief.pace=1M USD/s"];
-        var move = $"\n    - {{at: 110m, shock: price-jump, market: other, size: {size}}}";
+        var move = $"\n    - {{at: 110m, shock: price-jump, recovery: 24h, market: other, size: {size}}}";
 
         var moved = CampaignRun.Means(Load(Text + move, settings));
         var level = Run(settings);
@@ -163,7 +163,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
     [Fact]
     public void A_later_crash_does_not_reduce_the_loss_of_holders()
     {
-        const string Crash = "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %}";
+        const string Crash = "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %, recovery: 24h}";
         var mean = CampaignRun.Means(Load(Text + Crash, "thief.pace=0 USD/s"));
 
         AssertNear(100_000 * (Par - FairPrice), mean("thief.holderLoss"));

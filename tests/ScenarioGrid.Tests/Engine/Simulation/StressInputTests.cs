@@ -80,7 +80,7 @@ public class StressInputTests
             twap: {kind: twap-oracle, venue: pool, window: 30m}
             {{guard}}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 0s}
+            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 0s, recovery: 24h}
             {{stress}}
         objectives:
           robustness: minimise vaults.badDebt.mean

@@ -108,6 +108,6 @@ public class CoupledSimulationTests
           horizon: 12h
           tick: 1h
           instances: { {{instances}} }
-          stress: [{at: 2h, shock: price-jump, market: eth, size: -20 %, fall: 3h}]
+          stress: [{at: 2h, shock: price-jump, market: eth, size: -20 %, fall: 3h, recovery: 24h}]
         """, BuiltInComponents.Catalog);
 }

@@ -21,7 +21,7 @@ public sealed class WhatIfTests
             eth: {kind: gbm-market, spot: 1000 USD}
             feed: {kind: push-feed, market: eth}
           stress:
-            - {at: 1h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 1h}
+            - {at: 1h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 1h, recovery: 24h}
         objectives: {price: maximise feed.price.es95}
         limits: [feed.price.p5 > 500 USD]
 

@@ -231,7 +231,7 @@ public class DecisionMemoTests
               stress:
                 - {name: crash, at: 6h, shock: price-jump, market: eth, size: -30 %, recovery: 0s}
                 - {at: 1h, jitter: 1h, shock: volatility, market: eth, multiple: 2}
-                - {name: unused, at: 9h, severity: 0, shock: price-jump, market: eth, size: 10 %}
+                - {name: unused, at: 9h, severity: 0, shock: price-jump, market: eth, size: +10 %}
             sweep: {volatility.multiple: [2, 3]}
             """);
 

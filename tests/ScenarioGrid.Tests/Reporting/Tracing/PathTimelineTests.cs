@@ -15,7 +15,8 @@ public class PathTimelineTests
     [Fact]
     public void A_timeline_lists_shocks_losses_and_outages_in_chronological_order()
     {
-        var plan = Plan("hourlyLoss: 1M USD", "{at: 3h, shock: price-jump, market: eth, size: -50 %, fall: 2h}");
+        var plan = Plan(
+            "hourlyLoss: 1M USD", "{at: 3h, shock: price-jump, market: eth, size: -50 %, fall: 2h, recovery: 24h}");
         Assert.Equal(
             [
                 "0d 03:00  stress begins: price jump on eth (size -50 %)",
@@ -30,7 +31,8 @@ public class PathTimelineTests
     [Fact]
     public void The_events_have_the_same_times_on_an_uneven_grid()
     {
-        var plan = Plan("hourlyLoss: 1M USD", "{at: 6h, shock: price-jump, market: eth, size: -50 %, fall: 1h}", "1m");
+        var plan = Plan(
+            "hourlyLoss: 1M USD", "{at: 6h, shock: price-jump, market: eth, size: -50 %, fall: 1h, recovery: 24h}", "1m");
 
         Assert.False(plan.Campaign.Grid.IsUniform);
         Assert.Contains("0d 06:00  lender and other: paused for 2 h", Replay(plan).Lines);
@@ -87,7 +89,8 @@ public class PathTimelineTests
     [Fact]
     public void The_reported_start_of_a_shock_includes_the_jitter_of_the_path()
     {
-        var plan = Plan("hourlyLoss: 0 USD", "{name: crash, at: 3h, shock: price-jump, market: eth, jitter: 1d}");
+        var plan = Plan(
+            "hourlyLoss: 0 USD", "{name: crash, at: 3h, shock: price-jump, market: eth, jitter: 1d, recovery: 24h}");
         var crash = plan.GetSchedule([]).Of("crash");
         var onsets = Enumerable.Range(0, 20).Select(path => plan.GetOnset(crash, path)).ToArray();
         Assert.All(onsets.Index(), onset =>

@@ -19,6 +19,6 @@ scenario:
              informedVolume: 0 USD/d, pool: 20M USD}
   stress:
     - {name: paused-pause, at: 5m, shock: pause, target: paused, for: 1d}
-    - {name: gap, at: 10m, shock: price-jump, market: eth, size: 30 %, fall: 0s, recovery: 0s}
+    - {name: gap, at: 10m, shock: price-jump, market: eth, size: +30 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise running.providerLoss.mean

@@ -19,6 +19,6 @@ scenario:
              borrowFee: 0 /yr, openInterestCap: 250k USD}
   stress:
     - {name: feed-pause, at: 5m, shock: pause, target: feed, for: 65m}
-    - {name: gap, at: 10m, shock: price-jump, market: eth, size: 2 %, fall: 0s, recovery: 0s}
+    - {name: gap, at: 10m, shock: price-jump, market: eth, size: +2 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise free.latencyArbitrageLoss.mean

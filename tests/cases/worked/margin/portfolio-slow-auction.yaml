@@ -22,6 +22,6 @@ scenario:
   stress:
     - {name: exchange-pause, at: 5m, shock: pause, target: exchange, for: 15m}
     - {name: gap, at: 10m, shock: price-jump, market: eth, size: -60 %, fall: 0s, recovery: 0s}
-    - {name: rebound, at: 50m, shock: price-jump, market: eth, size: 150 %, fall: 0s, recovery: 0s}
+    - {name: rebound, at: 50m, shock: price-jump, market: eth, size: +150 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise exchange.makersClosed.mean

@@ -18,6 +18,6 @@ scenario:
             tenor: 30d, rollTime: 0s, leverage: 2, failedAuctionShare: 0 %, maintenanceMargin: 20 %}
   stress:
     - {at: 6h, shock: price-jump, market: eth, size: -48 %, fall: 0s, recovery: 0s}
-    - {name: rebound, at: 1d, shock: price-jump, market: eth, size: 92 %, fall: 0s, recovery: 0s}
+    - {name: rebound, at: 1d, shock: price-jump, market: eth, size: +92 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise vault.lost.mean

@@ -27,7 +27,7 @@ scenario:
     thin: {kind: risk-parity-portfolio, venues: [dex, pool], value: 10M USD, weights: equal-weight,
            targetVolatility: none, interval: 7d}
   stress:
-    - {at: 1d, shock: price-jump, market: eth, size: 20 %, fall: 0s, recovery: 0s}
+    - {at: 1d, shock: price-jump, market: eth, size: +20 %, fall: 0s, recovery: 0s}
     - {name: crash, at: 3d, shock: price-jump, market: eth, size: -58.3333 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise fund.tradingCost.mean

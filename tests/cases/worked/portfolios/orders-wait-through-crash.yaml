@@ -20,7 +20,7 @@ scenario:
     dao: {kind: treasury, router: pool, ownRouter: pool, ether: 0 USD, expenses: 0 USD/d, saleShare: 100 %,
           ownTokens: 1M USD, saleTime: 2h}
   stress:
-    - {at: 5m, shock: price-jump, market: eth, size: 100 %, fall: 0s, recovery: 0s}
+    - {at: 5m, shock: price-jump, market: eth, size: +100 %, fall: 0s, recovery: 0s}
     - {name: crash, at: 70m, shock: price-jump, market: eth, size: -50 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise fund.tradingCost.mean

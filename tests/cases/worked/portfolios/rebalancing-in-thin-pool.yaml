@@ -16,6 +16,6 @@ scenario:
     fund: {kind: balanced-portfolio, oracle: eth, router: pool, value: 10M USD, weight: 50 %, rule: interval,
            interval: 30m}
   stress:
-    - {at: 1m, shock: price-jump, market: eth, size: 44 %, fall: 0s, recovery: 0s}
+    - {at: 1m, shock: price-jump, market: eth, size: +44 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise fund.tradingCost.mean

@@ -14,6 +14,6 @@ scenario:
     router: {kind: optimal-router, venues: [dex], capacityPerBlock: 25k USD}
     fund: {kind: balanced-portfolio, oracle: eth, router: router, value: 10M USD, rule: interval, interval: 1h}
   stress:
-    - {at: 5m, shock: price-jump, market: eth, size: 100 %, fall: 0s, recovery: 0s}
+    - {at: 5m, shock: price-jump, market: eth, size: +100 %, fall: 0s, recovery: 0s}
 objectives:
   answer: minimise fund.tradingCost.mean

@@ -13,4 +13,4 @@ scenario:
     eth: {kind: gbm-market, volatility: 0 %/yr}
     book: {kind: order-book-venue, market: eth, liquidity: 4M USD, mode: shape, makerLatency: 2s, turnover: 0 /yr}
   stress:
-    - {at: 1h, shock: price-jump, market: eth, size: 1 %, fall: 0s, recovery: 0s}
+    - {at: 1h, shock: price-jump, market: eth, size: +1 %, fall: 0s, recovery: 0s}

@@ -16,7 +16,7 @@ public sealed class MarketDepthFormatTests : IDisposable
             feed: {kind: push-feed, chain: chain, market: eth}
             lending: {kind: cdp-lending, chain: chain, oracle: feed, router: subject, debt: 20M USD, cohorts: 16}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -25 %}
+            - {at: 1h, shock: price-jump, market: eth, size: -25 %, recovery: 24h}
 
         """;
 
