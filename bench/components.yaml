@@ -32,7 +32,8 @@ scenario:
     constant2: {kind: constant-product-venue, market: merton, chain: chain}
     router6: {kind: optimal-router, venues: [constant, constant2, weighted, concentrated, book, hybrid]}
     users: {kind: order-flow, market: merton, router: router6}
-    perpetual: {kind: perpetual-margin, chain: chain, oracle: feed, router: hybrid, initialInsuranceFund: 5M USD}
+    perpetual: {kind: perpetual-margin, chain: chain, oracle: feed, router: hybrid, initialInsuranceFund: 5M USD,
+      responsiveShare: 30 %}
     mover: {kind: liquidity-rebalancer, venues: [constant, constant2]}
     twap: {kind: twap-oracle, venue: constant}
     ema: {kind: ema-oracle, venue: constant}
@@ -44,9 +45,9 @@ scenario:
             initialInsuranceFund: 1M USD}
     maker: {kind: maker-lending, oracle: both, router: router2, chain: chain, cohorts: 64,
             initialInsuranceFund: 500k USD, mintCapacity: 300M USD}
-    liquity: {kind: liquity-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
+    liquity: {kind: liquity-lending, oracle: both, router: router2, chain: chain, cohorts: 64, poolRefill: 12 /yr}
     deposits: {kind: exchange-deposits, chain: miners}
-    council: {kind: security-council, upgradeDelay: 3d}
+    council: {kind: security-council, upgradeDelay: 3d, missProbability: 1 %}
     prover: {kind: prover-fleet, chain: chain}
     optimistic: {kind: optimistic-rollup, chain: chain, prover: prover, council: council, airgap: 3.5d}
     validity: {kind: validity-rollup, chain: chain, prover: prover, council: council, executionDelay: 21h}
@@ -77,5 +78,6 @@ scenario:
     makers: {kind: option-market-maker, market: merton, surface: surface}
     buyer: {kind: option-hedger, book: vault, desk: makers, chain: chain, router: constant}
     balanced: {kind: balanced-portfolio, oracle: feed, router: constant, chain: chain}
-    parity: {kind: risk-parity-portfolio, venues: [constant, constant2, weighted, concentrated], interval: 1h}
-    protocol: {kind: treasury, router: constant, ownRouter: weighted}
+    parity: {kind: risk-parity-portfolio, venues: [constant, constant2, weighted, concentrated], interval: 1h,
+      targetVolatility: 30 %/yr}
+    protocol: {kind: treasury, router: constant, ownRouter: weighted, ether: 39M USD, ownTokens: 250M USD}

@@ -16,7 +16,7 @@ scenario:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators, accidentRate: 0.3 /yr}
     validators: {kind: validator-stake, market: eth, attackRate: 0.2 /yr}
-    council: {kind: security-council, upgradeDelay: 3d}
+    council: {kind: security-council, upgradeDelay: 3d, missProbability: 1 %}
     prover: {kind: prover-fleet, chain: ethereum, provers: 20}
     multisig: {kind: multisig-bridge, chain: ethereum, market: eth, council: council, signers: 19, threshold: 13}
     optimistic: {kind: optimistic-bridge, chain: ethereum, market: eth, council: council, window: 12h}
@@ -38,7 +38,7 @@ scenario:
     # removes half an hour of blocks.
     - {at: 30d, shock: validators-offline, stake: validators, for: 36h}
     - {at: 30d, shock: bridge-run, bridge: wrapped.bridge, multiple: 10, for: 1d}
-    - {at: 30d, shock: liquidity-flight, venue: pool}
+    - {at: 30d, shock: liquidity-flight, venue: pool, recovery: 124d}
     - {at: 31d, shock: chain-reorganisation, chain: ethereum, blocks: 150 blocks}
 measures:
   cost: wrapped.bridge.expectedLoss + wrapped.bridge.runningCost + wrapped.bridge.livenessCost + vaults.badDebt

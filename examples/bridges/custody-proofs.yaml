@@ -30,7 +30,7 @@ scenario:
     - {between: [btc, own-token], correlation: 0.6}
   stress:
     - {at: 20d, shock: price-jump, market: own-token, size: -70 %, fall: 30d}
-    - {at: 20d, shock: liquidity-flight, venue: pool}
+    - {at: 20d, shock: liquidity-flight, venue: pool, recovery: 124d}
     - {at: 22d, shock: chain-halt, chain: ethereum, for: 5h}
 measures:
   cost: custodian.reserveShortfall + custodian.runningCost + vaults.badDebt

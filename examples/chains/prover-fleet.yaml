@@ -14,7 +14,7 @@ scenario:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     prover: {kind: prover-fleet, chain: ethereum}
-    council: {kind: security-council, upgradeDelay: 3d}
+    council: {kind: security-council, upgradeDelay: 3d, missProbability: 1 %}
     rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
   stress:
     - {name: rush, at: 2d, shock: gas-demand, chain: rollup, multiple: 3, for: 12h}

@@ -15,7 +15,7 @@ scenario:
     eth: {kind: merton-jump-market, spot: 2300 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     prover: {kind: prover-fleet, chain: ethereum, provers: 1500}
-    council: {kind: security-council}
+    council: {kind: security-council, missProbability: 1 %}
     fraud-proofs: {kind: optimistic-rollup, chain: ethereum, council: council, window: 7d, airgap: 0s}
     proofs-3h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
     proofs-21h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 21h}

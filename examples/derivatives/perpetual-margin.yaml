@@ -17,7 +17,7 @@ scenario:
     feed: {kind: push-feed, chain: sequencer, market: sol}
     # A question about the long run: traders open their positions under each initial margin.
     perps: {kind: perpetual-margin, chain: sequencer, oracle: feed, router: contracts, openInterest: 200M USD,
-            leverage: 2.5, leverageSpread: 0.8, tradersAdapt: true}
+            leverage: 2.5, leverageSpread: 0.8, tradersAdapt: true, responsiveShare: 30 %}
   stress:
     - {at: 1h, shock: price-jump, market: sol, size: -31 %, fall: 40m, recovery: 1d}
     - {at: 1h, shock: liquidity-flight, venue: contracts, fraction: 90 %, halfLife: 8m, for: 40m, recovery: 1h}

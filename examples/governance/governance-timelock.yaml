@@ -25,7 +25,8 @@ scenario:
              initialInsuranceFund: 1M USD}
     dao: {kind: token-governance, votingDelay: 1h, meanVotingTime: 1d, detectionTime: 12h, noticeStages: 3, treasury: 24M USD,
           guardians: 8}
-    council: {kind: security-council, signers: 8, threshold: 4, reactionTime: 5h, upgradeDelay: 3d}
+    council: {kind: security-council, signers: 8, threshold: 4, reactionTime: 5h, upgradeDelay: 3d,
+      missProbability: 1 %}
     guard: {kind: pause-guard, oracle: feed, governance: dao, fall: 100 %, reaction: 1h, hold: 30d, targets: vaults}
   stress:
     - {name: buyer, at: 1d, attack: vote-buying, governance: dao, market: gov, venue: exchange, budget: 60M USD}

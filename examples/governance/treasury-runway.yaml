@@ -19,7 +19,7 @@ scenario:
     # A trade of 5 % of the daily volume moves the token's price by 2 %.
     thin: {kind: constant-product-venue, market: own, liquidity: 500M USD, fee: 30 bps, liquiditySpeed: 0 /yr,
              arbitrageTiming: next-tick}
-    dao: {kind: treasury, router: venues, ownRouter: thin, ownTokens: 230M USD}
+    dao: {kind: treasury, router: venues, ownRouter: thin, ownTokens: 230M USD, ether: 39M USD}
   correlations:
     - {between: [eth, own], correlation: 0.7}
   stress:

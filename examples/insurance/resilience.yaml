@@ -26,7 +26,7 @@ scenario:
     market: {kind: service-level, parts: [rollup, pool, feed, vaults, bridge], hold: 6h, toleratedDelay: 6h}
   stress:
     - {name: crash, at: 5d, shock: price-jump, market: eth, size: -35 %, fall: 12h}
-    - {name: flight, at: 126h, shock: liquidity-flight, venue: pool, fraction: 70 %, halfLife: 36h}
+    - {name: flight, at: 126h, shock: liquidity-flight, venue: pool, fraction: 70 %, halfLife: 36h, recovery: 124d}
     - {name: halt, at: 132h, shock: chain-halt, chain: rollup, for: 8h}
     - {name: run, at: 6d, shock: bridge-run, bridge: bridge, multiple: 6, for: 2d}
     - {name: keys, at: 12d, shock: key-compromise, target: bridge}

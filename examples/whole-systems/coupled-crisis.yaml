@@ -42,8 +42,8 @@ scenario:
     - {at: 12h, shock: correlation, market: eth, weight: 50 %, for: 4d}
     - {at: 12h, shock: correlation, market: btc, weight: 50 %, for: 4d}
     - {name: rush, at: 2d, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 2d}
-    - {at: 2d, shock: liquidity-flight, venue: pool, fraction: 57 %, halfLife: 12h}
-    - {at: 2d, shock: liquidity-flight, venue: book, fraction: 40 %, halfLife: 12h}
+    - {at: 2d, shock: liquidity-flight, venue: pool, fraction: 57 %, halfLife: 12h, recovery: 124d}
+    - {at: 2d, shock: liquidity-flight, venue: book, fraction: 40 %, halfLife: 12h, recovery: 124d}
     - {at: 60h, shock: price-jump, market: eth, size: -12 %, fall: 30m, recovery: 12h}
     - {at: 62h, shock: chain-halt, chain: ethereum, for: 90m}
     - {name: outage, at: 62h, shock: pause, target: region, for: 15h}

@@ -28,7 +28,7 @@ scenario:
              initialInsuranceFund: 1M USD}
   stress:
     - {name: fall, at: 30d, shock: price-jump, market: eth, size: -35 %, fall: 2d, recovery: 30d}
-    - {at: 30d, shock: liquidity-flight, venue: pool, fraction: 60 %, for: 3d}
+    - {at: 30d, shock: liquidity-flight, venue: pool, fraction: 60 %, for: 3d, recovery: 124d}
     # Worried users rush to withdraw.
     - {name: run, at: 30d, shock: bridge-run, bridge: bridge, multiple: 3, for: 2d}
 measures:

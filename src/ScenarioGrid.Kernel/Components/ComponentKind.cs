@@ -25,6 +25,7 @@ public sealed class ComponentKind
         Family = family;
         Type = type;
         _members = new(ReadMembers);
+        DefiningMechanism = type.GetCustomAttribute<DefiningMechanismAttribute>();
         RequiredSlotGroups = [.. type.GetCustomAttributes<RequiresAnySlotAttribute>().Select(n => n.Slots)];
         MaxSlotCounts = type.GetCustomAttributes<MaxCountAttribute>()
             .ToDictionary(m => m.Slot, m => m.Count, StringComparer.Ordinal);
@@ -91,6 +92,9 @@ public sealed class ComponentKind
 
     /// <summary>The words and the size of a shock, or null if the kind declares none.</summary>
     public ShockPhraseAttribute? Phrase => Type.GetCustomAttribute<ShockPhraseAttribute>();
+
+    /// <summary>The mechanism whose defaults may lower a loss, or null if there is none.</summary>
+    public DefiningMechanismAttribute? DefiningMechanism { get; }
 
     /// <summary>True if the kind is driven by historical prices.</summary>
     public bool ReadsSeries => typeof(ISeriesReader).IsAssignableFrom(Type);

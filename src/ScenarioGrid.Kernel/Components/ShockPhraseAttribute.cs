@@ -20,7 +20,8 @@ public enum SizeScale
 /// <remarks>Reports use the words to state the scenario, and the stress map varies the size.</remarks>
 /// <param name="text">
 /// A clause in the present tense, such as "{target} rises by {size}[ in {fall}]". {size} is the size at the shock's
-/// severity, and any other name in braces is a parameter. Text in square brackets is left out if its parameter is 0.
+/// severity, and any other name in braces is a parameter. Text in square brackets is left out if its parameter is 0
+/// or none.
 /// </param>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class ShockPhraseAttribute(string text) : Attribute

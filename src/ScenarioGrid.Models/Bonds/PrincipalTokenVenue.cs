@@ -39,6 +39,7 @@ namespace ScenarioGrid.Models.Bonds;
 /// </code></example>
 [Component("principal-token-venue", Family.Venues)]
 [Protocol("Pendle", "Notional", Scope = "Models the pool in which principal tokens trade.")]
+[DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "principalShare", "scalarRoot", "maxYield", "fee", "reserveShare", "refillTime", "turnover",
     "arbitrage")]

@@ -53,6 +53,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("exchange-deposits", Family.Bridges)]
 [Slot("chain", "Chain on which deposits arrive and can be reorganised.")]
+[DefiningMechanism("the crediting of a limited amount after confirmations", "confirmations", "depositLimit")]
 [MainParameters(
     "confirmations", "depositLimit", "inflow", "depositSize", "doubleSpends", "detectionTime", "pauseTime",
     "capitalCost")]

@@ -36,6 +36,9 @@ namespace ScenarioGrid.Models.Bridges;
 [Protocol("Nomad", Scope = "Generic model of a challenge window with watchers.")]
 [Slot("chain", "Chain that carries the deposits and the challenges of claims.")]
 [NeedsFirstHost]
+[DefiningMechanism(
+    "the challenge of false claims",
+    "window", "watchers", "watcherPresence", "detectionTime", "disputeErrorProbability")]
 [MainParameters(
     "tvl", "window", "watchers", "bond", "challengeBond", "watcherPresence", "detectionTime", "fraudRate", "limit",
     "dailyLimit")]

@@ -43,6 +43,7 @@ namespace ScenarioGrid.Models.Cryptography;
 /// </code></example>
 [Component("prover-fleet", Family.Cryptography)]
 [Slot("chain", "Chain on which the verification of proofs pays for gas.")]
+[DefiningMechanism("the proof system", "proofs")]
 [MainParameters(
     "proofs", "provers", "batchInterval", "secondProof", "proverSpeed", "proverCost", "parallelShare", "breakRate",
     "breakCorrelation", "repairTime")]

@@ -55,6 +55,7 @@ namespace ScenarioGrid.Models.Defences;
 [Component("outflow-guard", Family.Defences)]
 [RequiresAnySlot("targets", "freezes")]
 [Slot("watched", "Bridge whose outflow is monitored.")]
+[DefiningMechanism("the pause after an alarm", "threshold", "hold")]
 [MainParameters("threshold", "reaction", "slack", "sampleInterval", "averagingPeriod", "hold", "pauseCost", "regions")]
 [MainMeasures("pauses", "falsePauses", "guardCost")]
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component

@@ -37,6 +37,7 @@ namespace ScenarioGrid.Models.Defences;
 [NeedsSlot("deviation", "oracle", "no deviation would raise the alarm", OffValue = MaxDeviation)]
 [Slot("market", "Source of the price whose fall raises an alarm.")]
 [Slot("oracle", "Oracle whose deviation from the market raises an alarm.")]
+[DefiningMechanism("the pause after an alarm", "fall", "deviation", "hold")]
 [MainParameters("fall", "reaction", "deviation", "hold", "priceHalfLife", "pauseCost", "regions")]
 [MainMeasures("pauses", "isPaused", "guardCost")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component

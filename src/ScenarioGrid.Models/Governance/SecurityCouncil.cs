@@ -38,7 +38,7 @@ namespace ScenarioGrid.Models.Governance;
 /// <example><code>
 /// instances:
 ///   council: {kind: security-council, signers: 12, threshold: 9,
-///     upgradeDelay: 3d}
+///     upgradeDelay: 3d, missProbability: 1 %}
 /// </code></example>
 [Component("security-council", Family.Governance)]
 [MainParameters(
@@ -69,9 +69,10 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         public Quantity<Second> ReactionTime { get; init; } = new(18_000);
 
         /// <summary>
-        /// Probability that an incident is never detected in time, however long the delay (assumed, not calibrated).
+        /// Probability that an incident is never detected in time, however long the delay. With 100 %, nobody watches,
+        /// so a delay only postpones a theft.
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> MissProbability { get; init; } = new(0.01);
+        [Bounds(0, 1)] public Quantity<Fraction> MissProbability { get; init; } = new(1);
 
         /// <summary>Probability that a hostile upgrade is not stopped.</summary>
         internal double SuccessProbability =>
@@ -102,7 +103,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             {
                 IsLostQuorum = true,
                 AttemptRate = SuccessProbability < 1 ? KeyCompromiseRate.TheftsPerYear(Keys) : null,
-                Note = isDelayed ? DelayNote : null,
+                Note = isDelayed && MissProbability < 1 ? DelayNote : null,
                 Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, Keys.MinOperators),
             };
         }

@@ -49,6 +49,7 @@ namespace ScenarioGrid.Models.Governance;
 /// </code></example>
 [Component("token-governance", Family.Governance)]
 [Protocol("Governor Bravo", "OpenZeppelin Governor", Scope = "Generic model of a vote, a timelock and a veto.")]
+[DefiningMechanism("the vote", "quorum", "honestVotes")]
 [MainParameters(
     "treasury", "quorum", "timelock", "votingDelay", "votingPeriod", "honestVotes", "guardians", "vetoThreshold",
     "detectionTime", "availability")]

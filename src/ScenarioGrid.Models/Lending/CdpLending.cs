@@ -98,6 +98,9 @@ public enum ToxicRule
     Scope = "Set rules: compound-v2. It has not been compared with the contracts.")]
 [OracleMatchesVenue]
 [StatedThroughout("ltv")]
+[DefiningMechanism(
+    "excess collateral, which keepers liquidate for a bonus",
+    "liquidationThreshold", "borrowGap", "liquidationBonus")]
 [MainParameters(
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]

@@ -74,6 +74,7 @@ namespace ScenarioGrid.Models.Lending;
 [Protocol(
     "Liquity v1", Scope = "Follows its stability pool, redistribution and recovery mode. Version 2 is not modelled.")]
 [OracleMatchesVenue]
+[DefiningMechanism("the stability pool", "poolShare")]
 [MainParameters(
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
     "gasCompensation", "responsiveShare", "keeperLatency")]
@@ -123,9 +124,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         [Bounds(0, 1)] public Quantity<Fraction> PoolShare { get; init; } = new(0.6);
 
         /// <summary>
-        /// Rate at which the stability pool refills to its initial share of the debt (assumed: about one month).
+        /// Rate at which the stability pool refills to its initial share of the debt. 12 per year takes about a month.
         /// </summary>
-        [Bounds(0, 1000)] public Quantity<PerYear> PoolRefill { get; init; } = new(12);
+        [Bounds(0, 1000)] public Quantity<PerYear> PoolRefill { get; init; } = new(0);
 
         /// <summary>Share of liquidated collateral that stability pool depositors sell immediately (assumed).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> DepositorsSell { get; init; } = new(0.5);

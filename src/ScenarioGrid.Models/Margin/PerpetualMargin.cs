@@ -75,6 +75,7 @@ namespace ScenarioGrid.Models.Margin;
 [OracleMatchesVenue]
 [Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
 [Slot("router", "Venue or router at which liquidated positions are closed.")]
+[DefiningMechanism("margin and funding", "initialMargin", "maintenanceFraction", "fundingCap")]
 [MainParameters(
     "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",
     "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]

@@ -87,6 +87,9 @@ public enum PegBackingType
 [Slot("bridge", "Bridge or custodian that backs the token. Without it, no theft affects the backing.")]
 [Slot("underlying", "Market of the asset to which the token is pegged. Without it, that is the dollar.")]
 [Slot("venue", "Venue or router at which exiting holders sell.")]
+[DefiningMechanism(
+    "the reserve and the arbitrage that hold the peg",
+    "reserveRatio", "redemptionCapacity", "pegReversion")]
 [MainParameters(
     "backingType", "supply", "reserveRatio", "spot", "par", "pegVolatility", "pegReversion", "redemptionCapacity",
     "runThreshold", "runSpeed")]

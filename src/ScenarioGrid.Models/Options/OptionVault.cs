@@ -53,6 +53,7 @@ namespace ScenarioGrid.Models.Options;
 [Slot("surface", "Implied volatilities at which options are valued.")]
 [Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
 [Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
+[DefiningMechanism("the capital behind the sold options", "capital")]
 [MainParameters(
     "capital", "sells", "tenor", "strikeDistance", "leverage", "rollTime", "spread", "maintenanceMargin",
     "reservePrice", "gammaLimit")]

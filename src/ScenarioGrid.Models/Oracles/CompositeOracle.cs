@@ -59,6 +59,7 @@ namespace ScenarioGrid.Models.Oracles;
 [Slot("chain", "Chain on which the oracle runs, and whose halts it shares.")]
 [Slot("market", "Market against which the error of the price is measured.")]
 [Slot("sources", "Oracles whose prices are combined. The first is the primary source.")]
+[DefiningMechanism("the comparison of sources", "agreement", "breakLimit", "freezeAge")]
 [MainParameters("rule", "minSources", "agreement", "freezeAge", "breakLimit", "gracePeriod", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare", "usesFallback")]
 public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component

@@ -45,6 +45,9 @@ namespace ScenarioGrid.Models.Oracles;
 [Slot("chain", "Chain on which prices are proposed and disputed.")]
 [Slot("lenders", "Lenders that use the price. Their cash is the prize for a false one.")]
 [Slot("market", "Market whose price honest proposers assert.")]
+[DefiningMechanism(
+    "the challenge of false claims",
+    "window", "watchers", "watcherPresence", "detectionTime", "disputeErrorProbability")]
 [MainParameters(
     "window", "bond", "challengeBond", "watchers", "watcherPresence", "detectionTime", "fraudRate", "falseMultiple",
     "disputeErrorProbability", "griefBudget")]

@@ -43,6 +43,7 @@ namespace ScenarioGrid.Models.Portfolios;
 [Slot("book", "Holder of the options that are hedged.", IsClient = true)]
 [Slot("router", "Venue or router at which the underlying is traded.")]
 [Slot("desk", "Market maker that quotes the options used as hedges.")]
+[DefiningMechanism("the hedge with options", "hedgeRatio", "positionLimit")]
 [MainParameters(
     "hedgeRatio", "optionInterval", "rule", "interval", "width", "positionLimit", "volatilityStress", "riskAversion")]
 [MainMeasures("profit", "optionCost", "tradingCost", "openGamma")]

@@ -110,10 +110,10 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
         /// <summary>
         /// Maximum volatility of the portfolio, which holds dollars to stay below it. With 0 it holds only dollars, and
-        /// with none it is always fully invested. The default is none if holdings are given.
+        /// with none it is always fully invested.
         /// </summary>
         [Bounds(0, 5, AllowsNone = true)] [RiskTerm(Looser.Neither)]
-        public Quantity<Volatility> TargetVolatility { get; init; } = new(0.3);
+        public Quantity<Volatility> TargetVolatility { get; init; } = new(Quantity.None);
 
         /// <summary>Half-life of past returns in the covariance estimate.</summary>
         [DelaysNoLosses]
@@ -135,7 +135,6 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         public void Adapt(ParameterChanges changes)
         {
             changes.Exclude("value", "the holdings give the value");
-            changes.SetDefault("targetVolatility", Quantity.None);
             changes.SetDefault("weights", (int)(Holdings!.TargetSum > 0 ? Rule.Stated : Rule.EqualRisk));
             StatedTargets.Add(changes, Holdings);
         }

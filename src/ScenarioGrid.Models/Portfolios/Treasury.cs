@@ -66,10 +66,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         [Bounds(0, 1e12)] public Quantity<Usd> Dollars { get; init; } = new(0);
 
         /// <summary>Initial value of the ether holdings.</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> Ether { get; init; } = new(39e6);
+        [Bounds(0, 1e12)] public Quantity<Usd> Ether { get; init; } = new(0);
 
         /// <summary>Initial value of the treasury's native tokens.</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> OwnTokens { get; init; } = new(250e6);
+        [Bounds(0, 1e12)] public Quantity<Usd> OwnTokens { get; init; } = new(0);
 
         /// <summary>Share of the native tokens that the treasury plans to sell.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> SaleShare { get; init; } = new(0);

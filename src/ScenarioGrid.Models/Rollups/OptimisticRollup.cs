@@ -45,6 +45,9 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("chain", "Parent chain on which the rollup settles.")]
 [Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain.")]
 [NeedsFirstHost]
+[DefiningMechanism(
+    "the challenge of false claims",
+    "window", "watchers", "watcherPresence", "detectionTime", "disputeErrorProbability")]
 [MainParameters(
     "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "watcherPresence", "forcedDelay",
     "sequencerUptime", "sequencerRepair")]

@@ -20,6 +20,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("bridge-run", "bridge", "outflowMultiple")]
 [ShockPhrase(
     "withdrawals from {target} are {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
+[DefiningMechanism("the end of the surge", "for")]
 [MainParameters("multiple", "for")]
 public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 {

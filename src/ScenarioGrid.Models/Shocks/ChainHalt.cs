@@ -21,6 +21,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("chain-halt", "chain", "halted")]
 [ShockPhrase("{target} halts for {size}", Size = "for")]
+[DefiningMechanism("the end of the outage", "for")]
 [MainParameters("for")]
 public sealed class ChainHalt(ChainHalt.Parameters p) : Shock
 {

@@ -24,6 +24,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("correlation", "market", "correlationStress")]
 [ShockPhrase("the correlations of {target} move {size} of the way to 1", Size = "weight")]
+[DefiningMechanism("the end of the turbulence", "for")]
 [MainParameters("weight", "for")]
 public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
 {

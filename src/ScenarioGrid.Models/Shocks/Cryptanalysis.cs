@@ -24,6 +24,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("cryptanalysis", "prover", "bitsLost")]
 [ShockPhrase("the proofs of {target} lose {size} bits of security", Size = "bits")]
+[DefiningMechanism("the end of the compromise", "for")]
 [MainParameters("bits", "for")]
 public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
 {

@@ -28,6 +28,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("gas-demand", "chain", "demandMultiple")]
 [ShockPhrase("demand for gas on {target} is {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
+[DefiningMechanism("the end of the surge", "for")]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class GasDemand(GasDemand.Parameters p) : Shock
 {

@@ -17,6 +17,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("host-takeover", "host", "compromised")]
 [ShockPhrase("{target} is compromised for {size}", Size = "for")]
+[DefiningMechanism("the end of the compromise", "for")]
 [MainParameters("for")]
 public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
 {

@@ -27,6 +27,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("hot-app", "chain", "hotAppMultiple")]
 [ShockPhrase(
     "demand for one application on {target} is {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
+[DefiningMechanism("the end of the surge", "for")]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class HotApp(HotApp.Parameters p) : Shock
 {

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A withdrawal of liquidity from a venue, followed by a slow recovery.</summary>
+/// <summary>A withdrawal of liquidity from a venue, which is permanent unless a recovery is stated.</summary>
 /// <remarks>
 /// <para>t is the time since the onset, and the parameter <c>for</c> is the time until the shock starts to fade:</para>
 /// <code>
@@ -45,11 +45,11 @@ public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
         /// <summary>Half-life of the withdrawal, in log terms. 0 means an immediate withdrawal.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> HalfLife { get; init; } = new(43_200);
 
-        /// <summary>Time from the onset until liquidity starts to return.</summary>
+        /// <summary>Time from the onset until liquidity starts to return, if recovery is above 0.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> For { get; init; } = new(259_200);
 
         /// <summary>Half-life of the recovery, in log terms. 0 makes the withdrawal permanent.</summary>
-        [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(10_713_600);
+        [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(0);
     }
 
     public override double ValueAt(double seconds, double severity)

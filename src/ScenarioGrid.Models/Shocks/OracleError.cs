@@ -27,6 +27,7 @@ namespace ScenarioGrid.Models.Shocks;
 [ShockPhrase(
     "{target} reads {size} too high for {for}", IfNegative = "{target} reads {size} too low for {for}", Size = "size",
     Scale = SizeScale.RelativeChange)]
+[DefiningMechanism("the end of the fault", "for")]
 [MainParameters("size", "for")]
 public sealed class OracleError(OracleError.Parameters p) : Shock
 {

@@ -20,6 +20,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("pause", "target", "halted")]
 [ShockPhrase("{target} is paused for {size}", Size = "for")]
+[DefiningMechanism("the end of the pause", "for")]
 [MainParameters("for")]
 public sealed class Pause(Pause.Parameters p) : Shock
 {

@@ -36,6 +36,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("price-path", "market", "logShift")]
 [ShockPhrase("{target} follows the price path {shape}")]
+[DefiningMechanism("the historical path, including any rebound", "shape")]
 [MainParameters("shape", "asset", "releaseHalfLife")]
 public sealed class PricePath(PricePath.Parameters p) : Shock
 {

@@ -35,7 +35,7 @@ public sealed class RateJump(RateJump.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> RiseTime { get; init; } = new(86_400);
 
         /// <summary>Half-life with which the increase decays after the peak. 0 makes it permanent.</summary>
-        [Bounds(0, 315_360_000)] public Quantity<Second> HalfLife { get; init; } = new(1_209_600);
+        [Bounds(0, 315_360_000)] public Quantity<Second> HalfLife { get; init; } = new(0);
     }
 
     public override double ValueAt(double seconds, double severity)

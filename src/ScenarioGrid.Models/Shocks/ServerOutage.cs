@@ -26,6 +26,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("server-outage", "service", "serversDown")]
 [ShockPhrase("{target} loses {size} of its servers for {for}", Size = "fraction")]
+[DefiningMechanism("the end of the outage", "for")]
 [MainParameters("fraction", "for")]
 public sealed class ServerOutage(ServerOutage.Parameters p) : Shock
 {

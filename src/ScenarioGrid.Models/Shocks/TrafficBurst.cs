@@ -19,6 +19,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("traffic-burst", "service", "loadMultiple")]
 [ShockPhrase("traffic to {target} is {size} normal for {for}", Size = "multiple", Scale = SizeScale.Multiple)]
+[DefiningMechanism("the end of the surge", "for")]
 [MainParameters("multiple", "for", "ramp")]
 public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
 {

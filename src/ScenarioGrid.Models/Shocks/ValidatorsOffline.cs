@@ -24,6 +24,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("validators-offline", "stake", "offline")]
 [ShockPhrase("{size} of {target} goes offline for {for}", Size = "share")]
+[DefiningMechanism("the end of the outage", "for")]
 [MainParameters("share", "for")]
 public sealed class ValidatorsOffline(ValidatorsOffline.Parameters p) : Shock
 {

@@ -24,6 +24,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("volatility", "market", "volatilityMultiple")]
 [ShockPhrase("the volatility of {target} is {size} normal", Size = "multiple", Scale = SizeScale.Multiple)]
+[DefiningMechanism("the end of the turbulence", "for", "halfLife")]
 [MainParameters("multiple", "for", "halfLife")]
 public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 {

@@ -31,6 +31,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// </code></example>
 [Shock("whipsaw", "market", "whipsaw")]
 [ShockPhrase("swings add {size} to the volatility of {target}", Size = "volatility")]
+[DefiningMechanism("the end of the turbulence", "for", "halfLife")]
 [MainParameters("volatility", "for", "halfLife")]
 public sealed class WhipsawShock(WhipsawShock.Parameters p) : Shock
 {

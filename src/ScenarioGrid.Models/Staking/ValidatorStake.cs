@@ -78,6 +78,7 @@ namespace ScenarioGrid.Models.Staking;
 [Slot("market", "Market of the staked token.")]
 [Slot("restaking", "Restaked services, which add to the yield and to the value that validators can steal.")]
 [Slot("rollup", "Rollup that settles on the chain, and adds to the value secured.", IsClient = true)]
+[DefiningMechanism("slashing", "slashedShare")]
 [MainParameters(
     "securedValue", "slashedShare", "unbondingTime", "initialStake", "issuance", "requiredYield", "evidenceTime",
     "exitLimit", "faultRate", "attackRate")]

@@ -57,6 +57,7 @@ namespace ScenarioGrid.Models.Venues;
 [Protocol("Uniswap v3", Scope = "Models a pool whose liquidity is grouped into price bins.")]
 [Protocol("Uniswap v4", Scope = "Approximation by a v3 pool. Hooks are not modelled.")]
 [Slot("quoteMarket", "Market of the token in which prices are quoted. Without it, that is the dollar.")]
+[DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "fee", "range", "shape", "tailShare", "refillTime", "recentreAt", "recentreCost", "turnover",
     "arbitrage")]

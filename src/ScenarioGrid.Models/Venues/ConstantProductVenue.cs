@@ -25,6 +25,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </code></example>
 [Component("constant-product-venue", Family.Venues)]
 [Protocol("Uniswap v2", "SushiSwap", Scope = "Follows the swap formula of a constant-product pool.")]
+[DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "fee", "refillTime", "arbitrage", "turnover", "tradeSize", "hurdle", "liquiditySpeed",
     "breakerThreshold", "outflowLimitPerBlock")]

@@ -53,6 +53,7 @@ namespace ScenarioGrid.Models.Venues;
 [Component("stableswap-venue", Family.Venues)]
 [Protocol("Curve", Scope = "Follows the StableSwap invariant. Cryptoswap pools and crvUSD are not modelled.")]
 [Slot("quoteMarket", "Market of the token in which prices are quoted. Without it, that is the dollar.")]
+[DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "amplification", "fee", "coins", "peg", "refillTime", "emaHalfLife", "turnover", "arbitrage",
     "liquiditySpeed")]

@@ -34,6 +34,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </code></example>
 [Component("weighted-venue", Family.Venues)]
 [Protocol("Balancer", Scope = "Models a weighted pool of two coins.")]
+[DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "weightBase", "fee", "refillTime", "arbitrage", "turnover", "tradeSize", "hurdle", "liquiditySpeed",
     "breakerThreshold")]

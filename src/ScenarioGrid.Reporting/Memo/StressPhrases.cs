@@ -141,7 +141,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         var values = inputs.GetValues(shock.Name, kind, shock.Values);
         var phrase = kind.Phrase ?? new ShockPhraseAttribute($"{AddArticle(kind.Name)} shock hits {TargetToken}");
         var text = inputs.GetSize(shock) < 0 ? phrase.IfNegative ?? phrase.Text : phrase.Text;
-        bool IsSet(Match optional) => values[kind.IndexOf(optional.Groups[2].Value)] != 0;
+        bool IsSet(Match optional) => values[kind.IndexOf(optional.Groups[2].Value)] is not (0 or Quantity.None);
         string FormatToken(Match token) => token.Groups[1].Value switch
         {
             "size" => size,

@@ -28,7 +28,8 @@ internal static class KindPages
     {
         var protocols = TopicPages.CreateTable(catalog.Protocols.Where(match => match.Kind == kind));
         FactTable[] tables = [.. GetTables(kind, catalog), .. GetMultiAssetTables(kind, catalog), protocols];
-        return new(kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind), GetFacts(kind), tables)
+        Fact[] facts = [.. GetFacts(kind), .. RiskFacts.List(kind)];
+        return new(kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind), facts, tables)
         {
             Example = KindExample.Get(kind, catalog),
             Overview = KindOverview.Create(kind),

@@ -2,11 +2,25 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Reporting.Reference;
 
-/// <summary>The facts that state what a parameter or a port declares about risk.</summary>
+/// <summary>The facts that state what a kind, a parameter or a port declares about risk.</summary>
 internal static class RiskFacts
 {
+    public static IEnumerable<Fact> List(ComponentKind kind)
+    {
+        if (kind.DefiningMechanism is { } mechanism)
+        {
+            var parameters = string.Join(", ", mechanism.Parameters);
+            yield return Fact.FromText("defining mechanism", $"{mechanism.Description} ({parameters})");
+        }
+    }
+
     public static IEnumerable<Fact> List(ComponentKind kind, ParameterInfo parameter)
     {
+        if (kind.DefiningMechanism is { } mechanism && mechanism.Parameters.Contains(parameter.Name))
+        {
+            yield return Fact.FromText("defining mechanism", $"{mechanism.Description}; the default can lower a loss");
+        }
+
         if (parameter.RiskTerm is { } term)
         {
             yield return Fact.FromText("risk", Describe(term));

@@ -106,7 +106,7 @@ public partial class PerpetualMarginTests
     [Fact]
     public void A_deeper_fall_never_causes_less_bad_debt()
     {
-        var rig = new MarginRig(new() { Leverage = new(6), ResponsiveShare = new(0) }, paths: 64);
+        var rig = new MarginRig(new() { Leverage = new(6) }, paths: 64);
         rig.Step(100).Step(path => 100 * Math.Exp(-0.01 * path), ticks: 10);
         Assert.Equal(rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span.ToArray().Order(),
             rig.ClearingHouse.LossAllocation.Waterfall.BadDebt.Span.ToArray());

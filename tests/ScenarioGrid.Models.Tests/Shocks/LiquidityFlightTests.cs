@@ -37,9 +37,9 @@ public class LiquidityFlightTests
     /// According to Kaiko, depth fell by 57 % when FTX collapsed and was still 40 % lower three months later.
     /// </summary>
     [Fact]
-    public void The_default_timing_reproduces_the_liquidity_flight_after_FTX()
+    public void A_recovery_of_124_days_reproduces_the_liquidity_flight_after_FTX()
     {
-        var shock = new LiquidityFlight(new() { Fraction = new(0.57) });
+        var shock = new LiquidityFlight(new() { Fraction = new(0.57), Recovery = new(124 * Day) });
 
         Assert.Equal(0.43, shock.ValueAt(seconds: 3 * Day, severity: 1), 0.01);
         Assert.Equal(0.60, shock.ValueAt(seconds: 93 * Day, severity: 1), 0.01);

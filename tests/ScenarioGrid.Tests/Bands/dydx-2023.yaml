@@ -15,7 +15,8 @@ scenario:
     book: {kind: order-book-venue, market: yfi, liquidity: 2M USD}
     feed: {kind: push-feed, market: yfi}
     perp: {kind: perpetual-margin, oracle: feed, router: book, openInterest: 67M USD, initialMargin: 10 %,
-           maintenanceFraction: 50 %, initialInsuranceFund: 22.5M USD, leverage: 8, leverageSpread: 0.3}
+           maintenanceFraction: 50 %, initialInsuranceFund: 22.5M USD, leverage: 8, leverageSpread: 0.3,
+           responsiveShare: 30 %}
   stress:
     - {at: 6h, shock: price-jump, market: yfi, size: -43 %, fall: 1h, recovery: 0s}
 sweep:

@@ -19,7 +19,7 @@ scenario:
     contracts: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 400M USD, fee: 2 bps,
            refillTime: 0s}
     perps: {kind: perpetual-margin, chain: ethereum, oracle: feed, router: contracts, openInterest: 500M USD,
-            initialInsuranceFund: 1M USD}
+            initialInsuranceFund: 1M USD, responsiveShare: 30 %}
   stress:
     - {name: fall, at: 1h, crisis: october-2025, eth: eth}
     - {name: flight, at: 1h, crisis: october-2025, venues: [book, contracts]}

@@ -20,9 +20,6 @@ public partial class StatedSystemTests
 
         // These default to the loosest value of their range.
         "gammaLimit", "insurance-fund.limit",
-
-        // These belong to the mechanism that defines the kind.
-        "composite-oracle.breakLimit", "depositLimit", "fundingCap", "positionLimit", "option-vault.capital",
     ];
 
     private static IEnumerable<ComponentKind> Kinds => BuiltInComponents.Catalog.Components.Values;
@@ -35,6 +32,7 @@ public partial class StatedSystemTests
             from parameter in kind.Parameters
             where SafeguardName().IsMatch(parameter.Name) && parameter.Default is not (0 or Quantity.None)
             where !Exempt.Contains(parameter.Name)
+            where kind.DefiningMechanism?.Parameters.Contains(parameter.Name) != true
             select $"{kind.Name}.{parameter.Name}";
 
         Assert.Empty(enabled.Except(Exempt));

@@ -8,7 +8,7 @@ scenario:
   horizon: 1d
   tick: 10m
   instances:
-    owner: {kind: security-council, signers: 7, threshold: 4, upgradeDelay: 12h, reactionTime: 3d}
+    owner: {kind: security-council, signers: 7, threshold: 4, upgradeDelay: 12h, reactionTime: 3d, missProbability: 1 %}
     bridge: {kind: multisig-bridge, council: owner, tvl: 300M USD, limit: token-bucket, bucketCapacity: 20M USD,
       bucketRate: 500 USD/s, detectionTime: 30m, launchRate: 1M /yr}
   stressTick: 10m

@@ -8,7 +8,7 @@ scenario:
   horizon: 3d
   tick: 1h
   instances:
-    c: {kind: security-council, upgradeDelay: 2d}
+    c: {kind: security-council, upgradeDelay: 2d, missProbability: 1 %}
     b: {kind: multisig-bridge, tvl: 1B USD, signers: 1, threshold: 1, council: c, limit: token-bucket,
       bucketCapacity: 5M USD, bucketRate: 100 USD/s}
   stress:

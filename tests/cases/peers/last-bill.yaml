@@ -15,7 +15,7 @@ scenario:
     own: {kind: gbm-market, spot: 1 USD, volatility: 0 %/yr}
     q: {kind: constant-product-venue, market: own, liquidity: 10B USD, fee: 5 bps, turnover: 0 /yr,
       liquiditySpeed: 0 /yr}
-    t: {kind: treasury, router: p, ownRouter: q, ownTokens: 0 USD}
+    t: {kind: treasury, router: p, ownRouter: q, ownTokens: 0 USD, ether: 39M USD}
 objectives:
   checked: minimise t.unpaid.mean
   also: {report: t.netAssetValue.mean}

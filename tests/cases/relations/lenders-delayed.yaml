@@ -15,7 +15,7 @@ scenario:
     maker: {kind: maker-lending, oracle: feed, router: pool, debt: 20M USD, auction: clip, mintCapacity: 0 USD,
       policy: passive, cohorts: 8, initialInsuranceFund: 0 USD}
     troves: {kind: liquity-lending, oracle: feed, router: pool, debt: 20M USD, poolShare: 60 %, policy: passive,
-      cohorts: 8, initialInsuranceFund: 0 USD}
+      cohorts: 8, initialInsuranceFund: 0 USD, poolRefill: 12 /yr}
   stress:
     - {name: crash, at: 6m, shock: price-jump, market: eth, size: -55 %, fall: 15m, recovery: 0s}
 limits:

@@ -13,7 +13,8 @@ scenario:
     pool: {kind: constant-product-venue, market: eth, liquidity: 20B USD}
     btc-pool: {kind: constant-product-venue, market: btc, liquidity: 20B USD}
     balanced: {kind: balanced-portfolio, oracle: feed, router: pool, value: 10M USD, weight: 50 %, leverageLimit: 2}
-    parity: {kind: risk-parity-portfolio, venues: [pool, btc-pool], value: 10M USD, weights: equal-weight}
+    parity: {kind: risk-parity-portfolio, venues: [pool, btc-pool], value: 10M USD, weights: equal-weight,
+      targetVolatility: 30 %/yr}
     reserve: {kind: tail-reserve, market: eth, position: 100M USD, period: 4d}
   stress:
     - {name: crash, at: 4h, shock: price-jump, market: eth, size: -60 %, fall: 1d, recovery: 0s}

@@ -9,7 +9,7 @@ source: >-
   (whiterabbit); forum.makerdao.com 1433, 7180, 7628. Order-book depth was not published, so the loss of 57 % is taken
   from the FTX collapse of 2022. The timing of the rise of DAI and the correlation weight are assumed, not calibrated.
   The volatility of BTC is derived from its worst hour.
-assumed: [price-jump.fall, price-jump.recovery, correlation.weight]
+assumed: [price-jump.fall, price-jump.recovery, correlation.weight, liquidity-flight.recovery]
 roles:
   eth: market of ether
   btc: market of bitcoin
@@ -25,4 +25,4 @@ stress:
   - {shock: correlation, market: btc, weight: 50 %, for: 2d}
   - {shock: price-jump, market: dai, size: +10 %, fall: 1d, recovery: 2d}
   - {shock: gas-demand, chain: chain, multiple: 2.45, for: 2d}
-  - {shock: liquidity-flight, venue: venues, fraction: 57 %, halfLife: 4h}
+  - {shock: liquidity-flight, venue: venues, fraction: 57 %, halfLife: 4h, recovery: 124d}

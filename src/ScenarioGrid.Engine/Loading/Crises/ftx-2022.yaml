@@ -24,4 +24,4 @@ stress:
   - {shock: correlation, market: btc, weight: 50 %, for: 5d}
   - {shock: price-jump, market: sol, size: -60 %, fall: 4d, recovery: 0s}
   - {at: 1d, shock: price-jump, market: ftt, size: -90 %, fall: 3d, recovery: 0s}
-  - {at: 2d, shock: liquidity-flight, venue: venues, fraction: 57 %, halfLife: 12h}
+  - {at: 2d, shock: liquidity-flight, venue: venues, fraction: 57 %, halfLife: 12h, recovery: 124d}

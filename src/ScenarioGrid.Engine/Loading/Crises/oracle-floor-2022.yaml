@@ -6,10 +6,10 @@ description: >-
 source: >-
   cryptonews.com.au, halborn.com, rekt.news. The duration of the fall is rounded to 24 hours. The share of liquidity
   withdrawn is assumed, not calibrated.
-assumed: [liquidity-flight.fraction]
+assumed: [liquidity-flight.fraction, liquidity-flight.recovery]
 roles:
   luna: market of the token
   venues: venues that trade the token
 stress:
   - {shock: price-jump, market: luna, size: -99 %, fall: 24h, recovery: 0s}
-  - {shock: liquidity-flight, venue: venues, fraction: 90 %, halfLife: 6h}
+  - {shock: liquidity-flight, venue: venues, fraction: 90 %, halfLife: 6h, recovery: 124d}

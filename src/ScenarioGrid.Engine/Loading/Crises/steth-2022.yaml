@@ -5,7 +5,7 @@ description: >-
 source: >-
   forklog.com, CoinDesk, nansen.ai, coincodex (7 September 2022), The Defiant (12 and 13 May 2022). The recovery times
   are assumed, not calibrated.
-assumed: [price-jump.recovery]
+assumed: [price-jump.recovery, liquidity-flight.recovery]
 roles:
   steth: market of the staked token, in ether or dollars
   eth: market of ether
@@ -16,4 +16,4 @@ stress:
   - {at: 29d, shock: price-path, market: eth, shape: june-2022}
   - {at: 29d, shock: whipsaw, market: eth, volatility: 66 %/yr, for: 9d}
   - {at: 29d, shock: price-jump, market: steth, size: -4 %, fall: 7d, recovery: 30d}
-  - {shock: liquidity-flight, venue: pools, fraction: 86.5 %, halfLife: 5d, for: 36d}
+  - {shock: liquidity-flight, venue: pools, fraction: 86.5 %, halfLife: 5d, for: 36d, recovery: 124d}

@@ -7,7 +7,7 @@ source: >-
   Hourly closes of Gemini and Bitfinex; ViaBTC, DefiLlama wiki and press reports of May 2022 for UST, LUNA, Anchor and
   Curve. The timing within each day, the share of liquidity withdrawn and the correlation weight are assumed, not
   calibrated. The volatility of BTC is derived from its worst hour.
-assumed: [liquidity-flight.fraction, correlation.weight]
+assumed: [liquidity-flight.fraction, correlation.weight, liquidity-flight.recovery]
 roles:
   eth: market of ether
   btc: market of bitcoin
@@ -26,4 +26,4 @@ stress:
   - {at: 84h, shock: price-jump, market: ust, size: -50.06 %, fall: 24h, recovery: 0s}
   - {at: 24h, shock: price-jump, market: luna, size: -99.14 %, fall: 4d, recovery: 0s}
   - {at: 120h, shock: price-jump, market: luna, size: -98.6 %, fall: 24h, recovery: 0s}
-  - {at: 6h, shock: liquidity-flight, venue: pools, fraction: 60 %, halfLife: 6h}
+  - {at: 6h, shock: liquidity-flight, venue: pools, fraction: 60 %, halfLife: 6h, recovery: 124d}

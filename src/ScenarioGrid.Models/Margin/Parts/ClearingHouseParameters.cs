@@ -117,12 +117,11 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     [Bounds(1, 5)] public Quantity<Number> MarginCallRatio { get; init; } = new(1.25);
 
     /// <summary>
-    /// Probability that a cohort with isolated margin responds to margin calls, drawn once per path (assumed).
-    /// With a file of positions, it applies to every row and the default is 0.
+    /// Probability that a cohort with isolated margin responds to margin calls, drawn once per path.
+    /// With a file of positions, it applies to every row.
     /// </summary>
     [DisplayName("share of traders who react")]
-    [Plausible(0, 0.6)]
-    [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
+    [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0);
 
     /// <summary>Traders' free collateral at the exchange, as a share of their margin (assumed).</summary>
     [Bounds(0, 10)] public Quantity<Fraction> FreeCollateralShare { get; init; } = new(0.5);
@@ -181,7 +180,6 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
         Array.ForEach(generated, name => changes.Exclude(name, "the positions and their margin come from a file"));
         var meanValue = Positions!.Accounts.SelectMany(account => account.Positions).Average(Positions.GetValue);
         changes.SetDefault("positionSize", Math.Clamp(meanValue, 100, 1e9));
-        changes.SetDefault("responsiveShare", 0);
         if (Positions.HasTiers)
         {
             const string Reason = "the file of markets states the margins; set assets.MARKET.initialMargin instead";

@@ -9,7 +9,7 @@ public class ExpectedLossScenarioTests
 {
     private const string StolenKeys = "shock: key-compromise";
     private const string Bug = "shock: bug-exploit, target: victim";
-    private const string Council = "council: {kind: security-council, upgradeDelay: 0s}";
+    private const string Council = "council: {kind: security-council, upgradeDelay: 0s, missProbability: 1 %}";
     private const string Prover = "prover: {kind: prover-fleet, chain: chain, provers: 1500}";
     private const string Host = "host: {kind: shared-host}";
     private const string Takeover = "shock: host-takeover, host: host, for: 4h";

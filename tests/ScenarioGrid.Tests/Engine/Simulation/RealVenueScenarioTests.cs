@@ -86,7 +86,7 @@ public sealed class RealVenueScenarioTests : IDisposable
         _folder.Bind(Pool, """
                 feed: {kind: push-feed, market: eth}
                 perps: {kind: perpetual-margin, oracle: feed, router: subject, backstopMaxLeverage: 2,
-                        initialInsuranceFund: 5M USD}
+                        initialInsuranceFund: 5M USD, responsiveShare: 30 %}
             """);
 
         Assert.Single(_folder.Problems.Warnings);

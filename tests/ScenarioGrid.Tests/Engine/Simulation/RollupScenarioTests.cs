@@ -75,7 +75,7 @@ public class RollupScenarioTests
               tick: 2h
               instances:
                 ethereum: {kind: proof-of-stake-chain}
-                council: {kind: security-council, upgradeDelay: 0s}
+                council: {kind: security-council, upgradeDelay: 0s, missProbability: 1 %}
                 rollup: {kind: optimistic-rollup, chain: ethereum, council: council, airgap: 3.5d}
               stress:
                 - {name: thieves, at: {{at}}, shock: key-compromise, target: council}
@@ -102,7 +102,7 @@ public class RollupScenarioTests
           instances:
             ethereum: {kind: proof-of-stake-chain}
             prover: {kind: prover-fleet, chain: ethereum, {{prover}}}
-            council: {kind: security-council, upgradeDelay: {{upgradeDelay}}}
+            council: {kind: security-council, missProbability: 1 %, upgradeDelay: {{upgradeDelay}}}
             rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, bugRate: 0 /yr,
                      executionDelay: {{executionDelay}}{{(rollup.Length > 0 ? ", " + rollup : "")}}}
             both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, airgap: 3.5d,

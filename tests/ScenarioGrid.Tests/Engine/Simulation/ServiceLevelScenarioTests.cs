@@ -39,7 +39,7 @@ public class ServiceLevelScenarioTests
         var campaign = TestCampaigns.Parse(Market + """
 
               stress:
-                - {at: 1d, shock: liquidity-flight, venue: pool, fraction: 60 %, halfLife: 6h}
+                - {at: 1d, shock: liquidity-flight, venue: pool, fraction: 60 %, halfLife: 6h, recovery: 124d}
                 - {name: crash, at: 26h, shock: price-jump, market: eth, size: -10 %, fall: 4h, recovery: 1d}
             sweep:
               liquidity-flight.fraction: [60 %, 70 %, 80 %, 90 %]

@@ -35,7 +35,7 @@ public class TreasuryScenarioTests
                 venue: {kind: constant-product-venue, market: eth, liquidity: 100B USD, fee: 0, liquiditySpeed: 0 /yr}
                 thin: {kind: constant-product-venue, market: own, liquidity: 100B USD, fee: 0, liquiditySpeed: 0 /yr}
                 dao: {kind: treasury, router: venue, ownRouter: thin, ownTokens: 229.1M USD, saleShare: {{sold}},
-                      saleTime: 1d, runway: {{runway}}}
+                      ether: 39M USD, saleTime: 1d, runway: {{runway}}}
             objectives:
               robustness: minimise dao.isInsolvent.mean
               efficiency: maximise dao.netAssetValue.mean

@@ -9,7 +9,7 @@ scenario:
   tick: 6h
   instances:
     ethereum: {kind: proof-of-stake-chain}
-    owner: {kind: security-council, signers: 12, threshold: 9, upgradeDelay: 0s}
+    owner: {kind: security-council, signers: 12, threshold: 9, upgradeDelay: 0s, missProbability: 1 %}
     rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 1500M USD, window: 6.4d, airgap: 0s, watchers: 5,
       stallTime: 10m, council: owner}
 limits:

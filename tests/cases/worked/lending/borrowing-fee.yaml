@@ -13,6 +13,6 @@ scenario:
     eth-pool: {kind: constant-product-venue, market: eth, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
     liquity: {kind: liquity-lending, policy: passive, oracle: eth-feed, router: eth-pool,
       positions: {file: three-loans.csv, assets: assets.csv}, coinVolatility: 0 %/yr, initialBaseRate: 20 %,
-      externalRate: 100 %/yr, minimumRatio: 1.1}
+      externalRate: 100 %/yr, minimumRatio: 1.1, poolRefill: 12 /yr}
 objectives:
   answer: minimise liquity.borrowingFees.mean

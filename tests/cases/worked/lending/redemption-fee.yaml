@@ -13,7 +13,8 @@ scenario:
     eth-feed: {kind: push-feed, market: eth, latency: 0s, nodeDelay: 0s, nodeBias: 0, nodeNoise: 0}
     eth-pool: {kind: constant-product-venue, market: eth, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
     liquity: {kind: liquity-lending, policy: passive, oracle: eth-feed, router: eth-pool,
-      positions: {file: three-loans.csv, assets: assets.csv}, coinVolatility: 0 %/yr, coinReversion: 0 /yr}
+      positions: {file: three-loans.csv, assets: assets.csv}, coinVolatility: 0 %/yr, coinReversion: 0 /yr,
+      poolRefill: 12 /yr}
   stress:
     - {at: 10m, shock: price-jump, market: liquity, size: -5 %, fall: 0s, recovery: 0s}
 objectives:

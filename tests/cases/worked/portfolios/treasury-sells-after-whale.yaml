@@ -16,6 +16,7 @@ scenario:
     router: {kind: optimal-router, venues: [dex]}
     whale: {kind: treasury, router: dex, ownRouter: router, ether: 0 USD, expenses: 0 USD/d, saleShare: 100 %,
             ownTokens: 5M USD, saleTime: 2d}
-    dao: {kind: treasury, router: dex, ownRouter: dex, ether: 1M USD, expenses: 2k USD/d, paymentInterval: 5d}
+    dao: {kind: treasury, router: dex, ownRouter: dex, ether: 1M USD, expenses: 2k USD/d, paymentInterval: 5d,
+      ownTokens: 250M USD}
 objectives:
   answer: minimise dao.saleCost.mean

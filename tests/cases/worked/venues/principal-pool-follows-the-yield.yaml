@@ -12,4 +12,4 @@ scenario:
     pt: {kind: principal-token-market, yieldVolatility: 0 %/yr, jumpIntensity: 0 /yr, slashIntensity: 0 /yr}
     venue: {kind: principal-token-venue, market: pt, turnover: 0 /yr}
   stress:
-    - {at: 1h, shock: rate-jump, market: pt, rise: 5 %/yr}
+    - {at: 1h, shock: rate-jump, market: pt, rise: 5 %/yr, halfLife: 14d}

@@ -14,4 +14,4 @@ scenario:
     token: {kind: gbm-market, spot: 1 USD, volatility: 0 %/yr}
     own: {kind: constant-product-venue, market: token, liquidity: 100M USD, turnover: 0 /yr, liquiditySpeed: 0 /yr}
     seller: {kind: treasury, router: pool, ownRouter: own, dollars: 100M USD, ownTokens: 240M USD, saleShare: 100 %,
-             saleTime: 1d}
+             saleTime: 1d, ether: 39M USD}

@@ -14,4 +14,4 @@ scenario:
     token: {kind: gbm-market, spot: 1 USD, volatility: 0 %/yr}
     own: {kind: constant-product-venue, market: token, liquidity: 100M USD, turnover: 0 /yr, liquiditySpeed: 0 /yr}
     seller: {kind: treasury, router: pool, ownRouter: own, dollars: 100M USD, ownTokens: 1M USD, saleShare: 100 %,
-             saleTime: 60s}
+             saleTime: 60s, ether: 39M USD}
