@@ -40,12 +40,14 @@ scenario:
     feed: {kind: push-feed, market: merton, chain: chain}
     asserted: {kind: optimistic-oracle, market: merton, chain: chain, lenders: aave}
     both: {kind: composite-oracle, sources: [feed, twap]}
-    aave: {kind: cdp-lending, oracle: both, router: router2, chain: chain, cohorts: 64, initialInsuranceFund: 1M USD}
+    aave: {kind: cdp-lending, oracle: both, router: router2, chain: chain, cohorts: 64, initialInsuranceFund: 1M USD,
+      policy: top-up}
     comet: {kind: compound-lending, oracle: both, router: router2, chain: chain, cohorts: 64,
-            initialInsuranceFund: 1M USD}
+            initialInsuranceFund: 1M USD, policy: top-up}
     maker: {kind: maker-lending, oracle: both, router: router2, chain: chain, cohorts: 64,
-            initialInsuranceFund: 500k USD, mintCapacity: 300M USD}
-    liquity: {kind: liquity-lending, oracle: both, router: router2, chain: chain, cohorts: 64, poolRefill: 12 /yr}
+            initialInsuranceFund: 500k USD, mintCapacity: 300M USD, policy: top-up}
+    liquity: {kind: liquity-lending, oracle: both, router: router2, chain: chain, cohorts: 64, poolRefill: 12 /yr,
+      policy: top-up}
     deposits: {kind: exchange-deposits, chain: miners}
     council: {kind: security-council, upgradeDelay: 3d, missProbability: 1 %}
     prover: {kind: prover-fleet, chain: chain}

@@ -24,13 +24,14 @@ scenario:
     btc-feed: {kind: push-feed, chain: chain, market: btc}
     link-feed: {kind: push-feed, chain: chain, market: link}
     usdc-feed: {kind: push-feed, chain: chain, market: usdc}
-    aave-cohorts: {kind: cdp-lending, chain: chain, oracle: eth-feed, router: eth-pool, cohorts: 64}
+    aave-cohorts: {kind: cdp-lending, chain: chain, oracle: eth-feed, router: eth-pool, cohorts: 64, policy: top-up}
     aave-book:
       kind: cdp-lending
       chain: chain
       positions: {file: ../examples/lending/data/synthetic-positions.csv, assets: ../examples/lending/data/synthetic-assets.csv, rows: 128}
       oracles: {ETH: eth-feed, STETH: steth-feed, BTC: btc-feed, ALT: link-feed, USDC: usdc-feed}
       routers: {ETH: eth-pool, STETH: steth-pool, BTC: btc-pool, ALT: link-pool, USDC: usdc-pool}
+      policy: top-up
   correlations:
     - {between: [eth, btc], correlation: 0.8}
     - {between: [eth, link], correlation: 0.7}

@@ -30,7 +30,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 80M USD,
-             initialInsuranceFund: 1M USD}
+             initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {name: censors, at: 10d, attack: challenge-censorship, target: optimistic, budget: 20M USD, claim: 300M USD}
     - {at: 20d, shock: chain-halt, chain: ethereum, for: 5h}

@@ -25,7 +25,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
     # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, borrowersAdapt: true,
-             initialInsuranceFund: 1M USD}
+             initialInsuranceFund: 1M USD, policy: top-up}
   correlations:
     - {between: [btc, own-token], correlation: 0.6}
   stress:

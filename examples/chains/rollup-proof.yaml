@@ -24,7 +24,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: vaults.chain, market: eth, liquidity: 50M USD}
     twap: {kind: twap-oracle, venue: pool}
     vaults: {kind: cdp-lending, chain: fraud-proofs, oracle: twap, router: pool, debt: 50M USD,
-             initialInsuranceFund: 1M USD}
+             initialInsuranceFund: 1M USD, policy: top-up}
 measures:
   # Fees for fast exits are left out. They repay capital that lockedCost counts, and a margin that all designs share.
   cost: vaults.chain.expectedLoss + vaults.chain.lockedCost + vaults.chain.proofCost

@@ -24,7 +24,8 @@ scenario:
     two-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed], rule: liquity}
     three-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed, third-feed],
                   rule: median}
-    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD, initialInsuranceFund: 1M USD}
+    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD, initialInsuranceFund: 1M USD,
+      policy: top-up}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, host: east, secondHost: east, tvl: 100M USD,
              limit: token-bucket, bucketRate: 200 USD/s, bucketCapacity: 20M USD, council: owner}
     owner: {kind: security-council, signers: 12, threshold: 9}

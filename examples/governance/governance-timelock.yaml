@@ -22,7 +22,7 @@ scenario:
     feed: {kind: push-feed, chain: chain, market: luna, minAnswer: 0.107 USD/token}
     vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %,
              liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0,
-             initialInsuranceFund: 1M USD}
+             initialInsuranceFund: 1M USD, policy: top-up}
     dao: {kind: token-governance, votingDelay: 1h, meanVotingTime: 1d, detectionTime: 12h, noticeStages: 3, treasury: 24M USD,
           guardians: 8}
     council: {kind: security-council, signers: 8, threshold: 4, reactionTime: 5h, upgradeDelay: 3d,

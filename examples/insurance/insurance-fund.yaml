@@ -17,7 +17,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD}
     feed: {kind: push-feed, chain: ethereum, market: eth}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 100M USD, cohorts: 16,
-             depositTurnover: 2 /yr, depositRunSpeed: 4380 /yr, initialInsuranceFund: 1M USD}
+             depositTurnover: 2 /yr, depositRunSpeed: 4380 /yr, initialInsuranceFund: 1M USD, policy: top-up}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, council: owner,
              tvl: 100M USD, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 200 USD/s, detectionTime: 3h}
     owner: {kind: security-council, signers: 12, threshold: 9}

@@ -18,7 +18,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 60M USD}
     feed: {kind: push-feed, chain: rollup, market: eth}
     vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 60M USD, cohorts: 8,
-             initialInsuranceFund: 1M USD}
+             initialInsuranceFund: 1M USD, policy: top-up}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, tvl: 200M USD, signers: 9, threshold: 5,
              council: owner, limit: token-bucket, bucketRate: 200 USD/s, detectionTime: 6h, pauseTime: 12h}
     owner: {kind: security-council, signers: 12, threshold: 9}

@@ -20,7 +20,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
     # A question about the long run: borrowers keep their health factors under every threshold.
     lending: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, initialUtilisation: 60 %,
-              cohorts: 16, liquidationsPerBlock: 28, borrowersAdapt: true, initialInsuranceFund: 1M USD}
+              cohorts: 16, liquidationsPerBlock: 28, borrowersAdapt: true, initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
     - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}

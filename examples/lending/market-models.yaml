@@ -21,7 +21,7 @@ scenario:
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 200M USD, cohorts: 32,
-             borrowersAdapt: true, initialInsuranceFund: 1M USD}
+             borrowersAdapt: true, initialInsuranceFund: 1M USD, policy: top-up}
 sweep:
   vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
 uncertainties:

@@ -32,7 +32,7 @@ scenario:
     # A question about the long run: borrowers keep their health factors under every threshold.
     lender: {kind: cdp-lending, chain: ethereum, oracle: linear, router: pool, debt: 100M USD, ratioHigh: 1.5,
              ratioDecay: 4, cohorts: 16, positionSize: 200k USD, borrowGap: 2 %, liquidationBonus: 4 %,
-             borrowersAdapt: true, initialInsuranceFund: 1M USD}
+             borrowersAdapt: true, initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {name: rates, at: 10d, shock: rate-jump, market: pt, rise: 30 %/yr, riseTime: 2d, halfLife: 14d}
     - {name: depeg, at: 20d, shock: price-jump, market: asset, size: -20 %, fall: 5d, severity: 0}

@@ -17,7 +17,7 @@ scenario:
     oracle: {kind: optimistic-oracle, chain: ethereum, market: eth, lenders: vaults, fraudRate: 50 /yr, detectionTime: 30m,
              watchers: 2}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: oracle, router: pool, debt: 50M USD,
-             liquidationThreshold: 75 %, initialInsuranceFund: 1M USD}
+             liquidationThreshold: 75 %, initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {name: thieves, at: 0s, attack: stale-price-borrow, lending: vaults, venue: pool, chain: ethereum, for: 3d,
        budget: 10M USD, speed: 1M USD/s, buyImpact: 50 %}

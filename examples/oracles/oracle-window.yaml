@@ -20,7 +20,7 @@ scenario:
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 120M USD, initialUtilisation: 60 %,
-             cohorts: 32, liquidationsPerBlock: 28, borrowersAdapt: true, initialInsuranceFund: 1M USD}
+             cohorts: 32, liquidationsPerBlock: 28, borrowersAdapt: true, initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
     - {at: 1h, shock: volatility, market: eth, multiple: 2, for: 24h}

@@ -18,7 +18,7 @@ scenario:
     oracle: {kind: twap-oracle, chain: host, venue: exchange, window: 5m}
     # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: host, oracle: oracle, router: exchange, debt: 80M USD, cohorts: 32,
-             positionSize: 20k USD, borrowersAdapt: true, initialInsuranceFund: 1M USD}
+             positionSize: 20k USD, borrowersAdapt: true, initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {at: 2h, shock: price-jump, market: sol, size: -31 %, fall: 40m}
     - {at: 2h, shock: volatility, market: sol, multiple: 3, for: 3h}

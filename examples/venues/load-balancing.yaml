@@ -22,7 +22,8 @@ scenario:
     mover: {kind: liquidity-rebalancer, venues: [deep, wide, side], target: demand, delay: 20m, cost: 5 bps}
     twap: {kind: twap-oracle, chain: ethereum, venue: router, window: 10m}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 150M USD, positionSize: 50k USD,
-             cohorts: 32, liquidationThreshold: 85 %, minInitialHealthFactor: 1.05, initialInsuranceFund: 1M USD}
+             cohorts: 32, liquidationThreshold: 85 %, minInitialHealthFactor: 1.05, initialInsuranceFund: 1M USD,
+             policy: top-up}
   stress:
     - {at: 6h, shock: volatility, market: eth, multiple: 2, for: 24h}
     - {at: 8h, shock: price-jump, market: eth, size: -35 %, fall: 3h}

@@ -19,7 +19,7 @@ scenario:
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 10m}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: pool, debt: 60M USD, positionSize: 200k USD,
              cohorts: 32, liquidationThreshold: 92 %, liquidationBonus: 3 %, borrowGap: 1 %, ratioHigh: 3,
-             ratioDecay: 4, responsiveShare: 20 %, initialInsuranceFund: 1M USD}
+             ratioDecay: 4, responsiveShare: 20 %, initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {name: run, at: 12h, shock: price-jump, market: coin, size: -12 %, fall: 2h, recovery: 1d}
     - {at: 12h, shock: gas-demand, chain: ethereum, multiple: 2, for: 1d}

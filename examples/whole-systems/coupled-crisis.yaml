@@ -23,7 +23,7 @@ scenario:
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
-             cohorts: 32, borrowersAdapt: true, initialInsuranceFund: 1M USD}
+             cohorts: 32, borrowersAdapt: true, initialInsuranceFund: 1M USD, policy: top-up}
     region: {kind: shared-host}
     dao: {kind: token-governance, treasury: 20M USD, detectionTime: 12h, timelock: 2d, guardians: 8, votingDelay: 43.8h}
     guard: {kind: pause-guard, market: eth, oracle: twap, fall: 100 %, deviation: 10, reaction: 30m, targets: vaults}

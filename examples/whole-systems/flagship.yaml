@@ -33,7 +33,7 @@ scenario:
     pool-*: {kind: constant-product-venue, market: token, refillTime: 5m}
     router-*: {kind: optimal-router, market: token}
     lend-*: {kind: cdp-lending, borrowed: eth, initialUtilisation: 40 %, supplyCap: 35M USD, cohorts: 8,
-             ratioDecay: 2, ratioHigh: 3, depositRunSpeed: 1000 /yr, initialInsuranceFund: 1M USD}
+             ratioDecay: 2, ratioHigh: 3, depositRunSpeed: 1000 /yr, initialInsuranceFund: 1M USD, policy: top-up}
     lend-*-rate: {oracle: rate, liquidationThreshold: 93 %, liquidationBonus: 2 %}
     lend-*-feed: {oracle: feed, liquidationThreshold: 80 %, liquidationBonus: 7 %}
 

@@ -25,7 +25,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: rollup, market: wrapped, liquidity: 200M USD, liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: wrapped}
     vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 40M USD, cohorts: 16,
-             initialInsuranceFund: 1M USD}
+             initialInsuranceFund: 1M USD, policy: top-up}
   stress:
     - {name: fall, at: 30d, shock: price-jump, market: eth, size: -35 %, fall: 2d, recovery: 30d}
     - {at: 30d, shock: liquidity-flight, venue: pool, fraction: 60 %, for: 3d, recovery: 124d}

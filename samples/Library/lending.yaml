@@ -13,7 +13,8 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD}
     router: {kind: optimal-router, chain: ethereum, venues: [pool]}
     # A question about the long run: borrowers keep their health factors under every threshold.
-    loans: {kind: cdp-lending, chain: ethereum, oracle: feed, router: router, debt: 50M USD, borrowersAdapt: true}
+    loans: {kind: cdp-lending, chain: ethereum, oracle: feed, router: router, debt: 50M USD, borrowersAdapt: true,
+      policy: top-up}
   stress:
     - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 1h}
 sweep:

@@ -11,7 +11,7 @@ scenario:
     token: {kind: gbm-market, spot: 1 USD}
     pool: {kind: constant-product-venue, market: token, liquidity: 600M USD, arbitrageTiming: next-tick}
     twap: {kind: twap-oracle, venue: pool, window: 30m}
-    lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD}
+    lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, policy: top-up}
   stress:
     - {name: pump, at: 20m, attack: twap-manipulation, target: twap, lending: lender, budget: 5M USD,
        collateral: 5M USD, targetMultiple: 2, holdTime: 0s, fixed: all}

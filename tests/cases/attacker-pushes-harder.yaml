@@ -16,7 +16,7 @@ scenario:
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 120M USD, initialUtilisation: 60 %,
-             cohorts: 32, liquidationsPerBlock: 28, borrowersAdapt: true}
+             cohorts: 32, liquidationsPerBlock: 28, borrowersAdapt: true, policy: top-up}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
     - {at: 1h, shock: volatility, market: eth, multiple: 2, for: 24h}

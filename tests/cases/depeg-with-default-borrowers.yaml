@@ -16,7 +16,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: ez}
     morpho: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, borrowed: eth, debt: 22M USD,
              initialUtilisation: 90 %, liquidationThreshold: 86 %, liquidationBonus: 4.38 %, closeFactor: 100 %,
-             protocolFee: 0 %, borrowGap: 0 %, initialInsuranceFund: 0 USD}
+             protocolFee: 0 %, borrowGap: 0 %, initialInsuranceFund: 0 USD, policy: top-up}
   stress:
     - {name: depeg, at: 1h, shock: price-jump, market: ez, size: -20 %, fall: 25m, recovery: 30m}
 presets:

@@ -13,7 +13,7 @@ scenario:
     pool: {kind: constant-product-venue, market: token, liquidity: 4M USD, fee: 30 bps, turnover: 0 /yr}
     feed: {kind: push-feed, market: token, heartbeat: 1h, deviation: 1 %}
     lending: {kind: cdp-lending, oracle: feed, router: pool, debt: 20M USD, cohorts: 16,
-              liquidationThreshold: 65 %, liquidationBonus: 10 %}
+              liquidationThreshold: 65 %, liquidationBonus: 10 %, policy: top-up}
   stress:
     - {at: 2h, shock: price-jump, market: token, size: -40 %, fall: 12h, recovery: 0s}
 sweep:

@@ -16,7 +16,8 @@ scenario:
     pool:     {kind: constant-product-venue, chain: arb, market: eth, liquidity: 20M USD, fee: 30 bps, refillTime: 5m}
     router:   {kind: optimal-router, venues: [pool]}
     twap:     {kind: twap-oracle, venue: pool, window: 30m}
-    vaults:   {kind: cdp-lending, chain: arb, oracle: twap, router: router, debt: 50M USD, liquidationThreshold: 80 %}
+    vaults:   {kind: cdp-lending, chain: arb, oracle: twap, router: router, debt: 50M USD, liquidationThreshold: 80 %,
+      policy: top-up}
   stress:
     - {at: 6h, crisis: black-thursday-2020, eth: eth, chain: l1, venues: pool}
 sweep:

@@ -15,7 +15,8 @@ scenario:
     pool:     {kind: constant-product-venue, chain: l1, market: eth, liquidity: 20M USD, fee: 30 bps}
     router:   {kind: optimal-router, venues: [pool]}
     twap:     {kind: twap-oracle, venue: pool, window: 30m}
-    market:   {kind: cdp-lending, chain: l1, oracle: twap, router: router, debt: 50M USD, liquidationThreshold: 80 %, borrowersAdapt: true}
+    market:   {kind: cdp-lending, chain: l1, oracle: twap, router: router, debt: 50M USD, liquidationThreshold: 80 %, borrowersAdapt: true,
+      policy: top-up}
   stress:
     - {at: 12h, crisis: black-thursday-2020, eth: eth, chain: l1, venues: pool}
     - {at: 14d, attack: twap-manipulation, target: twap, lending: market, chain: l1, budget: 30M USD}

@@ -16,8 +16,10 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: xeth, liquidity: 20M USD}
     feed: {kind: push-feed, chain: ethereum, market: xeth}
     eth-feed: {kind: push-feed, chain: ethereum, market: eth}
-    aave: {kind: cdp-lending, cohorts: 8, chain: ethereum, oracle: eth-feed, router: pool, debt: 50M USD, borrowGap: 5 %, liquidationThreshold: 80 %}
-    morpho: {kind: cdp-lending, cohorts: 8, rules: morpho-blue, chain: ethereum, oracle: feed, router: pool, debt: 20M USD, liquidationThreshold: 86 %}
+    aave: {kind: cdp-lending, cohorts: 8, chain: ethereum, oracle: eth-feed, router: pool, debt: 50M USD, borrowGap: 5 %, liquidationThreshold: 80 %,
+      policy: top-up}
+    morpho: {kind: cdp-lending, cohorts: 8, rules: morpho-blue, chain: ethereum, oracle: feed, router: pool, debt: 20M USD, liquidationThreshold: 86 %,
+      policy: top-up}
     book: {kind: order-book-venue, market: xeth}
     perps: {kind: perpetual-margin, oracle: feed, router: book, openInterest: 30M USD}
   stress:

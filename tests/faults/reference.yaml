@@ -18,7 +18,7 @@ scenario:
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
-             cohorts: 32, borrowersAdapt: true}
+             cohorts: 32, borrowersAdapt: true, policy: top-up}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, signers: 9, threshold: 6,
              largestOrganisation: 3, tvl: 200M USD, immutable: true, limit: token-bucket,
              bucketCapacity: 10M USD, bucketRate: 10M USD/d, detectionTime: 2h}

@@ -14,7 +14,7 @@ scenario:
     book: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 110M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: chain, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: chain, venue: pool, window: 30m}
-    vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: router, debt: 400M USD}
+    vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: router, debt: 400M USD, policy: top-up}
     rollup: {kind: optimistic-rollup, chain: chain, tvl: 800M USD}
     bridge: {kind: multisig-bridge, chain: chain, market: btc, rollup: rollup, tvl: 200M USD}
   correlations:

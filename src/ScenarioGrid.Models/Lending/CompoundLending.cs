@@ -64,7 +64,7 @@ namespace ScenarioGrid.Models.Lending;
 [OracleMatchesVenue]
 [MainParameters(
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
-    "initialInsuranceFund", "keeperCapital", "responsiveShare")]
+    "initialInsuranceFund", "keeperCapital", "policy")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
 public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
 {

@@ -77,7 +77,7 @@ namespace ScenarioGrid.Models.Lending;
 [DefiningMechanism("the stability pool", "poolShare")]
 [MainParameters(
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
-    "gasCompensation", "responsiveShare", "keeperLatency")]
+    "gasCompensation", "policy", "keeperLatency")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "redistributed", "recoveryMode")]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder, IDepthClaimant
 {

@@ -11,7 +11,8 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD}
     feed: {kind: push-feed, chain: ethereum, market: eth}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 200M USD, cohorts: 8, borrowersAdapt: true}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 200M USD, cohorts: 8, borrowersAdapt: true,
+      policy: top-up}
   stress:
     - {at: 12h, shock: price-jump, market: eth, size: -50 %, fall: 2h, recovery: 24h}
     - {at: 13h, shock: chain-halt, chain: ethereum, for: 6h}

@@ -18,6 +18,7 @@ internal static class BookCampaign
             feed: {kind: push-feed, chain: ethereum, market: eth}
             aave:
               kind: cdp-lending
+              policy: top-up
               chain: ethereum
               oracle: feed
               router: pool

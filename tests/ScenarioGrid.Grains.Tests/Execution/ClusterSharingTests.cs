@@ -29,7 +29,8 @@ public sealed class ClusterSharingTests
             chain: {kind: proof-of-stake-chain, market: eth}
             pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 60M USD}
             feed: {kind: push-feed, chain: chain, market: eth}
-            vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 60M USD, cohorts: 4}
+            vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 60M USD, cohorts: 4,
+              policy: top-up}
           stress:
             - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 30m, recovery: 24h}
         sweep:

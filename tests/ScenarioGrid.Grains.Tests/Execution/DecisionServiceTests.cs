@@ -27,7 +27,7 @@ public sealed class DecisionServiceTests
                    arbitrageTiming: next-tick}
             twap: {kind: twap-oracle, chain: chain, venue: pool, window: 1m}
             vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 50M USD, cohorts: 4,
-                     initialUtilisation: 50 %}
+                     initialUtilisation: 50 %, policy: top-up}
           stress:
             - {name: push, at: 5m, attack: twap-manipulation, target: twap, lending: vaults, chain: chain,
                budget: 60M USD, collateral: 40M USD, targetMultiple: 1.01, sizing: fixed}

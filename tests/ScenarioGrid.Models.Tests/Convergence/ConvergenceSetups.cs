@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Testing.Convergence;
 
@@ -10,6 +11,8 @@ internal static class ConvergenceSetups
 
     private static readonly (string, double) BothLimiters = ("limit", (int)Limiter.Both);
 
+    private static readonly (string, double) TopUps = ("policy", (int)BorrowerPolicy.TopUp);
+
     private static readonly ILookup<string, ConvergenceSetup> Setups = new[]
     {
         // The request-by-request simulation is too slow for these horizons. Its own tests compare it with this one.
@@ -17,8 +20,8 @@ internal static class ConvergenceSetups
         Setup("service-pool", ("resolution", 1), (LongestTick, 60)),
 
         // Under the rules of Compound v2, an account needs many calls.
-        Setup("cdp-lending", ("initialInsuranceFund", 1e6)),
-        Setup("cdp-lending", ("initialInsuranceFund", 1e6), ("rules", 3)),
+        Setup("cdp-lending", TopUps, ("initialInsuranceFund", 1e6)),
+        Setup("cdp-lending", TopUps, ("initialInsuranceFund", 1e6), ("rules", 3)),
 
         // The scripted market is a pegged token, whose default price of 1 USD would contradict the venue's.
         Setup("stolen-funds-sale", ("market.price", 2000), ("market.parPrice", 2000), ("market.fairPrice", 2000)),
@@ -35,9 +38,9 @@ internal static class ConvergenceSetups
         Setup("optimistic-bridge", BothLimiters),
         Setup("light-client-bridge", BothLimiters),
         Setup("council-treasury", BothLimiters),
-        Setup("compound-lending", ("initialInsuranceFund", 1e6)),
-        Setup("maker-lending", ("initialInsuranceFund", 5e5), ("mintCapacity", 3e8)),
-        Setup("liquity-lending", ("poolRefill", 12)),
+        Setup("compound-lending", TopUps, ("initialInsuranceFund", 1e6)),
+        Setup("maker-lending", TopUps, ("initialInsuranceFund", 5e5), ("mintCapacity", 3e8)),
+        Setup("liquity-lending", TopUps, ("poolRefill", 12)),
         Setup("treasury", ("ether", 39e6), ("ownTokens", 250e6)),
         Setup("risk-parity-portfolio", ("targetVolatility", 0.3)),
         Setup("perpetual-margin", ("initialInsuranceFund", 5e6), ("responsiveShare", 0.3)),

@@ -10,7 +10,7 @@ scenario:
     moo: {kind: gbm-market, spot: 1 USD}
     pool: {kind: constant-product-venue, market: moo, liquidity: 60k USD, arbitrage: false, turnover: 0 /yr}
     twap: {kind: twap-oracle, venue: pool, window: 10m, breakLimit: none}
-    lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD}
+    lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, policy: top-up}
   stress:
     - {name: pump, at: 30m, attack: twap-manipulation, target: twap, lending: lender, budget: 300k USD,
        collateral: 230k USD, targetMultiple: 10, holdTime: 10m}

@@ -11,7 +11,7 @@ scenario:
     moo: {kind: gbm-market, spot: 1 USD}
     pool: {kind: constant-product-venue, market: moo, liquidity: 60k USD}
     twap: {kind: twap-oracle, venue: pool, window: 10m, breakLimit: none}
-    lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD}
+    lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, policy: top-up}
   stress:
     - {name: pump, at: 30m, attack: twap-manipulation, target: twap, lending: lender, budget: 5M USD,
        collateral: 5M USD, targetMultiple: 2, holdTime: 10m}

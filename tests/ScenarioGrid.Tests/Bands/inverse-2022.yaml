@@ -19,7 +19,7 @@ scenario:
            arbitrageTiming: next-tick, liquiditySpeed: 0 /yr}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, mean: arithmetic, window: 30m, cadence: 12s, breakLimit: none}
     anchor: {kind: cdp-lending, chain: ethereum, oracle: twap, router: pool, debt: 1M USD, initialUtilisation: 6 %,
-             liquidationThreshold: 75 %, positionSize: 10k USD}
+             liquidationThreshold: 75 %, positionSize: 10k USD, policy: top-up}
   stress:
     - {at: 1h, crisis: inverse-2022, oracle: twap, lending: anchor, chain: ethereum}
 sweep:

@@ -18,7 +18,7 @@ scenario:
     feed: {kind: push-feed, chain: chain, market: luna, minAnswer: 0.107 USD/token}
     venus: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 6 %,
             liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0,
-            supplyCap: 11664M USD, fillSupplyCap: false}
+            supplyCap: 11664M USD, fillSupplyCap: false, policy: top-up}
   stress:
     - {crisis: ust-luna-2022, luna: luna}
     - {at: 6d, crisis: oracle-floor-2022, luna: luna, venues: pool}

@@ -17,7 +17,8 @@ scenario:
     pool: {kind: constant-product-venue, chain: solana, market: mngo, liquidity: 45k USD, fee: 10 bps,
            arbitrageTiming: next-tick, liquiditySpeed: 0 /yr}
     twap: {kind: twap-oracle, chain: solana, venue: pool, mean: arithmetic, window: 30m, cadence: 12s, breakLimit: none}
-    mango: {kind: cdp-lending, chain: solana, oracle: twap, router: pool, debt: 7M USD, initialUtilisation: 5.7 %}
+    mango: {kind: cdp-lending, chain: solana, oracle: twap, router: pool, debt: 7M USD, initialUtilisation: 5.7 %,
+      policy: top-up}
   stress:
     - {at: 1h, crisis: mango-2022, oracle: twap, lending: mango, chain: solana}
 sweep:

@@ -21,14 +21,14 @@ scenario:
     osm: {kind: push-feed, chain: ethereum, market: eth, osmDelay: 1h}
     aave: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 1824M USD, positionSize: 200k USD,
            liquidationThreshold: 82.5 %, keeperCapital: 500M USD, minInitialHealthFactor: 1.5, ratioDecay: 0.4, ratioHigh: 8,
-           responsiveShare: 90 %, borrowerCash: 100 %, reactionDelay: 30m}
+           responsiveShare: 90 %, borrowerCash: 100 %, reactionDelay: 30m, policy: top-up}
     compound: {kind: compound-lending, chain: ethereum, oracle: feed, router: pool, debt: 2451M USD,
                positionSize: 200k USD, borrowFactor: 80 %, liquidationThreshold: 83 %, initialInsuranceFund: 5M USD,
                keeperCapital: 500M USD, minInitialHealthFactor: 1.5, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
-               borrowerCash: 100 %, reactionDelay: 30m}
+               borrowerCash: 100 %, reactionDelay: 30m, policy: top-up}
     maker: {kind: maker-lending, chain: ethereum, oracle: osm, router: pool, debt: 1562M USD, positionSize: 200k USD,
             keeperCapital: 500M USD, minInitialHealthFactor: 1.5, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
-            borrowerCash: 100 %, reactionDelay: 30m, anticipatesOracle: true}
+            borrowerCash: 100 %, reactionDelay: 30m, anticipatesOracle: true, policy: top-up}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: may-2021}
     - {at: 1h, shock: gas-demand, chain: ethereum, multiple: 1.84, for: 24h}

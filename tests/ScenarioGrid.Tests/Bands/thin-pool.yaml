@@ -15,7 +15,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: solana, market: mngo, liquidity: 2M USD, arbitrageTiming: next-tick}
     twap: {kind: twap-oracle, chain: solana, venue: pool, window: 5m, breakLimit: none}
     lender: {kind: cdp-lending, chain: solana, oracle: twap, router: pool, debt: 100M USD, initialUtilisation: 40 %,
-             liquidationThreshold: 80 %}
+             liquidationThreshold: 80 %, policy: top-up}
   stress:
     - {name: mango, at: 1h, crisis: mango-2022, oracle: twap, lending: lender, chain: solana}
 sweep:

@@ -14,7 +14,7 @@ scenario:
     exit: {kind: optimal-router, market: eth, venues: [pool]}
     lending: {kind: cdp-lending, oracle: feed, router: exit, debt: 60M USD, borrowCap: 62M USD, keeperCapital: 50M USD,
       liquidationThreshold: 80 %, policy: passive, cohorts: 8, initialInsuranceFund: 0 USD}
-    other: {kind: cdp-lending, oracle: feed, router: exit, debt: 10k USD, cohorts: 8}
+    other: {kind: cdp-lending, oracle: feed, router: exit, debt: 10k USD, cohorts: 8, policy: top-up}
     fund: {kind: insurance-fund, covered: [lending, other], capital: 100k USD}
   stress:
     - {name: crash, at: 4m, shock: price-jump, market: eth, size: -35 %, fall: 1h, recovery: 0s}

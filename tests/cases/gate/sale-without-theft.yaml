@@ -17,7 +17,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: l1, market: xbtc, liquidity: 10M USD}
     feed: {kind: push-feed, chain: l1, market: xbtc}
     lend: {kind: cdp-lending, cohorts: 8, chain: l1, oracle: feed, router: pool, debt: 20M USD, ltv: 70 %,
-      liquidationThreshold: 78 %}
+      liquidationThreshold: 78 %, policy: top-up}
   stress:
     - {at: 1h, attack: stolen-funds-sale, target: gate, market: xbtc, venue: pool}
 limits:

@@ -13,7 +13,8 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD, fee: 30 bps, refillTime: 1m}
     feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
     lending: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, initialUtilisation: 60 %,
-      cohorts: 16, liquidationsPerBlock: 28, borrowersAdapt: true, liquidationThreshold: 80 %, liquidationBonus: 5 %}
+      cohorts: 16, liquidationsPerBlock: 28, borrowersAdapt: true, liquidationThreshold: 80 %, liquidationBonus: 5 %,
+      policy: top-up}
   stress:
   - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
   - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}

@@ -30,7 +30,7 @@ internal static class ReferenceSimulation
             router: {kind: optimal-router, chain: chain, venues: [pool]}
             twap: {kind: twap-oracle, chain: chain, venue: pool, window: 30m}
             lending: {kind: cdp-lending, chain: chain, oracle: twap, router: router, debt: 100M USD,
-                      initialInsuranceFund: 1M USD}
+                      initialInsuranceFund: 1M USD, policy: top-up}
           stress:
             - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 30m, recovery: 24h}
         objectives:

@@ -138,10 +138,11 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(1.001, 5)] public Quantity<Number> WhaleHealth { get; init; } = new(1.3);
 
         /// <summary>Action that responsive borrowers take to avoid liquidation.</summary>
-        public BorrowerPolicy Policy { get; init; } = BorrowerPolicy.TopUp;
+        public BorrowerPolicy Policy { get; init; } = BorrowerPolicy.Passive;
 
         /// <summary>
         /// Probability that a cohort monitors its positions and responds, drawn once per path and cohort (assumed).
+        /// It has no effect under the policy passive.
         /// </summary>
         [DisplayName("share of borrowers who react")]
         [Plausible(0, 0.6)]

@@ -12,7 +12,7 @@ scenario:
     pool: {kind: constant-product-venue, market: eth, liquidity: 100M USD, refillTime: 5m}
     feed: {kind: push-feed, market: eth}
     lending: {kind: cdp-lending, oracles: {ETH: feed}, routers: {ETH: pool},
-              positions: {file: positions.csv, assets: assets.csv}}
+              positions: {file: positions.csv, assets: assets.csv}, policy: top-up}
   stress:
     - {at: 10m, shock: price-jump, market: eth, size: -35 %, fall: 1h, recovery: 30d}
 limits:

@@ -44,7 +44,8 @@ public class BorrowerActionsTests
     [Fact]
     public void Borrowers_pay_the_market_price_for_the_collateral_that_they_add()
     {
-        var parameters = new CdpLending.Parameters().With(new { ResponsiveShare = 1, ReactionDelay = 0 });
+        var parameters = new CdpLending.Parameters()
+            .With(new { Policy = BorrowerPolicy.TopUp, ResponsiveShare = 1, ReactionDelay = 0 });
         var rig = new LendingRig(parameters);
         rig.Set(rig.Lending.Valuation.NamedMarketPrice, 300);
         var cashBefore = rig.Lending.Borrowers.CohortCash.AllRows.ToArray().Sum();

@@ -131,7 +131,7 @@ public class UncoveredLossTests
                 eth: {kind: gbm-market}
                 pool: {kind: constant-product-venue, market: eth}
                 feed: {kind: fixed-price-oracle, market: eth}
-                vaults: {kind: cdp-lending, oracle: feed, router: pool, initialInsuranceFund: 1M USD}
+                vaults: {kind: cdp-lending, oracle: feed, router: pool, initialInsuranceFund: 1M USD, policy: top-up}
                 perps: {kind: perpetual-margin, oracle: feed, router: pool, initialInsuranceFund: 5M USD}
                 gmx: {kind: pool-perpetuals, oracle: feed, market: eth, pool: 10M USD, openInterestCap: 30M USD}
             uncertainties: {}

@@ -84,7 +84,8 @@ public sealed class SlotLimitTests
             {{Crash}}
                 pool: {kind: constant-product-venue, market: eth, liquidity: 5B USD}
                 feed: {kind: push-feed, market: eth}
-                rich: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 100M USD}
+                rich: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 100M USD,
+                  policy: top-up}
                 perps: {kind: perpetual-margin, oracle: feed, router: pool, initialInsuranceFund: {{fund}} }
             uncertainties: {rich: [perps]}
             limits: [rich.insuranceDraw.p50 < 100B USD]
@@ -182,7 +183,7 @@ public sealed class SlotLimitTests
                 feed: {kind: push-feed, market: eth}
                 twap: {kind: twap-oracle, venue: a}
                 slow: {kind: twap-oracle, venue: a, window: 1h}
-                vaults: {kind: cdp-lending, oracle: twap, router: router}
+                vaults: {kind: cdp-lending, oracle: twap, router: router, policy: top-up}
             uncertainties: { {{replaced}}: [other] }
             limits: [vaults.badDebt.p50 < 1M USD]
             """;
@@ -215,9 +216,9 @@ public sealed class SlotLimitTests
                 copy: {kind: optimal-router, venues: [a]}
                 other: {kind: optimal-router, venues: [b]}
                 twap: {kind: twap-oracle, venue: a}
-                vaults: {kind: cdp-lending, oracle: twap, router: router}
-                twin: {kind: cdp-lending, oracle: twap, router: copy}
-                direct: {kind: cdp-lending, oracle: twap, router: b}
+                vaults: {kind: cdp-lending, oracle: twap, router: router, policy: top-up}
+                twin: {kind: cdp-lending, oracle: twap, router: copy, policy: top-up}
+                direct: {kind: cdp-lending, oracle: twap, router: b, policy: top-up}
             {{sections}}
             limits: [vaults.badDebt.p50 < 1M USD]
             """;
@@ -289,7 +290,7 @@ public sealed class SlotLimitTests
                 pool: {kind: constant-product-venue, market: eth}
                 feed: {kind: push-feed, market: eth}
                 book: {kind: balanced-portfolio, oracle: feed, router: pool}
-                lender: {kind: cdp-lending, oracle: feed, router: pool}
+                lender: {kind: cdp-lending, oracle: feed, router: pool, policy: top-up}
             uncertainties: {book: [lender]}
             limits: [book.badDebt.p50 < 10B USD]
             """);
@@ -307,8 +308,10 @@ public sealed class SlotLimitTests
         {{Crash}}
             pool: {kind: constant-product-venue, market: eth, liquidity: 5B USD}
             feed: {kind: push-feed, market: eth}
-            thin: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 10k USD}
-            rich: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 100M USD}
+            thin: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 10k USD,
+              policy: top-up}
+            rich: {kind: cdp-lending, oracle: feed, router: pool, debt: 50M USD, initialInsuranceFund: 100M USD,
+              policy: top-up}
             pricer: {kind: on-chain-pricer, exchange: {{declared}} }
         uncertainties: {}
         sweep: {pricer.exchange: [{{chosen}}]}

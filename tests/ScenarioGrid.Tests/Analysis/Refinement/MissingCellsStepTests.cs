@@ -77,7 +77,7 @@ public sealed class MissingCellsStepTests
             eth: {kind: gbm-market, spot: 2000 USD}
             pool: {kind: constant-product-venue, market: eth, liquidity: 900M USD}
             feed: {kind: push-feed, market: eth}
-            vaults: {kind: cdp-lending, oracle: feed, router: pool, cohorts: 32}
+            vaults: {kind: cdp-lending, oracle: feed, router: pool, cohorts: 32, policy: top-up}
         objectives: {loss: minimise vaults.badDebt.mean}
         {{rest}}
         """);

@@ -26,7 +26,8 @@ public sealed class LosingAttackStepTests
             pool: {kind: constant-product-venue, market: token, liquidity: 2M USD, arbitrageTiming: next-tick,
                    refillTime: 0s}
             twap: {kind: twap-oracle, venue: pool, window: 2m}
-            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %, cohorts: 4}
+            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %, cohorts: 4,
+              policy: top-up}
             guard: {kind: pause-guard, oracle: twap, deviation: 0.05, reaction: 0s, targets: lender}
           stress:
             - {name: pump, at: 2m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,

@@ -28,7 +28,8 @@ internal static class TacticCampaigns
             token: {kind: gbm-market, spot: 1 USD}
             pool: {kind: constant-product-venue, market: token, liquidity: 2M USD, arbitrageTiming: next-tick}
             twap: {kind: twap-oracle, venue: pool, window: 2m}
-            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %, cohorts: 4}
+            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %, cohorts: 4,
+              policy: top-up}
           stress:
             - {name: pump, at: 10m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
                collateral: 10M USD, targetMultiple: 1.05, sizing: fixed, holdTime: 0s}

@@ -18,7 +18,7 @@ public class CampaignInputsTests
             pool: {kind: constant-product-venue, market: eth}
             feed: {kind: push-feed, market: eth}
             spare: {kind: push-feed, market: eth}
-            lending: {kind: cdp-lending, oracle: feed, router: pool}
+            lending: {kind: cdp-lending, oracle: feed, router: pool, policy: top-up}
           stress:
             - {name: crash, shock: price-jump, market: eth, size: -10 %}
             - {name: floor, crisis: oracle-floor-2022, luna: eth, venues: pool}

@@ -49,7 +49,7 @@ public class CombinedCaseTests
                 chain: {kind: proof-of-stake-chain, market: eth}
                 feed: {kind: push-feed, market: eth, chain: chain}
                 pool: {kind: constant-product-venue, market: eth, chain: chain}
-                lending: {kind: cdp-lending, oracle: feed, router: pool, chain: chain}
+                lending: {kind: cdp-lending, oracle: feed, router: pool, chain: chain, policy: top-up}
               stress:
                 - {name: event, at: 1h, shock: {{shock}}}
             uncertainties:

@@ -109,7 +109,7 @@ public class SlotNamesTests
                 deepTwap: {kind: twap-oracle, venue: deep}
                 feed: {kind: push-feed, market: eth}
                 router: {kind: optimal-router, venues: [pool, deep]}
-                vaults: {kind: cdp-lending, oracle: twap, router: pool}
+                vaults: {kind: cdp-lending, oracle: twap, router: pool, policy: top-up}
                 l1: {kind: proof-of-stake-chain}
                 {{instance}}
             {{rest}}

@@ -47,8 +47,8 @@ public class WiringTests
                 b: {kind: composite-oracle, market: eth, sources: [a]}
                 c: {kind: composite-oracle, market: eth, sources: [b]}
                 d: {kind: composite-oracle, market: eth, sources: [c]}
-                far: {kind: cdp-lending, oracle: d, router: pool}
-                near: {kind: cdp-lending, oracle: a, router: pool}
+                far: {kind: cdp-lending, oracle: d, router: pool, policy: top-up}
+                near: {kind: cdp-lending, oracle: a, router: pool, policy: top-up}
             objectives: {loss: minimise far.badDebt.mean}
             """);
         Assert.Equal(2, new Wiring(campaign.Instances).InitialisationPasses);

@@ -56,7 +56,7 @@ public class AttackConventionTests
                 token: {kind: gbm-market}
                 pool: {kind: constant-product-venue, market: token}
                 twap: {kind: twap-oracle, venue: pool}
-                lending: {kind: cdp-lending, oracle: twap, router: pool}
+                lending: {kind: cdp-lending, oracle: twap, router: pool, policy: top-up}
               stress: [{crisis: mango-2022, oracle: twap, lending: lending, chain: chain}]
             """));
 

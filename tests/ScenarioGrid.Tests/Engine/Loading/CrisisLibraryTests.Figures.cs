@@ -86,7 +86,7 @@ public partial class CrisisLibraryTests
                 pool: {kind: constant-product-venue, market: eth, chain: ethereum}
                 book: {kind: order-book-venue, market: eth, chain: ethereum}
                 twap: {kind: twap-oracle, venue: pool}
-                vaults: {kind: cdp-lending, oracle: twap, router: pool, chain: ethereum}
+                vaults: {kind: cdp-lending, oracle: twap, router: pool, chain: ethereum, policy: top-up}
                 bridge: {kind: multisig-bridge, chain: ethereum, limit: both,
                   dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
               stress:

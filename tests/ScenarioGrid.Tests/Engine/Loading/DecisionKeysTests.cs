@@ -24,7 +24,7 @@ public class DecisionKeysTests
             pool: {kind: constant-product-venue, chain: ethereum, market: eth}
             twap: {kind: twap-oracle, chain: ethereum, venue: pool}
             router: {kind: optimal-router, chain: ethereum, venues: [pool]}
-            vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router}
+            vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, policy: top-up}
 
         """;
 

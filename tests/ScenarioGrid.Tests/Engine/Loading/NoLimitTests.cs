@@ -26,7 +26,7 @@ public class NoLimitTests
             chain: {kind: proof-of-stake-chain, market: eth}
             pool: {kind: constant-product-venue, market: eth}
             twap: {kind: twap-oracle, venue: pool}
-            vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool}
+            vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, policy: top-up}
         {{extraKeys}}
         """;
 

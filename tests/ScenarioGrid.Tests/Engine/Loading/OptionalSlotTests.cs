@@ -106,7 +106,7 @@ public class OptionalSlotTests
             prover: {kind: prover-fleet, chain: chain}
             feed: {kind: push-feed, market: eth}
             pool: {kind: constant-product-venue, market: eth}
-            vaults: {kind: cdp-lending, oracle: feed, router: pool}
+            vaults: {kind: cdp-lending, oracle: feed, router: pool, policy: top-up}
             it: {kind: {{instance}}}
             {{other}}
 

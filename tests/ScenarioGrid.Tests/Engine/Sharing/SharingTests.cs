@@ -34,7 +34,8 @@ public sealed class SharingTests
             pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 60M USD}
             feed: {kind: push-feed, chain: chain, market: eth}
             twap: {kind: twap-oracle, chain: chain, venue: pool, window: 30m}
-            vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 60M USD, cohorts: 4}
+            vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 60M USD, cohorts: 4,
+              policy: top-up}
             pulse: {kind: test-pulse, market: eth, from: 30}
           correlations:
             - {between: [btc, eth], correlation: 0.5}

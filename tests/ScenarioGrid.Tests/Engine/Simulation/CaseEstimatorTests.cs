@@ -147,7 +147,7 @@ public sealed class CaseEstimatorTests
             token: {kind: gbm-market, spot: 1 USD}
             pool: {kind: constant-product-venue, market: token, liquidity: 2M USD}
             twap: {kind: twap-oracle, venue: pool, window: 2m}
-            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, cohorts: 4}
+            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, cohorts: 4, policy: top-up}
           stress:
             - {name: pump, at: 2m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD}
         objectives: {loss: minimise a.stolen.es99, near: {report: a.stolen.es95}}

@@ -157,7 +157,8 @@ public sealed class CaseSetUpTests
             pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 60M USD}
             feed: {kind: push-feed, chain: chain, market: eth}
             twap: {kind: twap-oracle, chain: chain, venue: pool{{window}}}
-            vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 60M USD, cohorts: 4}
+            vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 60M USD, cohorts: 4,
+              policy: top-up}
           stress:
             - {at: 1h, shock: price-jump, market: eth, size: -40 %, recovery: 24h}
         measures:

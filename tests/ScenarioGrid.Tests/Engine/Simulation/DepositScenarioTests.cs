@@ -40,7 +40,7 @@ public class DepositScenarioTests
             token: {kind: gbm-market, spot: 400 USD, volatility: 50 %/yr}
             pool: {kind: constant-product-venue, market: token, liquidity: 5M USD}
             twap: {kind: twap-oracle, venue: pool, window: 30m}
-            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 50M USD, cohorts: 16,
+            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 50M USD, cohorts: 16, policy: top-up,
                      initialInsuranceFund: 0 USD, depositRunSpeed: {{runSpeed}}}
           stress:
             - {at: 12h, shock: price-jump, market: token, size: {{fall}}, fall: 1h, recovery: 0s}

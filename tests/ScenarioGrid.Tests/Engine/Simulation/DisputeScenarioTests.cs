@@ -40,7 +40,7 @@ public class DisputeScenarioTests
             pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 100M USD}
             oracle: {kind: optimistic-oracle, chain: ethereum, market: eth, lenders: vaults, fraudRate: 0 /yr,
                      window: {{window}} s}
-            vaults: {kind: cdp-lending, chain: ethereum, oracle: oracle, router: pool, debt: 50M USD}
+            vaults: {kind: cdp-lending, chain: ethereum, oracle: oracle, router: pool, debt: 50M USD, policy: top-up}
           stress:
             - {name: thieves, at: 0s, attack: stale-price-borrow, lending: vaults, venue: pool, chain: ethereum,
                budget: 10M USD, speed: 1M USD/s, buyImpact: 50 %}

@@ -41,7 +41,7 @@ public class InsuranceScenarioTests
             pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 40M USD}
             feed: {kind: push-feed, chain: chain, market: eth}
             vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 100M USD,
-                     depositRunSpeed: 4380 /yr, initialInsuranceFund: 1M USD}
+                     depositRunSpeed: 4380 /yr, initialInsuranceFund: 1M USD, policy: top-up}
             fund: {kind: insurance-fund, covered: [vaults], market: eth, capital: {{capital}}, tokenShare: {{tokens}},
                    claimRate: 0.01 /yr}
           stress:

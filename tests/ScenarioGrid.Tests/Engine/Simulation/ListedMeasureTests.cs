@@ -94,7 +94,7 @@ public class ListedMeasureTests
             other: {kind: optimal-router, venues: [{{others}}]}
             twap: {kind: twap-oracle, venue: thin}
             feed: {kind: push-feed, market: eth}
-            vaults: {kind: cdp-lending, oracle: feed, router: router, debt: 100M USD}
+            vaults: {kind: cdp-lending, oracle: feed, router: router, debt: 100M USD, policy: top-up}
           stress:
             - {at: 30m, shock: price-jump, market: eth, size: -30 %, recovery: 24h}
         measures: {all: router.cost.deep + router.cost.thin}

@@ -23,7 +23,7 @@ public class OracleChoiceScenarioTests
                        arbitrageTiming: next-tick}
                 deep: {kind: constant-product-venue, chain: l1, market: eth}
                 twap: {kind: twap-oracle, venue: pool, window: 10m}
-                vaults: {kind: cdp-lending, chain: l1, oracle: twap, router: deep, debt: 50M USD}
+                vaults: {kind: cdp-lending, chain: l1, oracle: twap, router: deep, debt: 50M USD, policy: top-up}
               stress:
                 - {at: 1h, attack: twap-manipulation, target: twap, lending: vaults, chain: l1, budget: 120M USD,
                    fixed: all,

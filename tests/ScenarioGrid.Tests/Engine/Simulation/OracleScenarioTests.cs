@@ -39,7 +39,7 @@ public class OracleScenarioTests
             """ + Markets + """
                 twap: {kind: twap-oracle, venue: pool}
                 vaults: {kind: cdp-lending, oracle: twap, router: router, debt: 15M USD, positionSize: 20k USD,
-                         initialUtilisation: 60 %, cohorts: 16, liquidationThreshold: 78 %}
+                         initialUtilisation: 60 %, cohorts: 16, liquidationThreshold: 78 %, policy: top-up}
               stress:
                 - {at: 1h, shock: price-jump, market: token, size: -45 %, fall: 2h, recovery: 0s}
             sweep:
@@ -72,7 +72,7 @@ public class OracleScenarioTests
                     feed: {kind: push-feed, market: token}
                     safe: {kind: composite-oracle, market: token, sources: [twap, ema, feed]}
                     vaults: {kind: cdp-lending, oracle: {{oracle}}, router: router, debt: 15M USD,
-                             initialUtilisation: 60 %, cohorts: 16, liquidationThreshold: 78 %}
+                             initialUtilisation: 60 %, cohorts: 16, liquidationThreshold: 78 %, policy: top-up}
                   stress:
                     - {name: push, at: 2m, attack: twap-manipulation, target: twap, lending: vaults, budget: 60M USD,
                        collateral: 8M USD, targetMultiple: 1.7, holdTime: 1m}

@@ -169,7 +169,7 @@ public class PriceAttackScenarioTests
                 deeper: { {{Pool}}, liquidity: 2M USD },
                 exchange: { {{Pool}}, liquidity: 100M USD },
                 oracle: { {{oracle}} },
-                lender: {kind: cdp-lending, oracle: oracle, router: exchange, debt: 2M USD,
+                lender: {kind: cdp-lending, oracle: oracle, router: exchange, debt: 2M USD, policy: top-up,
                          initialUtilisation: {{(hasLittleCash ? 95 : 5)}} %},
                 perpetuals: {kind: pool-perpetuals, oracle: oracle, openInterestCap: 100k USD} },
               stress: [{name: push, at: 10m, attack: twap-manipulation, target: oracle, holdTime: 0s, {{attack}} }] }

@@ -95,7 +95,7 @@ public class RouteScenarioTests
                 way: {kind: venue-route, market: eth, first: pair, second: bitcoin}
                 router: {kind: optimal-router, venues: [{{venues}}]}
                 feed: {kind: push-feed, market: eth}
-                vaults: {kind: cdp-lending, oracle: feed, router: router, debt: 300M USD, cohorts: 32}
+                vaults: {kind: cdp-lending, oracle: feed, router: router, debt: 300M USD, cohorts: 32, policy: top-up}
               correlations:
                 - {between: [eth, btc], correlation: 0.84}
               stress:

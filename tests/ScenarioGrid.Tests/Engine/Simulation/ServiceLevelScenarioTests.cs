@@ -20,7 +20,7 @@ public class ServiceLevelScenarioTests
             sidechain: {kind: proof-of-stake-chain, market: eth}
             pool: {kind: constant-product-venue, chain: sidechain, market: eth}
             feed: {kind: push-feed, chain: sidechain, market: eth}
-            vaults: {kind: cdp-lending, chain: sidechain, oracle: feed, router: pool}
+            vaults: {kind: cdp-lending, chain: sidechain, oracle: feed, router: pool, policy: top-up}
             all: {kind: service-level, parts: [sidechain, pool, feed, vaults]}
         """;
 

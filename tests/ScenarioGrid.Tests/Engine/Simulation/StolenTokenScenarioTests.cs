@@ -51,9 +51,9 @@ public sealed class StolenTokenScenarioTests : IDisposable
             other-pool: {kind: constant-product-venue, market: other}
             rate: {kind: exchange-rate-oracle, market: wrapped, maxRateGrowth: 9.68 %/yr}
             pair: {kind: cdp-lending, oracle: rate, router: north-pool, debt: 20M USD, initialUtilisation: 50 %,
-                   liquidationThreshold: 85 %, borrowGap: 5 %, cohorts: 8, rateElasticity: 0}
+                   liquidationThreshold: 85 %, borrowGap: 5 %, cohorts: 8, rateElasticity: 0, policy: top-up}
             multi: {kind: cdp-lending, oracles: {WRAPPED: rate}, routers: {WRAPPED: south-pool}, attackAsset: WRAPPED,
-                    positions: {file: positions.csv, assets: assets.csv}, supplyCap: 50M USD}
+                    positions: {file: positions.csv, assets: assets.csv}, supplyCap: 50M USD, policy: top-up}
             guard: {kind: outflow-guard, watched: bridge, freezes: [pair, multi], sampleInterval: 1m, reaction: 1d,
                     averagingPeriod: 10m}
           stress:

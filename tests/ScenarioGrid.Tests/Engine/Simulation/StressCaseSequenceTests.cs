@@ -80,7 +80,7 @@ public class StressCaseSequenceTests
                 eth: {kind: gbm-market}
                 pool: {kind: constant-product-venue, market: eth, liquidity: {{liquidity}}, fee: 30 bps}
                 twap: {kind: twap-oracle, venue: pool, window: 30m}
-                vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD}
+                vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD, policy: top-up}
               stress:
                 - {at: 1h, shock: price-jump, recovery: 24h, market: eth, size: -40 %, severity: {{severity}}}
             objectives:

@@ -76,7 +76,7 @@ public class StressInputTests
           instances:
             eth: {kind: gbm-market, volatility: 1 %/yr}
             pool: {kind: constant-product-venue, market: eth, liquidity: 20M USD, fee: 30 bps}
-            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD}
+            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD, policy: top-up}
             twap: {kind: twap-oracle, venue: pool, window: 30m}
             {{guard}}
           stress:

@@ -55,7 +55,7 @@ public class SubstituteInstanceTests
             btc: {kind: gbm-market}
             pool: {kind: constant-product-venue, market: eth, liquidity: 20M USD, fee: 30 bps}
             twap: {kind: twap-oracle, venue: pool, window: 30m}
-            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD}
+            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD, policy: top-up}
           correlations: [{between: [eth, btc], correlation: 0.8}]
           stress:
             - {at: 1h, shock: price-jump, market: eth, size: -40 %, recovery: 24h}

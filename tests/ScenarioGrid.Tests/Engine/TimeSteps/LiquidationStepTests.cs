@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Engine.TimeSteps;
 /// <summary>Liquidations on uniform grids, compared with the result at one block per tick.</summary>
 public class LiquidationStepTests
 {
-    private const string Lender = "debt: 120M USD, cohorts: 16";
+    private const string Lender = "debt: 120M USD, cohorts: 16, policy: top-up";
     private const string Exchange = "kind: perpetual-margin, openInterest: 100M USD, leverage: 2.5, "
         + "leverageSpread: 0.8, initialMargin: 10 %, initialInsuranceFund: 100M USD";
 

@@ -367,7 +367,7 @@ public class DecisionMemoTests
                 chain: {kind: proof-of-stake-chain}
                 pool: {kind: constant-product-venue, market: eth, refillTime: 1m}
                 twap: {kind: twap-oracle, venue: pool}
-                vaults: {kind: cdp-lending, oracle: twap, router: pool}
+                vaults: {kind: cdp-lending, oracle: twap, router: pool, policy: top-up}
               stress:
                 - {attack: twap-manipulation, at: 10m, target: twap, lending: vaults}
             sweep: {vaults.liquidationThreshold: [75 %, 80 %, 85 %]}

@@ -13,7 +13,7 @@ scenario:
     eth-pool: {kind: constant-product-venue, market: eth, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
     router: {kind: optimal-router, venues: [eth-pool]}
     aave: {kind: cdp-lending, oracle: eth-feed, router: router, debt: 10M USD, cohorts: 8, ratioHigh: 1.25,
-      responsiveShare: 0 %}
+      responsiveShare: 0 %, policy: top-up}
   stress:
     - {at: 1h, shock: price-jump, market: eth, size: -10 %, fall: 0s, recovery: 0s}
     - {name: eth-pool-pause, at: 50m, shock: pause, target: eth-pool, for: 130m}

@@ -11,6 +11,6 @@ scenario:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 0 %/yr}
     eth-feed: {kind: push-feed, market: eth, latency: 0s, nodeDelay: 0s, nodeBias: 0, nodeNoise: 0}
     eth-pool: {kind: constant-product-venue, market: eth, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
-    aave: {kind: cdp-lending, oracle: eth-feed, router: eth-pool, cohorts: 8}
+    aave: {kind: cdp-lending, oracle: eth-feed, router: eth-pool, cohorts: 8, policy: top-up}
 objectives:
   answer: minimise aave.capitalEfficiency.mean

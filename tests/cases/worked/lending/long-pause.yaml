@@ -11,7 +11,7 @@ scenario:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 0 %/yr}
     eth-feed: {kind: push-feed, market: eth, latency: 0s, nodeDelay: 0s, nodeBias: 0, nodeNoise: 0}
     eth-pool: {kind: constant-product-venue, market: eth, fee: 0 %, turnover: 0 /yr, liquidity: 100B USD}
-    aave: {kind: cdp-lending, oracle: eth-feed, router: eth-pool, cohorts: 8, ltv: 50 %}
+    aave: {kind: cdp-lending, oracle: eth-feed, router: eth-pool, cohorts: 8, ltv: 50 %, policy: top-up}
   stress:
     - {name: aave-pause, at: 2h, shock: pause, target: aave, for: 18h}
 objectives:

@@ -14,7 +14,8 @@ public sealed class MarketDepthFormatTests : IDisposable
     private const string Lender = """
             chain: {kind: proof-of-stake-chain, market: eth}
             feed: {kind: push-feed, chain: chain, market: eth}
-            lending: {kind: cdp-lending, chain: chain, oracle: feed, router: subject, debt: 20M USD, cohorts: 16}
+            lending: {kind: cdp-lending, chain: chain, oracle: feed, router: subject, debt: 20M USD, cohorts: 16,
+              policy: top-up}
           stress:
             - {at: 1h, shock: price-jump, market: eth, size: -25 %, recovery: 24h}
 
