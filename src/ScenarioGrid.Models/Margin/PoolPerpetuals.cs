@@ -62,6 +62,7 @@ namespace ScenarioGrid.Models.Margin;
 [Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
 [Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
 [Slot("market", "Market of the underlying asset. Without it, the market that the oracle tracks is used.")]
+[DefiningMechanism("the fees that traders pay to the pool", "tradeFee", "borrowFee")]
 [MainParameters(
     "pool", "openInterestCap", "tradeFee", "leverage", "maintenanceMargin", "reserveFactor", "borrowFee", "volume",
     "informedVolume", "maxPriceAge")]

@@ -43,6 +43,7 @@ namespace ScenarioGrid.Models.Oracles;
 [FeedPricesMarket]
 [Slot("feed", "Oracle of the principal token itself, from whose price the yield is derived.")]
 [Slot("market", "Market of the principal token that is priced.")]
+[DefiningMechanism("the discount to face value", "maxYield")]
 [MainParameters("discount", "maxYield", "isPegged", "updateInterval", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component

@@ -43,6 +43,7 @@ namespace ScenarioGrid.Models.Staking;
 [Component("restaking-network", Family.Staking)]
 [Protocol("EigenLayer", "Symbiotic", Scope = "Generic model of operators whose stake secures several services.")]
 [Slot("stake", "Validators whose stake is restaked.")]
+[DefiningMechanism("the stake that secures the services", "restakedShare")]
 [MainParameters(
     "restakedShare", "services", "value", "operators", "operatorsPerService", "threshold", "payment", "attackRate",
     "operatorFaults")]
