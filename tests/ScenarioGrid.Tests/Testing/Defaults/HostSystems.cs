@@ -86,7 +86,8 @@ internal static class HostSystems
     {
         string[] candidates = [.. Changes[kind], Market, Feed, Pool, $"victim: {{{Loans}}}"];
         var instances = candidates.DistinctBy(instance => instance.Split(':')[0]);
-        var limit = candidates.Intersect([Vault, Fund]).Any() ? "victim.lost.p50 < 5 %" : "victim.badDebt.p50 < 600k USD";
+        var isFund = candidates.Intersect([Vault, Fund]).Any();
+        var limit = isFund ? "victim.lost.p50 < 5 %" : "victim.badDebt.p50 < 600k USD";
         return TestCampaigns.Parse($$"""
             version: 1
             campaign: {{kind}}
