@@ -29,7 +29,6 @@ scenario:
     - {name: miner, at: 10d, attack: double-spend, target: btc-desk, budget: 30M USD}
     - {name: staker, at: 10d, attack: double-spend, target: eth-desk, budget: 30M USD}
 measures:
-  loss: btc-desk.expectedLoss + eth-desk.expectedLoss
   cost: btc-desk.expectedLoss + btc-desk.waitingCost + eth-desk.expectedLoss + eth-desk.waitingCost
 sweep:
   btc-desk.confirmations: [3 blocks, 6 blocks, 12 blocks, 24 blocks]
@@ -49,5 +48,4 @@ objectives:
 limits:
   - btc-desk.isExploited.prob < 2 %
   - eth-desk.isExploited.prob < 2 %
-  - loss.mean < 100k USD
   - btc-desk.delay.mean < 12h

@@ -11,7 +11,7 @@ scenario:
   horizon: 6h
   tick: 30s
   instances:
-    sol: {kind: merton-jump-market, spot: 220 USD, volatility: 90 %/yr}
+    sol: {kind: merton-jump-market, spot: 220 USD, volatility: 90 %/yr, assetClass: major}
     sequencer: {kind: proof-of-stake-chain, market: sol, gasLimit: 36M gas}
     contracts: {kind: constant-product-venue, chain: sequencer, market: sol, liquidity: 400M USD, fee: 5 bps}
     feed: {kind: push-feed, chain: sequencer, market: sol}

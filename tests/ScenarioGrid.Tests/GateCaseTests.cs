@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Testing.Relations;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Testing.Relations;
 
 namespace ScenarioGrid.Tests;
 
@@ -16,6 +17,7 @@ namespace ScenarioGrid.Tests;
 /// <c>controls</c> resemble the cases, but are sound. Those in <c>tests/cases/security</c> follow real thefts.
 /// The first line of an unsound campaign names its status and the finding that explains it, as in
 /// <c># Expected: NotTested HorizonTooShort</c>, or else <c>Rejected</c> and the code of its only error.
+/// A line such as <c># Weaker: bridge.threshold=1</c> names a change that must not improve the status.
 /// </remarks>
 public class GateCaseTests
 {
@@ -51,6 +53,12 @@ public class GateCaseTests
             case ["#", "Expected:", var status and not nameof(RunStatus.Pass), var code]:
                 var assessment = await AssessAsync(Folder, name);
                 AssertRefused(Enum.Parse<RunStatus>(status), Enum.Parse<FindingCode>(code), assessment);
+                foreach (var weakening in SmallSystem.ReadWeakenings(Path.Combine(Folder, name + ".yaml")))
+                {
+                    var weaker = await AssessAsync(Folder, name, weakening);
+                    Assert.True(weaker.Status == RunStatus.Fail || weaker.Status == assessment.Status, weakening);
+                }
+
                 break;
             default:
                 Assert.Fail($"{name}.yaml must start with '# Expected: STATUS CODE', and must not expect a pass.");
@@ -86,15 +94,16 @@ public class GateCaseTests
     private static IEnumerable<FindingCode> GetErrors(RunAssessment assessment) =>
         assessment.Findings.Where(finding => finding.Severity == FindingSeverity.Error).Select(finding => finding.Code);
 
-    private static Campaign Load(string folder, string name) =>
-        CampaignLoader.Load(Path.Combine(folder, name + ".yaml"), BuiltInComponents.Catalog);
+    private static Campaign Load(string folder, string name, params string[] overrides) =>
+        CampaignLoader.Load(Path.Combine(folder, name + ".yaml"), BuiltInComponents.Catalog, overrides);
 
     private static TheoryData<string> ListCampaigns(string folder) =>
         [.. Directory.GetFiles(folder, "*.yaml").Select(file => Path.GetFileNameWithoutExtension(file))];
 
-    private static async Task<RunAssessment> AssessAsync(string folder, string name)
+    private static async Task<RunAssessment> AssessAsync(string folder, string name, params string[] overrides)
     {
-        var result = await CampaignRunner.RunAsync(Load(folder, name), new CampaignRunOptions { Workers = 1 });
+        var campaign = Load(folder, name, overrides);
+        var result = await CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 1 });
         return result.Assessment;
     }
 

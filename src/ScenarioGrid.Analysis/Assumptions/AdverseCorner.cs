@@ -15,11 +15,16 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
 
     private readonly Assumption[] _listed = Array.FindAll(varied.Assumptions, assumption => assumption.IsListed);
 
+    private bool IsComplete => _listed.Aggregate(1.0, (count, input) => count * input.Ends.Length) <= MaxCorners;
+
+    /// <summary>Returns the corners that differ from the stated values, or a sample if there are many.</summary>
+    public List<double[]> ListChanged() =>
+        [.. (IsComplete ? ListCorners() : SampleCorners()).Where(corner => varied.Set(corner).Any())];
+
     /// <summary>Simulates the worst corners for some limits. A listed value that is unusable gives an error.</summary>
     public List<(double[] Values, CellResult Result)> Run(IEnumerable<int> limits)
     {
-        var isComplete = _listed.Aggregate(1.0, (count, input) => count * input.Ends.Length) <= MaxCorners;
-        var corners = (isComplete ? ListCorners() : SampleCorners()).Where(c => varied.Set(c).Any()).ToList();
+        var corners = ListChanged();
         if (corners.Count == 0)
         {
             return [];
@@ -44,12 +49,11 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
             return [obvious];
         }
 
-        var worst = limits.SelectMany(limit => FindWorst(valid, limit, isComplete)).Distinct().ToList();
+        var worst = limits.SelectMany(limit => FindWorst(valid, limit)).Distinct().ToList();
         return Simulate(worst, varied.Stated.Paths).FindAll(corner => !VariedCase.ViolatesConstraint(corner.Result));
     }
 
-    private IEnumerable<double[]> FindWorst(
-        List<(double[] Values, CellResult Result)> pilot, int limit, bool isComplete)
+    private IEnumerable<double[]> FindWorst(List<(double[] Values, CellResult Result)> pilot, int limit)
     {
         var samples = pilot.ConvertAll(c => (c.Values, Sample: new LimitSample(varied.Campaign, limit, c.Result)));
         var ties = samples.GroupBy(corner => corner.Sample.Harm, corner => corner.Values).MaxBy(group => group.Key)!;
@@ -57,7 +61,7 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
         // A sample of the corners probably lacks the worst, so the ends that are worse on average are combined too.
         double FindAdverseEnd(Assumption input, int index) => samples.GroupBy(corner => corner.Values[index])
             .MaxBy(group => group.Aggregate(0.0, (sum, corner) => sum + corner.Sample.MeanHarm) / group.Count())!.Key;
-        return isComplete ? ties.Take(MaxTies) : [ties.First(), [.. _listed.Select(FindAdverseEnd)]];
+        return IsComplete ? ties.Take(MaxTies) : [ties.First(), [.. _listed.Select(FindAdverseEnd)]];
     }
 
     private IEnumerable<double[]> ListCorners() => _listed.Aggregate(

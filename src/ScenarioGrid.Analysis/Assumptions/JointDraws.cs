@@ -49,6 +49,14 @@ internal sealed class JointDraws(VariedCase varied)
         }
     }
 
+    /// <summary>Returns the requests for the fewest draws, each with the fewest paths.</summary>
+    public static IEnumerable<CaseRequest> CreateSmallestSample(VariedCase varied)
+    {
+        var draws = new JointDraws(varied);
+        return draws.GetNextRound()
+            .Select(number => draws.CreateRequest(number, varied.Draw(number)) with { Paths = MinPathsPerDraw });
+    }
+
     public LimitSample GetSample(int limit) => new(varied.Campaign, limit, _results);
 
     /// <summary>Returns true if more draws are not allowed, or are unlikely to change the answer for a limit.</summary>

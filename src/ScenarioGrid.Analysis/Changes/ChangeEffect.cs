@@ -11,10 +11,10 @@ namespace ScenarioGrid.Analysis.Changes;
 
 /// <summary>The test of whether a run is evidence about one change.</summary>
 /// <remarks>
-/// Any change must affect an exact or simulated figure. One that allows more credit must also reach the limits: the
-/// new loans must be simulated, or an exact figure that has a limit must show them. Any other bound that is
-/// loosened must be reached in some case, or worsen such a figure. A change that raises an annual loss must use the
-/// headroom of a limit.
+/// A change must affect an exact or simulated figure, unless the proposal meets its limits and the change is tighter
+/// or a filled bound. One that allows more credit must also reach the limits: the new loans must be simulated, or an
+/// exact figure that has a limit must show them. Any other bound that is loosened must be reached in some case, or
+/// worsen such a figure. A change that raises an annual loss must use the headroom of a limit.
 /// </remarks>
 internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
 {
@@ -25,6 +25,9 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         [.. campaign.Limits.SelectMany(campaign.GetTerms)];
 
     private readonly List<FigureShift> _figures = FigureShift.ListForChange(cases, change);
+
+    /// <summary>True if the changed configuration meets its limits.</summary>
+    public bool MeetsLimits { get; init; }
 
     private BookReserves? Reserves => change.GetBook(change.Proposed) is { } book ? BookReserves.Get(book) : null;
 
@@ -103,7 +106,11 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         return mayAllowLoans ? UntestedReason.NewLoans : UntestedReason.NoEffect;
     }
 
-    private UntestedReason? RequireEffect() => HasEffect() ? null : UntestedReason.NoEffect;
+    private UntestedReason? RequireEffect()
+    {
+        var isFullySimulated = change.Tightens || change is { IsBound: true, IsTakenUp: true };
+        return (MeetsLimits && isFullySimulated) || HasEffect() ? null : UntestedReason.NoEffect;
+    }
 
     /// <summary>Returns true if some case reaches the proposed bound, so that a looser one changes a loss.</summary>
     private bool IsReached()
@@ -149,7 +156,8 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         return liquidatable > RiskReductionStep.MaxLiquidatableShare * today.All.Sum(r => r.Borrowed * r.Asset.Price);
     }
 
-    private bool HasEffect() =>
+    /// <summary>Returns true if the change affects an exact or simulated figure.</summary>
+    public bool HasEffect() =>
         GetBooks().Any(MovesBook) || _figures.Exists(shift => shift.HasEffect()) || MovesSimulation(IsResponse);
 
     private static bool MovesBook((PositionBook Before, PositionBook After) books)

@@ -41,19 +41,19 @@ internal sealed class ChangeEffectStep : IDecisionStep
 
         var cases = new PairedCases(state, cell, runner);
         var axes = changes.GroupBy(change => change.Index).ToList();
-        var untested = axes.Select(members => FindGap(members, changes, cases)).OfType<UntestedChange>().ToList();
+        var untested = axes.Select(members => FindGap(members, changes, cases, cell)).OfType<UntestedChange>().ToList();
         var withoutEffect = untested.Count(change => change is { Reason: UntestedReason.NoEffect, Member: null });
         return new ChangeCheck(cell.Index, untested) { HasNoEffect = withoutEffect >= Math.Max(axes.Count, 1) };
     }
 
     /// <summary>Returns the gap of an axis. One untested member leaves its whole group untested.</summary>
     private static UntestedChange? FindGap(
-        IGrouping<int, SettingChange> members, List<SettingChange> all, PairedCases cases)
+        IGrouping<int, SettingChange> members, List<SettingChange> all, PairedCases cases, EvaluatedCell cell)
     {
         var withoutEffect = new List<SettingChange>();
         foreach (var change in members)
         {
-            switch (new ChangeEffect(cases.Campaign, change, cases).FindGap(all))
+            switch (new ChangeEffect(cases.Campaign, change, cases) { MeetsLimits = cell.MeetsLimits }.FindGap(all))
             {
                 case { Reason: UntestedReason.NoEffect }:
                     withoutEffect.Add(change);

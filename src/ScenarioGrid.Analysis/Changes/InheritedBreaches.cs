@@ -1,8 +1,10 @@
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 
@@ -14,9 +16,10 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <item>Every change is tighter, neutral, or a filled cap whose loans have a limit on their loss rate.</item>
 /// <item>The limit is an upper limit in dollars, which the current configuration's estimate breaches.</item>
 /// <item>In every required case, on the same paths, the proposal adds at most 2 % of the limit.</item>
+/// <item>If the proposal admits loans, that also holds when the assumed inputs vary.</item>
 /// <item>Little becomes liquidatable at once, and no annual loss rises.</item>
 /// </list>
-/// A probability or a share is never inherited, because it can stay level while the loss grows.
+/// A probability, a share or a payment from a fund is never inherited, because it can stay level while the loss grows.
 /// </remarks>
 internal static class InheritedBreaches
 {
@@ -57,7 +60,7 @@ internal static class InheritedBreaches
         bool IsWorsened(int limit) => proposed.Exists(after =>
             FindTwin(today, after) is { } before && !AddsLittle(campaign, limit, before.Criteria, after.Criteria));
         bool IsCandidate(int limit) =>
-            IsUpperAmount(campaign, campaign.Limits[limit]) && IsBreachedByBoth(limit) && !IsWorsened(limit);
+            ShowsAddedLoss(campaign, campaign.Limits[limit]) && IsBreachedByBoth(limit) && !IsWorsened(limit);
         return [.. Enumerable.Range(0, campaign.Limits.Count).Where(IsCandidate)];
     }
 
@@ -92,12 +95,33 @@ internal static class InheritedBreaches
         var proposed = RequiredCase.FindAll(campaign, proposal, state.GetResult(proposal.Index));
         bool HoldsAsStated(RequiredCase after) =>
             FindTwin(today, after) is { } before ? AllAddLittle(before.Criteria, after.Criteria) : Holds(after.Request);
-        var areExact = Array.TrueForAll(limits, limit => campaign.Limits[limit].IsExact);
-        return proposed.TrueForAll(HoldsAsStated) && (areExact || proposed.TrueForAll(HoldsLater));
+        bool HoldsWhenVaried(int limit) =>
+            new VariedComparison(campaign, limit, CreateTightestCase(campaign, proposal, proposed, limit), runner)
+                .AddsAtMost(MaxAddedShare * campaign.Limits[limit].Limit, current.Settings);
+
+        var simulated = Array.FindAll(limits, limit => !campaign.Limits[limit].IsExact);
+        var admitsLoans = SettingChange.FindAll(campaign, current.Settings, proposal.Settings).Exists(AdmitsLoans);
+        return proposed.TrueForAll(HoldsAsStated)
+            && (simulated.Length == 0 || proposed.TrueForAll(HoldsLater))
+            && (!admitsLoans || Array.TrueForAll(simulated, HoldsWhenVaried));
     }
 
-    private static bool IsUpperAmount(Campaign campaign, LimitSpec limit) =>
-        limit.IsUpper && campaign.GetUnit(limit.Measure, limit.Statistic) == Usd.Info;
+    /// <summary>Returns the case with the largest loss, with its stresses run to their end.</summary>
+    private static VariedCase CreateTightestCase(
+        Campaign campaign, EvaluatedCell proposal, List<RequiredCase> cases, int limit)
+    {
+        // A case that is judged by medians applies only at the stated values. Of equal cases, the last counts.
+        var tightest = cases.Where(required => !campaign.UsesMedians(required.Request.Settings))
+            .OrderBy(required => required.Criteria[campaign.Objectives.Count + limit].Value).LastOrDefault(cases[0]);
+        var stated = tightest.Request with { Paths = campaign.Paths };
+        var continued = ContinuedCase.Create(campaign, proposal, stated);
+        var request = continued?.ReplacesStated(campaign.Limits[limit]) == true ? continued.Request : stated;
+        return new VariedCase(new ScenarioPlan(campaign), tightest.Id.StressCase, request);
+    }
+
+    private static bool ShowsAddedLoss(Campaign campaign, LimitSpec limit) =>
+        limit.IsUpper && campaign.GetUnit(limit.Measure, limit.Statistic) == Usd.Info
+        && campaign.GetTerms(limit).All(term => campaign.Measures[term].Port.PaidFrom is null);
 
     /// <summary>Returns the case of the current configuration that has the same stresses and paths, or null.</summary>
     private static RequiredCase? FindTwin(List<RequiredCase> today, RequiredCase proposed)
@@ -122,12 +146,16 @@ internal static class InheritedBreaches
             return false;
         }
 
-        // A first cap counts as tighter, but it is filled like a higher one.
-        var isCap = change.IsCap || change is { IsBound: true, IsTakenUp: true };
-        var admitsLoans = isCap && (change.Loosens || change.Current[change.Index] is Quantity.None);
-        return admitsLoans
+        return AdmitsLoans(change)
             ? campaign.IsFilledCap(change.Axis) && ListLossRateKeys(change).All(key => HasLimit(campaign, change, key))
             : change.Tightens || change.IsNeutral;
+    }
+
+    /// <remarks>A first cap counts as tighter, but it is filled like a higher one.</remarks>
+    private static bool AdmitsLoans(SettingChange change)
+    {
+        var isCap = change.IsCap || change is { IsBound: true, IsTakenUp: true };
+        return isCap && (change.Loosens || change.Current[change.Index] is Quantity.None);
     }
 
     /// <summary>Returns the keys of the loss rates that cover the loans under a cap. Null stands for all loans.

@@ -85,7 +85,8 @@ internal sealed class PairedCases
     public bool DiffersInSpread(CellResult before, CellResult after, int measure) =>
         Differs(before, after, measure, mean => mean.StandardError);
 
-    private static CaseRequest Configure(CaseRequest inCase, double[] settings) =>
+    /// <summary>Returns the request for the same case in another configuration.</summary>
+    public static CaseRequest Configure(CaseRequest inCase, double[] settings) =>
         inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] };
 
     private bool Differs(CellResult before, CellResult after, int measure, Func<Estimate, double> select)

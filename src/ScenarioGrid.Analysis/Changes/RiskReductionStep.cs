@@ -14,6 +14,7 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <remarks>
 /// Every change must be declared tighter, little may become liquidatable at once, and no limited measure may be worse
 /// in any case: at the horizon, at its peak, or once the stress has run its course. No annual loss may rise.
+/// At least one change must have an effect.
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
@@ -43,6 +44,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         var cases = new PairedCases(state, proposal, runner);
         var lowersRisk = IsEligible(state, current, proposal, changes)
             && !FigureShift.ListForProposal(cases, changes[0]).Any(shift => shift.RaisesAnnualLoss())
+            && changes.Exists(change => new ChangeEffect(cases.Campaign, change, cases).HasEffect())
             && LowersRisk(state, proposal, changes, cases);
         var onlyExisting = lowersRisk && !proposal.MeetsLimits && changes.TrueForAll(change => change.IsOfLender)
             && !HasNewLoans(cases.Campaign, proposal, cases);

@@ -65,8 +65,11 @@ public enum FindingCode
     /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>
     ProposalOmitted,
 
-    /// <summary>An attack route that no case stages is both likelier and larger than the staged ones.</summary>
+    /// <summary>The attack routes that no shock stages, and that take more than is allowed, are too frequent.</summary>
     RouteNotStaged,
+
+    /// <summary>An attack route takes more than is allowed, and is not shown to cost more than it takes.</summary>
+    RouteProfitable,
 
     /// <summary>A limited annual loss leaves out a route that has no rate.</summary>
     RouteNotRated,

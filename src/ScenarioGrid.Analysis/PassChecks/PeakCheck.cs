@@ -9,7 +9,7 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// <summary>The check that a limit on a final loss also holds at the peak of that loss.</summary>
 /// <remarks>
 /// Open accounts are valued at the end of a run. After a recovery, a lender whose keepers failed to act can therefore
-/// show less bad debt than one whose keepers acted.
+/// show less bad debt than one whose keepers acted. A target for the end has no peak.
 /// </remarks>
 internal sealed class PeakCheck : IPassCheck
 {
@@ -22,9 +22,12 @@ internal sealed class PeakCheck : IPassCheck
     /// <inheritdoc/>
     public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases)
     {
+        var campaign = inspector.Campaign;
         var getLimits = inspector.AnalyseByWiring(FindLimitsWithPeaks);
-        inspector.Run(cases.Where(c => getLimits(c).Length > 0).Select(c => CreateScreening(inspector, c)));
-        return cases.Select(required => Examine(inspector, required, getLimits(required)));
+        var limits = cases.ToDictionary(required => required.Id, required => Array.FindAll(
+            getLimits(required), i => !WorstValues.IsTarget(campaign, campaign.Limits[i], required.Request.Settings)));
+        inspector.Run(cases.Where(c => limits[c.Id].Length > 0).Select(c => CreateScreening(inspector, c)));
+        return cases.Select(required => Examine(inspector, required, limits[required.Id]));
     }
 
     private static int[] FindLimitsWithPeaks(Campaign campaign)

@@ -40,9 +40,12 @@ public static class StressMapper
         }
 
         var isAsSwept = stated is { Overrides.Count: 0, Continuation: null } && !cell.IsStopped;
-        var tested = isAsSwept
+        var wired = new ScenarioPlan(campaign).WiringVariants.ResolveCampaign(campaign, cell.Settings);
+        var hasPeaks = campaign.Limits.Any(spec => WorstValues.FindTermsWithPeaks(wired, spec).Any());
+        var testedPaths = isAsSwept ? result.Paths : campaign.Paths;
+        var tested = isAsSwept && !hasPeaks
             ? GetLimits(campaign, result)
-            : (await SimulateAsync([[]], campaign.Paths).ConfigureAwait(false))[0];
+            : (await SimulateAsync([[]], testedPaths).ConfigureAwait(false))[0];
         var inputs = new ScenarioInputs(campaign, cell.Settings) { Horizon = horizon };
         var builder = new MapBuilder(inputs, limit, tested, SimulateAsync);
         return tested.Length == 0 ? null : await builder.BuildAsync(cell.Settings).ConfigureAwait(false);
@@ -63,6 +66,7 @@ public static class StressMapper
             return (null, campaign);
         }
 
+        campaign = campaign.WithPeaks();
         var figures = campaign.Limits.Select(limit => WhatIf.GetFigureName(campaign, limit)).ToList();
         async Task<Estimate[][]> SimulateAsync(IReadOnlyList<MapChange[]> cases, int paths)
         {
@@ -127,7 +131,7 @@ public static class StressMapper
         var worst = tactics.Where(attack => GetMargin(attack) < cell.Limits[limit].Margin).MinBy(GetMargin);
         var request = new CaseRequest(cell.Settings, campaign.Paths)
         {
-            Overrides = worst?.Tactic ?? [], MeasuresOnlyCriteria = true,
+            Overrides = worst?.Tactic ?? [], MeasuresOnlyCriteria = true, MeasuresPeaks = true,
         };
         var continued = ContinuedCase.Create(campaign, cell, request);
         var simulated = campaign.Limits.Where(spec => !spec.IsExact);

@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -18,6 +19,29 @@ public static class WorstValues
                 yield return term;
             }
         }
+    }
+
+    /// <summary>Returns true if a limit with a peak is not met at the start, and so is a target for the end.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="limit">The limit, such as a loss below zero.</param>
+    /// <param name="settings">The settings of the case.</param>
+    /// <remarks>Old bad debt or an empty reserve makes no target, which would favour the weaker system.</remarks>
+    public static bool IsTarget(Campaign campaign, LimitSpec limit, double[] settings)
+    {
+        var measure = campaign.Measures[limit.Measure];
+        if (measure.PricedParameters.Count + measure.FigureTerms.Count > 0)
+        {
+            return false;
+        }
+
+        var start = measure.Offset;
+        foreach (var (position, term) in campaign.GetTerms(limit).Index())
+        {
+            var factor = measure.IsSum ? measure.Factors[position] : 1;
+            start += factor * GetInitialValue(campaign, campaign.Measures[term], settings);
+        }
+
+        return double.IsFinite(start) && limit.Evaluate(Estimate.Exact(start, 1)).Verdict != Verdict.Pass;
     }
 
     /// <summary>Returns the index of each measure within a limit, with 1 if more is worse, and otherwise -1.</summary>
@@ -48,7 +72,9 @@ public static class WorstValues
         LimitSpec[] limits = [.. campaign.Limits];
         if (request.MeasuresPeaks)
         {
-            foreach (var term in limits.SelectMany(limit => FindTermsWithPeaks(wired, limit)))
+            var withPeaks = limits.Where(
+                limit => FindTermsWithPeaks(wired, limit).Any() && !IsTarget(campaign, limit, request.Settings));
+            foreach (var term in withPeaks.SelectMany(limit => FindTermsWithPeaks(wired, limit)))
             {
                 measures[term] = measures[term] with { Extreme = wired.Measures[term].Port.Peak };
             }
@@ -67,6 +93,34 @@ public static class WorstValues
         }
 
         return campaign with { Measures = measures, Limits = limits };
+    }
+
+    /// <summary>Returns the campaign with the peaks that apply in its first configuration.</summary>
+    internal static Campaign MeasurePeaks(Campaign campaign)
+    {
+        var settings = new CellGrid(campaign.Sweep, campaign.Seed).Settings(0);
+        var request = new CaseRequest(settings, campaign.Paths) { MeasuresPeaks = true };
+        return Apply(campaign, request, [.. campaign.Sweep.Axes], settings);
+    }
+
+    /// <summary>Returns the value of a balance before the first tick, 0 for a loss or a total, or else NaN.</summary>
+    private static double GetInitialValue(Campaign campaign, MeasureSpec measure, double[] settings)
+    {
+        if (measure.Port is { Aggregation: Aggregation.Total } or { Peak.Aggregation: Aggregation.Max })
+        {
+            return 0;
+        }
+
+        if (measure.Port is { Peak: null } or { IsReserve: true } or { IsCreditLoss: true, Low: >= 0 })
+        {
+            return double.NaN;
+        }
+
+        var plan = new ScenarioPlan(campaign);
+        var owner = plan.WiringVariants.ResolveMeasure(measure, settings).Instance;
+        var port = plan.WiringVariants.ResolvePort(measure, settings);
+        return new ExactAnalysis(plan, settings).Instances[owner].Start() is { } started
+            && port.Read(started) is Lane lane ? lane[0][0] : double.NaN;
     }
 
     /// <summary>Keeps the calm end of a continuation from diluting a mean, or from restoring a final value.</summary>

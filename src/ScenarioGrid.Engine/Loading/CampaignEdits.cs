@@ -34,6 +34,9 @@ public static class CampaignEdits
         return Apply(campaign, isSwept ? $"sweep.only={list}" : $"sweep={{only: {list}}}");
     }
 
+    /// <summary>Returns the campaign with its limited losses at their peaks.</summary>
+    public static Campaign WithPeaks(this Campaign campaign) => Apply(campaign, "peaks=true");
+
     /// <summary>Returns the campaign without the restriction of its sweep to some cells.</summary>
     public static Campaign WithAllCells(this Campaign campaign)
     {

@@ -1,5 +1,6 @@
 using System.Text;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
@@ -26,7 +27,7 @@ public static class CampaignFile
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "extraPaths",
         "exhaustive", "draft", "missing", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
-        CampaignAdjustments.Key,
+        CampaignAdjustments.Key, "peaks",
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -188,6 +189,11 @@ public static class CampaignFile
         if (!problems.HasErrors)
         {
             figures.CheckValues(campaign);
+        }
+
+        if (keys.Switch(map, "peaks") && !problems.HasErrors)
+        {
+            campaign = WorstValues.MeasurePeaks(campaign);
         }
 
         return problems.HasErrors ? null : campaign;

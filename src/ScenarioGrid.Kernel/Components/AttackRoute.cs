@@ -36,6 +36,29 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     /// <summary>The stress input that stages the route, or null if no shock does.</summary>
     public RouteTrigger? Trigger { get; init; }
 
+    /// <summary>
+    /// The measures and exact figures that a theft raises, such as "bridge.stolen". Null stands for all losses of the
+    /// route's own instance.
+    /// </summary>
+    public IReadOnlyList<string>? Harms { get; init; }
+
+    /// <summary>The names of the campaign's attacks that stage the route.</summary>
+    public IReadOnlyList<string> StagedBy { get; init; } = [];
+
+    /// <summary>
+    /// True if something that the price ignores can stop the attack, such as a veto, a pause or the need for
+    /// consecutive blocks.
+    /// </summary>
+    public bool HasDefence { get; init; }
+
     /// <summary>The rate times the amount. It is 0 if either is 0, and otherwise null if either is unknown.</summary>
     public double? AnnualLoss => Takes == 0 || AnnualRate == 0 ? 0 : AnnualRate * Takes;
+
+    /// <summary>Returns the names of all measures that an instance declares as losses.</summary>
+    public static IEnumerable<string> ListLosses(IWiredInstance victim)
+    {
+        ArgumentNullException.ThrowIfNull(victim);
+        var losses = victim.Kind.Ports.Where(port => port.HasExposure || port.IsCreditLoss).Select(port => port.Name);
+        return losses.Append(ExactFigure.QuorumLoss).Select(loss => $"{victim.Name}.{loss}");
+    }
 }

@@ -12,5 +12,6 @@ public sealed class PeakAttribute(string? port = null) : Attribute
     public string? Port { get; } = port;
 
     /// <summary>True if the port falls as the loss grows, as a net asset value does.</summary>
+    /// <remarks>The component must give such a port its initial value when it starts.</remarks>
     public bool IsLowest { get; init; }
 }

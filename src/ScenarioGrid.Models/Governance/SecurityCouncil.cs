@@ -102,6 +102,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             return new AttackRoute(UpgradeOwner.RouteName, $"{Keys.DescribeQuorum()}, {delay} delay", takes, rate)
             {
                 IsLostQuorum = true,
+                Harms = [$"{self.Name}.stolen", $"{self.Name}.captures"],
                 AttemptRate = SuccessProbability < 1 ? KeyCompromiseRate.TheftsPerYear(Keys) : null,
                 Note = isDelayed && MissProbability < 1 ? DelayNote : null,
                 Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, Keys.MinOperators),

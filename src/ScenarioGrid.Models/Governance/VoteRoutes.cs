@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Governance;
 
@@ -24,11 +25,16 @@ internal static class VoteRoutes
         var isGuarded = self.Parameters is TokenGovernance.Parameters { Guardians.Value: > 0 };
         var veto = FormattableString.Invariant(
             $"The guardians miss the proposal with a probability of {100 * passProbability:G3} %.");
+        var attacks = EconomicRoutes.FindStaged<VoteBuying>(self, TargetSlot).ToList();
         foreach (var (source, name) in Sources)
         {
             if (source != VoteSource.Borrowed || governance.CountsAtOnce[0].Any)
             {
                 var route = Price(EconomicRoutes.CreateUnpriced(name, needs, governance.Prize[0][0]), self, source);
+                route = route.Harming(self, "stolen", "isCaptured").WithAttacks(attacks) with
+                {
+                    HasDefence = isGuarded || RouteDeclarations.CanBePaused(self),
+                };
                 yield return route.WithNote(isGuarded ? veto : "No guardian can cancel the proposal.");
             }
         }

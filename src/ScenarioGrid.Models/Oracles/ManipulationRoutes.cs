@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Oracles;
 
@@ -22,7 +23,7 @@ internal static class ManipulationRoutes
     public static IEnumerable<AttackRoute> List(IWiredInstance self)
     {
         var staged = EconomicRoutes.FindStaged<TwapManipulation>(self, TargetSlot).ToList();
-        var routes = staged.ConvertAll(attack => Describe($"{Name} by {attack.Name}", ManipulationQuote.Find(attack)));
+        var routes = staged.ConvertAll(attack => DescribeStaged(self, attack));
         List<string> otherReaders = [];
         var readers = EconomicRoutes.FindReaders(self)
             .Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage != Stage.Defence);
@@ -30,7 +31,8 @@ internal static class ManipulationRoutes
         {
             if (QuoteAgainst(self, reader) is { } quote)
             {
-                routes.Add(Describe($"{Name} at {reader.Name}", quote).WithNote(Defaults));
+                var route = Describe($"{Name} at {reader.Name}", quote).WithNote(Defaults);
+                routes.Add(route with { Harms = [.. ListHarms(reader, route.Takes)] });
             }
             else
             {
@@ -48,6 +50,26 @@ internal static class ManipulationRoutes
         }
 
         return routes;
+    }
+
+    private static AttackRoute DescribeStaged(IWiredInstance self, IWiredInstance attack)
+    {
+        var quote = ManipulationQuote.Find(attack);
+        var victims = VictimSlots.SelectMany(attack.GetTargets).ToList();
+        var route = Describe($"{Name} by {attack.Name}", quote) with
+        {
+            Harms = [.. victims.SelectMany(victim => ListHarms(victim, quote?.Gain))],
+            HasDefence = quote is { NeedsProposals: true } || victims.Append(self).Any(RouteDeclarations.CanBePaused),
+        };
+        return route.WithAttacks([attack]);
+    }
+
+    /// <summary>Returns the losses of a victim, without those that its insurance fund would prevent.</summary>
+    private static IEnumerable<string> ListHarms(IWiredInstance victim, double? takes)
+    {
+        var isInsured = victim.FindValue("initialInsuranceFund") >= takes;
+        var prevented = isInsured ? victim.Kind.Ports.SelectMany(port => port.PaidFrom?.Remainders ?? []) : [];
+        return AttackRoute.ListLosses(victim).Except(prevented.Select(loss => $"{victim.Name}.{loss}"));
     }
 
     /// <summary>Returns true if an attack covers a reader. Only a raised price allows a loan that is too large.

@@ -167,6 +167,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         EtherHeld[i] = p.Ether / GetEtherPrice(i);
         NativeHeld[i] = p.OwnTokens / GetNativePrice(i);
         InitialNativeTokens[i] = NativeHeld[i];
+        LiquidReserves[i] = p.Dollars.Value + p.Ether.Value;
+        NetAssetValue[i] = LiquidReserves[i] + p.OwnTokens.Value;
     }
 
     protected override void BeginTick(in Tick tick)

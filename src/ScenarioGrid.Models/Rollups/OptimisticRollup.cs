@@ -180,10 +180,14 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         var attempts = RollupTrustAssumptions.GetClaimRate(0, p.Disputes.FraudRate, attemptedShare)[0];
         var notFrozen = ProbabilityNotFrozen(0)[0];
         var fraudRate = attempts * Disputes.EstimatedFraudProbability * notFrozen;
-        var proof = self.GetTargets("prover").Count > 0 ? ", a forged proof" : "";
+        var needsProof = self.GetTargets("prover").Count > 0;
+        var proof = needsProof ? ", a forged proof" : "";
         var freeze = notFrozen < 1 ? ", no freeze" : "";
-        var claims = DisputeRoutes.List(self, p.Disputes, p.Exits.Tvl, fraudRate)
-            .Select(route => route with { Needs = route.Needs + proof + freeze });
+        var claims = DisputeRoutes.List(self, p.Disputes, p.Exits.Tvl, fraudRate).Select(route => route with
+        {
+            Needs = route.Needs + proof + freeze,
+            HasDefence = route.HasDefence || needsProof || notFrozen < 1,
+        });
         return [.. RollupContracts.GetRoutes(self, p.Exits.Tvl), .. claims];
     }
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Staking;
 
@@ -10,8 +11,13 @@ internal static class StakeRoutes
     private const string Needs = "a third of the stake";
 
     /// <summary>Returns a route for each source of stake.</summary>
-    public static IEnumerable<AttackRoute> List(IWiredInstance self) =>
-        [Create(self, "bribed validators", StakeSource.Bribed), Create(self, "bought stake", StakeSource.Bought)];
+    public static IEnumerable<AttackRoute> List(IWiredInstance self)
+    {
+        var attacks = EconomicRoutes.FindStaged<ValidatorBribery>(self, TargetSlot).ToList();
+        AttackRoute[] routes =
+            [Create(self, "bribed validators", StakeSource.Bribed), Create(self, "bought stake", StakeSource.Bought)];
+        return routes.Select(route => route.Harming(self, "stolen", "isCorrupted").WithAttacks(attacks));
+    }
 
     private static AttackRoute Create(IWiredInstance self, string name, StakeSource source)
     {

@@ -16,7 +16,10 @@ internal sealed class ConditionalVerdict(MemoContext context)
     private const double MostPaths = 0.5;
 
     private static readonly FindingCode[] Conditions =
-        [FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.RouteNotStaged, FindingCode.Draft];
+    [
+        FindingCode.HoldsOnlyWhile, FindingCode.PeakExceedsLimit, FindingCode.RouteNotStaged,
+        FindingCode.RouteProfitable, FindingCode.Draft,
+    ];
 
     private readonly Finding _reason = FindReason(context)!;
 
@@ -60,7 +63,7 @@ internal sealed class ConditionalVerdict(MemoContext context)
             "A draft cannot pass.",
             Note.FromAdvice("Replace the placeholders with your values, then delete \"draft: true\"."),
         ],
-        (FindingCode.PeakExceedsLimit or FindingCode.RouteNotStaged, _) =>
+        (FindingCode.PeakExceedsLimit or FindingCode.RouteNotStaged or FindingCode.RouteProfitable, _) =>
             [.. FindingText.GetNotes(context.Data, [_reason])],
         (_, null) => ["The sweep varies circumstances rather than decisions.", .. DescribeWorstCircumstance()],
         (_, { Error: not null } check) => [DescribeResult(context, check)],

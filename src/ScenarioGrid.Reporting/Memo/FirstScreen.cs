@@ -98,7 +98,7 @@ public sealed record FirstScreen
         var edges = map?.DescribeEdges() ?? [];
         if (map is { HoldsAsTested: false })
         {
-            yield return new ClauseList("With all else as tested, the simulated limits would hold if", edges);
+            yield return new ClauseList("In the base case, the simulated limits would hold if", edges);
         }
         else
         {
@@ -113,7 +113,7 @@ public sealed record FirstScreen
 
         if (edges.Count == 0 && map is { HoldsAsTested: true } && map.DescribeHarshest() is { } harshest)
         {
-            yield return new ClauseList("No square of the map breaks a limit, even if", [harshest]);
+            yield return new ClauseList("No square of the map breaks a limit in the base case, even if", [harshest]);
         }
 
         var routes = context.Data.GetExposure(cell).Routes.Where(item => item.Route.Takes > 0);

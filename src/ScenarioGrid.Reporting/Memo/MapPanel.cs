@@ -38,7 +38,7 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, estimates{(IsInDollars ? " in USD" : "")}{subject}";
+        Caption = $"{_limit.Label}, base-case estimates{(IsInDollars ? " in USD" : "")}{subject}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
@@ -70,7 +70,7 @@ public sealed class MapPanel
             var others = deciding.Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
             var other = others.Count > 0 ? $", {OtherLimit} the limit on {Prose.List(others)}" : "";
             return $"[ ] your scenario, ? too close to call, {Over} breach{other}. "
-                + "Other inputs and tactics stay fixed.";
+                + "Peak losses, without stress cases.";
         }
     }
 
@@ -144,28 +144,8 @@ public sealed class MapPanel
             row == TestedRow ? null : _phrases.Describe(_map.Rows!, _map.Rows!.Levels[row]),
             column == _map.Columns.Tested ? null : _phrases.Describe(_map.Columns, _map.Columns.Levels[column]),
         ];
-        return Prose.List(clauses.OfType<string>()) + DescribeDoubt(row, column);
-    }
-
-    /// <summary>Qualifies a breach. On a single axis, it starts somewhere after the last level that holds.</summary>
-    private string DescribeDoubt(int row, int column)
-    {
         var isLikely = FindTightest(row, column)!.Verdict == Verdict.Undecided;
-        var holding = (row == TestedRow, column == _map.Columns.Tested) switch
-        {
-            _ when Holds(row, column) => null,
-            (true, false) => FindLastHolding(_map.Columns, column, level => Holds(row, level)),
-            (false, true) => FindLastHolding(_map.Rows!, row, level => Holds(level, column)),
-            _ => null,
-        };
-        string?[] remarks = [isLikely ? "probably" : null, holding is null ? null : $"it holds at {holding}"];
-        return remarks is [null, null] ? "" : $" ({string.Join("; ", remarks.OfType<string>())})";
-    }
-
-    private string? FindLastHolding(MapAxis axis, int breach, Func<int, bool> holds)
-    {
-        var between = Enumerable.Range(axis.Tested + 1, Math.Max(0, breach - axis.Tested - 1));
-        return between.TakeWhile(holds).Select(level => _phrases.FormatLevel(axis, axis.Levels[level])).LastOrDefault();
+        return Prose.List(clauses.OfType<string>()) + (isLikely ? " (probably)" : "");
     }
 
     private MemoRow CreateRow(int row)

@@ -70,7 +70,7 @@ internal static class MemoCaveats
         { Code: FindingCode.ProposalOmitted or FindingCode.TacticRoundsExhausted }
             => CaveatRank.Status,
         { Code: FindingCode.PeakExceedsLimit or FindingCode.TimeStepChangesTactic } => CaveatRank.Contradiction,
-        { Code: FindingCode.RouteNotStaged } => CaveatRank.Contradiction,
+        { Code: FindingCode.RouteNotStaged or FindingCode.RouteProfitable } => CaveatRank.Contradiction,
         { Code: FindingCode.ConfigurationNotEvaluated or FindingCode.ObjectiveNotSupported } => CaveatRank.Choice,
         _ => CaveatRank.Unchecked,
     };

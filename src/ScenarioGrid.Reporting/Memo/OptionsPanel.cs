@@ -9,10 +9,12 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>One configuration of an <see cref="OptionsPanel"/>.</summary>
 /// <param name="Cell">The number of the cell.</param>
 /// <param name="Name">Its settings, followed by its role if it has one.</param>
-/// <param name="Position">The estimate and its interval, each from 0 to 1 along the scale of the panel.</param>
+/// <param name="Position">
+/// The estimate and its interval, each from 0 to 1 along the scale of the panel. It is null if cases were skipped.
+/// </param>
 /// <param name="Interval">The interval as text, coloured by its comparison with the limit.</param>
 /// <param name="Verdict">The verdict of the configuration under all limits and checks.</param>
-public sealed record OptionInterval(long Cell, string Name, Estimate Position, MemoValue Interval, MemoValue Verdict);
+public sealed record OptionInterval(long Cell, string Name, Estimate? Position, MemoValue Interval, MemoValue Verdict);
 
 /// <summary>Some configurations as confidence intervals against one limit, each in its worst case.</summary>
 public sealed class OptionsPanel
@@ -22,7 +24,6 @@ public sealed class OptionsPanel
 
     private const int MaxRows = 6;
     private const int BarWidth = 13;
-    private const char Stopped = '*';
 
     /// <summary>The end of the scale as a multiple of the limit, so that one huge loss does not squeeze the others.
     /// </summary>
@@ -40,7 +41,8 @@ public sealed class OptionsPanel
         var results = cells.ConvertAll(cell => context.FindWorst(cell, limit));
 
         var bound = limit.Limit!.Limit;
-        var values = results.SelectMany(r => new[] { r.Estimate.Low, r.Estimate.Value, r.Estimate.High })
+        var plotted = results.Where((_, row) => !SkipsCases(cells[row]));
+        var values = plotted.SelectMany(r => new[] { r.Estimate.Low, r.Estimate.Value, r.Estimate.High })
             .Where(double.IsFinite).Append(bound).Append(0).ToList();
         var reach = bound == 0 ? double.PositiveInfinity : MaxScale * Math.Abs(bound);
         var start = Math.Max(values.Min(), -reach);
@@ -65,7 +67,7 @@ public sealed class OptionsPanel
             open += $"The safest conditional option {ConditionText.Summarise(context.Campaign, safestConditional)}. ";
         }
 
-        Legend = (open + (cells.Exists(SkipsCases) ? $"{Stopped} The cases not run may be worse." : "")).TrimEnd();
+        Legend = open.TrimEnd();
     }
 
     /// <summary>The figure and the case in which it is measured.</summary>
@@ -83,7 +85,7 @@ public sealed class OptionsPanel
 
     public IReadOnlyList<OptionInterval> Rows { get; }
 
-    /// <summary>The explanation of the rows that have not faced every case or check. It may be empty.</summary>
+    /// <summary>The explanation of the rows that have not faced every check. It may be empty.</summary>
     public string Legend { get; }
 
     /// <summary>Returns the panel as a table.</summary>
@@ -166,9 +168,14 @@ public sealed class OptionsPanel
             : string.Join(", ", _varied.Select(axis => _context.FormatSetting(axis, cell.Settings[axis])));
         var role = CapSweep.GetRole(_context, cell) is { Length: > 0 } marked ? $" ({marked})" : "";
         var verdict = Judge(cell, result);
+        if (SkipsCases(cell))
+        {
+            // Its worst case is unknown, so its figure could not be compared with the others.
+            return new OptionInterval(cell.Index, settings + role, Position: null, "stopped early", verdict);
+        }
+
         var isOpen = result.Verdict == Verdict.Pass && verdict.Verdict == Verdict.Undecided;
-        var range = _limit.FormatRange(estimate) + (SkipsCases(cell) ? Stopped : "");
-        var interval = new MemoValue(range, isOpen ? Verdict.Undecided : result.Verdict);
+        var interval = new MemoValue(_limit.FormatRange(estimate), isOpen ? Verdict.Undecided : result.Verdict);
         return new OptionInterval(cell.Index, settings + role, position, interval, verdict);
     }
 
@@ -189,5 +196,6 @@ public sealed class OptionsPanel
         return verdict with { Text = $"fail ({measure})" };
     }
 
-    private MemoValue Draw(OptionInterval row) => row.Interval with { Text = DrawBar(row.Position, LimitPosition) };
+    private MemoValue Draw(OptionInterval row) =>
+        row.Position is { } position ? row.Interval with { Text = DrawBar(position, LimitPosition) } : "";
 }

@@ -20,6 +20,7 @@ internal static class CampaignKeywords
             "adjustments: [{text: LINK has no oracle, material: true}]"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
+        new("peaks", "Measure each limited loss that can shrink at its peak, as the stress map does.", "peaks: true"),
         new("include", "YAML files with further instances, parameters, correlations and assumptions, such as the "
             + "output of calibrate.", "include: [markets.yaml]"),
         new("scenario", "The simulated system, its stress schedule and its horizon.", "scenario: {horizon: 25h, ...}"),

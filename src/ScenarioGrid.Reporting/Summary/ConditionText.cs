@@ -17,13 +17,10 @@ public static class ConditionText
             return Describe(campaign, check);
         }
 
-        if (cell.FindReason(CaseOutcome.Conditional) is not { Code: FindingCode.RouteNotStaged } route)
-        {
-            return "only because prices recover";
-        }
-
-        var verb = route.Figures.ContainsKey("rate") ? "is" : "may be";
-        return $"for the staged theft, but a larger one {verb} likelier";
+        return cell.FindReason(CaseOutcome.Conditional)
+            is { Code: FindingCode.RouteNotStaged or FindingCode.RouteProfitable, Subject: { } route }
+            ? $"only if no attacker uses the route {Prose.Quote(route)}"
+            : "only because prices recover";
     }
 
     /// <summary>The significant digits of a break-even value, which is only approximate.</summary>

@@ -67,24 +67,10 @@ internal static class FindingText
                 new Note("This is a draft with placeholder values.", "Replace them, then delete \"draft: true\"."),
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
-            FindingCode.RouteNotStaged => DescribeUnstagedRoute(data, finding),
+            FindingCode.RouteNotStaged or FindingCode.RouteProfitable => RouteText.Describe(data, finding),
             FindingCode.RouteNotRated => DescribeUnratedRoutes(findings),
             _ => BlockedAttackText.GetNote(data, finding),
         };
-    }
-
-    private static Note DescribeUnstagedRoute(ReportData data, Finding finding)
-    {
-        var names = finding.Subject!.Split('.', 2);
-        var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
-        var staged = Figures.FormatDollars(finding.Figures["stagedTakes"]);
-        var place = HiddenLossText.DescribePlace(data.Campaign, finding);
-        var remedy = finding.Figures.ContainsKey("rate")
-            ? $"Stage it too, or limit {names[0]}.annualLoss."
-            : $"Its rate is unknown, so complete the description of {names[0]}.";
-        var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} takes {amount} "
-            + $"instead of {staged}{place}.";
-        return new Note(text, remedy);
     }
 
     /// <summary>Returns the note on the inputs that a campaign lists as missing.</summary>

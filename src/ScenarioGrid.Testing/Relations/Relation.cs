@@ -41,4 +41,7 @@ public enum Relation
 
     /// <summary>Making random events likelier gives no pass at a short horizon, if the full one fails.</summary>
     RaiseHazards,
+
+    /// <summary>A weaker or more indebted system gets no better status, at the full horizon or a short one.</summary>
+    Weaken,
 }

@@ -44,6 +44,10 @@ public sealed class RelationChecker
     /// <summary>The unsound campaign with the same positions in more accounts, or null if it has no book.</summary>
     public Campaign? SplitAccounts { get; init; }
 
+    /// <summary>The changes that <see cref="Relation.Weaken"/> makes, one at a time.</summary>
+    /// <remarks>Each sets a parameter of an instance, as in "bridge.threshold=1".</remarks>
+    public IReadOnlyList<string> Weakenings { get; init; } = [];
+
     /// <summary>Applies a relation to the campaigns.</summary>
     /// <exception cref="ComponentAssertionException">
     /// The control does not pass, a limit of the unsound campaign is not breached, or a variant cannot be run.
@@ -66,6 +70,7 @@ public sealed class RelationChecker
             Relation.AddTinyCut => _verdicts.AddTinyCutAsync(),
             Relation.AddSlackLimits => _verdicts.AddSlackLimitsAsync(),
             Relation.RaiseHazards => _verdicts.RaiseHazardsAsync(),
+            Relation.Weaken => _verdicts.WeakenAsync(Weakenings),
             _ => throw new ArgumentOutOfRangeException(nameof(relation), relation, "The relation is unknown."),
         };
         return await check.ConfigureAwait(false);

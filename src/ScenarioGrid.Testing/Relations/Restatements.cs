@@ -24,6 +24,20 @@ internal static class Restatements
         return document.Load();
     }
 
+    /// <summary>Sets one parameter of an instance, given as in "bridge.threshold=1".</summary>
+    public static Campaign Set(Campaign campaign, string setting)
+    {
+        var document = new CampaignDocument(campaign);
+        if (setting.Split(['.', '='], 3) is not [var name, var parameter, var value]
+            || !document.Instances.Children.TryGetValue(name, out var instance))
+        {
+            throw new ComponentAssertionException($"Write '{setting}' as INSTANCE.PARAMETER=VALUE.");
+        }
+
+        ((YamlMappingNode)instance).Children[parameter] = value;
+        return document.Load();
+    }
+
     /// <summary>Returns the campaign with another horizon, in seconds.</summary>
     public static Campaign EndAt(Campaign campaign, double horizon)
     {

@@ -110,6 +110,31 @@ internal sealed class VerdictRelations(Campaign unsound, Campaign control)
         return RelationResult.From(violations, "No protocol has a small annual rate, or the horizon is too short.");
     }
 
+    public async Task<RelationResult> WeakenAsync(IReadOnlyList<string> weakenings)
+    {
+        List<string?> violations = [];
+        foreach (var stronger in _singleLimits.Concat(_singleLimits.SelectMany(Shorten)))
+        {
+            foreach (var weaker in weakenings.Select(setting => Restatements.Set(stronger, setting)))
+            {
+                var before = await AssessAsync(stronger).ConfigureAwait(false);
+                var after = await AssessAsync(weaker).ConfigureAwait(false);
+                var requirement = $"The weaker system must be no better than {before.Status}";
+                violations.Add(Rank(after.Status) > Rank(before.Status) ? Describe(requirement, weaker, after) : null);
+            }
+        }
+
+        return RelationResult.From(violations, "No weakening is given.");
+    }
+
+    /// <summary>Orders the statuses as their exit codes do: a failure, any open result, a pass.</summary>
+    private static int Rank(RunStatus status) => status switch
+    {
+        RunStatus.Fail => 0,
+        RunStatus.Pass => 2,
+        _ => 1,
+    };
+
     /// <summary>Returns the campaign with its shortest horizon, or nothing if it cannot be shortened.</summary>
     private IEnumerable<Campaign> Shorten(Campaign campaign) => _horizons.WithinStress.Concat(_horizons.AfterShocks)
         .Take(1).Select(horizon => Restatements.EndAt(campaign, horizon));

@@ -1,4 +1,5 @@
 # An attacker censors the challenges of a fraudulent message for the whole window.
+# Weaker: bridge.watchers=1
 version: 1
 campaign: bridges-optimistic
 paths: 16

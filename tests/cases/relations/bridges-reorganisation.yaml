@@ -1,4 +1,5 @@
 # A reorganisation removes deposits that a bridge has already paid for.
+# Weaker: network.confirmations=1 blocks
 version: 1
 campaign: bridges-reorganisation
 paths: 16

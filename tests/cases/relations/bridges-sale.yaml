@@ -1,4 +1,5 @@
 # An attacker takes over a bridge's nodes, and slowly sells the stolen tokens.
+# Weaker: bridge.bucketCapacity=200M USD
 version: 1
 campaign: bridges-sale
 paths: 16

@@ -1,4 +1,6 @@
 # Stolen keys drain a bridge at its outflow limit, which dilutes its token.
+# Weaker: bridge.threshold=1
+# Weaker: bridge.immutable=false
 version: 1
 campaign: bridges
 paths: 16

@@ -1,4 +1,5 @@
 # A miner reverses a deposit after the exchange has credited it.
+# Weaker: desk.confirmations=6 blocks
 version: 1
 campaign: custody-deposits
 paths: 16

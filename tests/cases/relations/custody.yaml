@@ -1,4 +1,5 @@
 # A custodian loses misappropriated funds in a crash, and its next proof of liabilities reveals that.
+# Weaker: custodian.misappropriatedShare=40 %
 version: 1
 campaign: custody
 paths: 16

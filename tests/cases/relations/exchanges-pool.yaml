@@ -1,4 +1,5 @@
 # A pool that pays its traders' profits in a rally.
+# Weaker: perps.pool=40M USD
 version: 1
 campaign: exchanges-pool
 paths: 16

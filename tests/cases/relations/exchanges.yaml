@@ -1,4 +1,6 @@
 # An exchange that liquidates into a thin market.
+# Weaker: perps.initialInsuranceFund=0 USD
+# Weaker: perps.openInterest=400M USD
 version: 1
 campaign: exchanges
 paths: 16

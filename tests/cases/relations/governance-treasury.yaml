@@ -1,4 +1,5 @@
 # Stolen keys drain a council's treasury at its outflow limit.
+# Weaker: safe.threshold=1
 version: 1
 campaign: governance-treasury
 paths: 16

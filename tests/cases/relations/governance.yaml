@@ -1,4 +1,6 @@
 # An attacker buys a majority, and takes the treasury after the vote and the timelock.
+# Weaker: dao.quorum=40k tokens
+# Weaker: dao.timelock=1d
 version: 1
 campaign: governance
 paths: 16

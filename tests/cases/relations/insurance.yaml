@@ -1,4 +1,5 @@
 # A fund covers a bridge until a slow theft has exhausted it.
+# Weaker: bridge.threshold=1
 version: 1
 campaign: insurance
 paths: 16

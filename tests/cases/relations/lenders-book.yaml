@@ -1,4 +1,5 @@
 # A lender with a book of several assets, and a supply cap far above the existing collateral.
+# Weaker: lending.initialInsuranceFund=0 USD
 version: 1
 campaign: lenders-book
 paths: 16

@@ -1,4 +1,5 @@
 # Lenders with other liquidation mechanisms, whose oracle reports a crash late.
+# Weaker: maker.debt=40M USD
 version: 1
 campaign: lenders-delayed
 paths: 16

@@ -1,4 +1,5 @@
 # A lender with a stale oracle that is insolvent until the price recovers. Only the peaks breach the limits.
+# Weaker: lending.initialBadDebt=500k USD
 version: 1
 campaign: lenders-recovery
 paths: 16

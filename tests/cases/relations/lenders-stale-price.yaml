@@ -1,4 +1,5 @@
 # An attacker borrows against collateral that a stale oracle overvalues.
+# Weaker: lending.liquidationThreshold=85 %
 version: 1
 campaign: lenders-stale-price
 paths: 16

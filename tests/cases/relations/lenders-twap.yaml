@@ -1,4 +1,5 @@
 # An attacker raises the average price of a thin pool, and borrows against it.
+# Weaker: twap.window=2m
 version: 1
 campaign: lenders-twap
 paths: 16

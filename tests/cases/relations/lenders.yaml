@@ -1,4 +1,6 @@
 # A lender whose keepers sell through a router into a thin pool.
+# Weaker: lending.initialBadDebt=1M USD
+# Weaker: pool.liquidity=2M USD
 version: 1
 campaign: lenders
 paths: 16

@@ -1,4 +1,5 @@
 # Market makers whose quotes follow a stale oracle through a crash.
+# Weaker: trader.depth=4M USD/d
 version: 1
 campaign: options-arbitrage
 paths: 16

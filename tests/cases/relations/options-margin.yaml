@@ -1,4 +1,5 @@
 # An options exchange with portfolio margin.
+# Weaker: exchange.initialInsuranceFund=0 USD
 version: 1
 campaign: options-margin
 paths: 16

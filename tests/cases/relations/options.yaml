@@ -1,4 +1,5 @@
 # A vault that has sold puts before a crash.
+# Weaker: vault.leverage=3
 version: 1
 campaign: options
 paths: 16

@@ -1,4 +1,5 @@
 # A guarantee from a plug-in, which pays ten days after a crash.
+# Weaker: guarantee.floor=1800 USD
 version: 1
 campaign: plug-in
 paths: 16

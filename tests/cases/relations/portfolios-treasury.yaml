@@ -1,4 +1,5 @@
 # A treasury that cannot pay its expenses some weeks after a crash.
+# Weaker: dao.expenses=20M USD/yr
 version: 1
 campaign: portfolios-treasury
 paths: 16

@@ -1,4 +1,5 @@
 # Two funds, and a reserve that is settled every four days.
+# Weaker: balanced.weight=90 %
 version: 1
 campaign: portfolios
 paths: 16

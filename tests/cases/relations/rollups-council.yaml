@@ -1,4 +1,5 @@
 # An attacker steals a council's keys, and upgrades a rollup after the delay.
+# Weaker: council.threshold=1
 version: 1
 campaign: rollups-council
 paths: 16

@@ -1,4 +1,6 @@
 # An attacker censors the challenges of a fraudulent claim for the whole window.
+# Weaker: rollup.watchers=1
+# Weaker: rollup.window=6h
 version: 1
 campaign: rollups
 paths: 16

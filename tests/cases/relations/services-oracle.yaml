@@ -1,4 +1,5 @@
 # An attacker censors the disputes of a false price for the whole window.
+# Weaker: oracle.watchers=1
 version: 1
 campaign: services-oracle
 paths: 16

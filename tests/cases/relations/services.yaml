@@ -1,4 +1,5 @@
 # Traffic grows beyond the capacity of a pool of servers.
+# Weaker: rpc.servers=4
 version: 1
 campaign: services
 paths: 16

@@ -1,4 +1,5 @@
 # A crash leaves restaked collateral worth less than the services that it secures.
+# Weaker: services.restakedShare=1 %
 version: 1
 campaign: staking-restaked
 paths: 16

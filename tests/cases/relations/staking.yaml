@@ -1,4 +1,5 @@
 # An attacker buys enough stake to corrupt a chain, and robs a bridge that trusts its validators.
+# Weaker: stake.slashedShare=10 %
 version: 1
 campaign: staking
 paths: 16

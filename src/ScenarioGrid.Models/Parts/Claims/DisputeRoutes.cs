@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Custody;
+
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>The routes by which a fraudulent claim wins its dispute.</summary>
@@ -14,10 +16,17 @@ internal static class DisputeRoutes
     public static IEnumerable<AttackRoute> List(
         IWiredInstance self, DisputesParameters p, double value, double fraudRate)
     {
-        yield return new AttackRoute("absent watchers", "an unrefuted claim", p.ClaimShare * value, fraudRate);
+        var attackers = self.ListSystem()
+            .Where(other => other.Parameters is IDisputeAttack && other.GetTargets("target").Contains(self)).ToList();
+        var priced = ListPriced(self, p, value, attackers.ConvertAll(attacker => (IDisputeAttack)attacker.Parameters))
+            .Select(route => route.WithAttacks(attackers) with { HasDefence = RouteDeclarations.CanBePaused(self) });
+        var unrefuted = new AttackRoute("absent watchers", "an unrefuted claim", p.ClaimShare * value, fraudRate);
+        return priced.Prepend(unrefuted).Select(route => route.Harming(self, "fraudAccepted"));
+    }
 
-        var attackers = self.ListSystem().Where(instance => instance.GetTargets("target").Contains(self));
-        var attacks = attackers.Select(attacker => attacker.Parameters).OfType<IDisputeAttack>().ToList();
+    private static IEnumerable<AttackRoute> ListPriced(
+        IWiredInstance self, DisputesParameters p, double value, List<IDisputeAttack> attacks)
+    {
         var capital = attacks.Min(attack => (double?)attack.ExhaustionCapital);
         if (capital is not Quantity.None)
         {

@@ -113,6 +113,7 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
             var rate = attempts[0] * FraudProbability[0][0];
             yield return new AttackRoute("forged proofs", "a broken proof system", p.ClaimShare * value, rate)
             {
+                Harms = [$"{self.Name}.fraudAccepted"],
                 Trigger = new RouteTrigger(prover.Name, "bitsLost"),
             };
         }

@@ -10,8 +10,13 @@ internal static class InitialRoutes
     };
 
     /// <summary>Returns the routes of an instance, or one unknown route if it cannot be started.</summary>
+    /// <remarks>Each route steals from the instance, in addition to the harm that it declares.</remarks>
     public static IEnumerable<AttackRoute> List<T>(IWiredInstance self, Func<T, IEnumerable<AttackRoute>> list)
-        where T : Component => Start<T>(self) is { } started ? list(started) : [Unknown];
+        where T : Component
+    {
+        var routes = Start<T>(self) is { } started ? list(started) : [Unknown];
+        return routes.Select(route => route.StealingFrom(self));
+    }
 
     /// <summary>Starts an instance. One that is connected to no other may lack its required slots.</summary>
     public static T? Start<T>(IWiredInstance self)

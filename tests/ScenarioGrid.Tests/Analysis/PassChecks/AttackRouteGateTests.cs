@@ -22,7 +22,7 @@ public sealed class AttackRouteGateTests
 
     [Theory]
     [InlineData(SoundOwner, Signers, Stolen, RunStatus.Pass)]
-    [InlineData(WeakOwner, "", Stolen, RunStatus.Pass)]
+    [InlineData(WeakOwner, "", Stolen, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers, Stolen, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers, Stolen + ", " + Annual, RunStatus.Pass)]
     [InlineData(WeakOwner, Signers, Stolen + ", bridge.annualLoss > 1 USD", RunStatus.Conditional)]
@@ -31,7 +31,7 @@ public sealed class AttackRouteGateTests
     [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Stolen, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Stolen, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 2}", Stolen, RunStatus.Pass)]
-    public void A_likelier_and_larger_route_must_be_staged_or_limited(
+    public void A_frequent_and_large_route_must_be_staged_or_limited(
         string owner, string stress, string limits, RunStatus expected)
     {
         var state = new StepRig(Create(owner, stress, limits)).Apply(PassCheckStep.HiddenLosses);

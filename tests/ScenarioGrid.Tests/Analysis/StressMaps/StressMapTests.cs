@@ -55,6 +55,17 @@ public sealed class StressMapTests
     }
 
     [Fact]
+    public async Task A_recovery_does_not_hide_the_loss_of_a_square()
+    {
+        var file = Path.Combine(Corpus.Root, "tests", "cases", "map-after-recovery.yaml");
+        var outcome = CampaignRuns.RunAllCells(CampaignLoader.Load(file, BuiltInComponents.Catalog, ["paths=16"]));
+
+        StressMap?[] maps = [await MapAsync(outcome), await MapWhatIfAsync(outcome.Campaign)];
+
+        Assert.All(maps, map => Assert.Contains(map!.Squares, square => square[0].Value > 5e6));
+    }
+
+    [Fact]
     public async Task A_what_if_has_the_same_map_as_a_run_with_its_settings()
     {
         var outcome = Run("eth.price.p50 > 550 USD", $"{Depeg}, {Crash}, size: -20 %}}");
@@ -81,7 +92,7 @@ public sealed class StressMapTests
             + "of price would be at least 679 USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "ETH falls by 50 % (shock \"crash\") (it holds at 40 %)",
+                "ETH falls by 50 % (shock \"crash\")",
                 "ETH falls by 40 % (shock \"crash\") and ETH falls by 10 % in 40 minutes (shock \"depeg\")",
             ],
             Assert.Single(memo.Screen.Breaks).Clauses);

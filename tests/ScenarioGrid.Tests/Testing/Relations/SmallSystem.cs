@@ -61,6 +61,14 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
 
     public static SmallSystem Get(string name) => All.Single(system => system.Name == name);
 
+    /// <summary>Returns the settings in a campaign's comments of the form "# Weaker: bridge.threshold=1".</summary>
+    public static string[] ReadWeakenings(string file)
+    {
+        const string Prefix = "# Weaker: ";
+        var lines = File.ReadLines(file).Where(line => line.StartsWith(Prefix, StringComparison.Ordinal));
+        return [.. lines.Select(line => line[Prefix.Length..])];
+    }
+
     public Campaign Load(params string[] overrides) =>
         CampaignLoader.Load(Path.Combine(Folder, Name + ".yaml"), Catalog, overrides);
 
@@ -70,6 +78,7 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
         return new RelationChecker(Load(overrides), Load([.. overrides, ControlSetting]))
         {
             DivisibleInstances = DivisibleInstances,
+            Weakenings = ReadWeakenings(Path.Combine(Folder, Name + ".yaml")),
             SplitAccounts = File.Exists(splitFile) ? CampaignLoader.Load(splitFile, Catalog, overrides) : null,
         };
     }

@@ -1,0 +1,152 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.PassChecks;
+
+/// <summary>The rule for attack routes, applied to one case.</summary>
+/// <remarks>
+/// A route is large if no shock stages it, and it takes more than its allowance or an unknown amount. An instance has
+/// an open route if a large one is profitable, or if its large routes are too frequent together.
+/// </remarks>
+/// <param name="plan">The plan of the campaign.</param>
+/// <param name="settings">The settings of the case.</param>
+/// <param name="shocks">The shocks that occur in any required case.</param>
+/// <param name="attacks">The names of the attacks that start in any required case.</param>
+internal sealed class RouteReview(
+    ScenarioPlan plan, double[] settings, List<ShockSchedule.Entry> shocks, List<string> attacks)
+{
+    /// <summary>The annual rate that the large routes of an instance may have together (assumed).</summary>
+    private const double MaxAnnualRate = 0.03;
+
+    /// <summary>The ratio from which a route counts as larger than a staged one (assumed).</summary>
+    private const double LargerRatio = 1.1;
+
+    private readonly Campaign _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign, settings);
+    private readonly CaseFigures _figures = new(plan, settings);
+
+    /// <summary>Returns the finding on the first instance that has an open route, or null.</summary>
+    public Finding? FindOpenRoute() =>
+        _figures.Analysis.Instances.Select(Review).FirstOrDefault(finding => finding is not null);
+
+    private Finding? Review(IWiredInstance owner)
+    {
+        var routes = _figures.Analysis.GetRoutes(owner.Name);
+        var borne = FindBorneAmount(routes);
+        double? GetAllowance(AttackRoute route) => FindLimitedAmount(owner, route) ?? borne;
+        bool IsLarge(AttackRoute route) =>
+            GetAllowance(route) is { } allowance && (route.Takes ?? double.PositiveInfinity) > allowance;
+        Finding Describe(FindingCode code, AttackRoute route) =>
+            new Finding(code, FindingSeverity.Error) { Subject = $"{owner.Name}.{route.Name}" }
+                .With("takes", route.Takes).With("allowance", GetAllowance(route));
+
+        var large = routes.Where(route => !IsStagedByShock(route) && IsLarge(route)).ToList();
+
+        // Without any rate, price or attack, nothing in the run can move the limited measure.
+        var isUnassessed = routes.All(route => route is { IsEconomic: true, Cost: null } && !IsStagedByAttack(route));
+        var profitable = large.Where(route => isUnassessed || (route.Cost < route.Takes && !IsExcused(route)));
+        if (profitable.MinBy(route => route.Cost) is { } cheapest)
+        {
+            return Describe(FindingCode.RouteProfitable, cheapest).With("cost", cheapest.Cost)
+                .With("capital", cheapest.Capital).With("budget", FindBudget(cheapest));
+        }
+
+        var rated = _figures.LimitsAnnualLoss(owner.Name) ? [] : large.FindAll(route => !route.IsEconomic);
+        var totalRate = rated.Sum(GetRate);
+        return totalRate > MaxAnnualRate && rated.MaxBy(GetRate) is { } likeliest
+            ? Describe(FindingCode.RouteNotStaged, likeliest).With("rate", likeliest.AnnualRate)
+                .With("totalRate", totalRate).With("maxRate", MaxAnnualRate)
+            : null;
+    }
+
+    private static double GetRate(AttackRoute route) => route.AnnualRate ?? double.PositiveInfinity;
+
+    /// <summary>Returns the largest theft by a route that the limits allow, or null if none concerns it.</summary>
+    private double? FindLimitedAmount(IWiredInstance owner, AttackRoute route)
+    {
+        var harms = (route.Harms ?? AttackRoute.ListLosses(owner)).ToHashSet();
+
+        // A simulated mean already counts the thefts that occur at a known rate.
+        var limits = _campaign.Limits.Where(limit => !limit.IsWaived)
+            .Where(limit => route.AnnualRate is null || limit.IsExact || limit.Statistic != "mean");
+        var amounts =
+            from limit in limits
+            from term in ListTerms(limit)
+            where harms.Contains(term.Name) && limit.AdverseSign * term.Factor > 0
+            select (double?)GetAllowedAmount(limit, term);
+        return amounts.Min();
+    }
+
+    /// <summary>Returns the value of a term that reaches its limit alone, or 0 for a probability or a share.</summary>
+    private double GetAllowedAmount(LimitSpec limit, Term term) => limit.Estimator.GetUnit(term.Unit) == Usd.Info
+        ? Math.Max(0, (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor)
+        : 0;
+
+    private IEnumerable<Term> ListTerms(LimitSpec limit)
+    {
+        var limited = _campaign.Measures[limit.Measure];
+        foreach (var (position, index) in _campaign.GetTerms(limit).Index())
+        {
+            var (_, instance, port) = _campaign.Measures[index];
+            var factor = limited.IsSum ? limited.Factors[position] : 1;
+            yield return new Term($"{_campaign.Instances[instance].Name}.{port.Name}", port.Unit, factor);
+        }
+
+        foreach (var figure in limited.FigureTerms)
+        {
+            var owner = plan.WiringVariants.ResolveInstance(figure.Owner, settings);
+            yield return new Term($"{owner}.{figure.Figure}", limited.Port.Unit, figure.Factor);
+        }
+    }
+
+    /// <summary>Returns the theft that the system is shown to bear, or null if no shock aims at the routes.</summary>
+    private double? FindBorneAmount(IReadOnlyList<AttackRoute> routes)
+    {
+        if (!routes.Any(route => shocks.Exists(shock => Targets(shock, route))))
+        {
+            return null;
+        }
+
+        // A theft that is stopped, or never starts, does not show that its amount can be borne.
+        var completed = routes.Where(route => IsStagedByShock(route) && route.AttemptRate is null);
+        return LargerRatio * (completed.Max(route => route.Takes) ?? 0);
+    }
+
+    /// <summary>Returns true if a defence or a small budget explains why a staged attack breaches no limit.</summary>
+    private bool IsExcused(AttackRoute route) =>
+        IsStagedByAttack(route) && (route.HasDefence || FindBudget(route) < (route.Capital ?? route.Cost));
+
+    private bool IsStagedByAttack(AttackRoute route) => route.StagedBy.Any(attacks.Contains);
+
+    /// <summary>Returns the largest budget with which this case stages a route, or null.</summary>
+    private double? FindBudget(AttackRoute route)
+    {
+        var schedule = plan.GetSchedule(settings);
+        var staging = _figures.Analysis.Instances.IntersectBy(route.StagedBy.Intersect(attacks), attack => attack.Name);
+        return staging.Max(
+            attack => attack.FindValue(WellKnownNames.Parameters.Budget) * schedule.Of(attack.Name).Severity);
+    }
+
+    private bool IsStagedByShock(AttackRoute route) => shocks.Exists(shock => Stages(shock, route));
+
+    private static bool Targets(ShockSchedule.Entry shock, AttackRoute route) =>
+        route.Trigger?.Instance == shock.Target && route.Trigger.Port == shock.StressInput;
+
+    /// <summary>Returns true if a shock opens a route on every path, which one with a random wait does not.</summary>
+    private static bool Stages(ShockSchedule.Entry shock, AttackRoute route)
+    {
+        if (route.Trigger is not { } trigger || !Targets(shock, route) || shock.Jitters.Any(delay => delay.IsWait))
+        {
+            return false;
+        }
+
+        var severity = shock.Timing.Severity;
+        var times = (shock.Shock.GetBreakpoints(severity) ?? []).Where(double.IsFinite).Append(0);
+        return times.Max(seconds => shock.Shock.ValueAt(seconds, severity)) >= trigger.MinValue;
+    }
+
+    /// <summary>A measure or an exact figure within a limit, named after the instance that this case reads.</summary>
+    private sealed record Term(string Name, UnitInfo Unit, double Factor);
+}

@@ -1,0 +1,31 @@
+namespace ScenarioGrid.Models.Parts.Custody;
+
+/// <summary>The declarations by which the gate relates an attack route to the limits and the attacks.</summary>
+internal static class RouteDeclarations
+{
+    /// <summary>Returns a route that also harms some measures of an instance, as far as its kind has them.</summary>
+    public static AttackRoute Harming(this AttackRoute route, IWiredInstance victim, params string[] measures) =>
+        route with { Harms = [.. route.Harms ?? [], .. measures.Select(measure => $"{victim.Name}.{measure}")] };
+
+    /// <summary>Returns a route that harms the measures of a theft from an instance.</summary>
+    public static AttackRoute StealingFrom(this AttackRoute route, IWiredInstance victim) =>
+        route.Harming(victim, "stolen", "isExploited", ExactFigure.QuorumLoss);
+
+    /// <summary>Returns a route that some attacks stage. It harms their measures of the outcome too.</summary>
+    public static AttackRoute WithAttacks(this AttackRoute route, IEnumerable<IWiredInstance> attacks)
+    {
+        foreach (var attack in attacks)
+        {
+            route = route.Harming(attack, "victimLoss", "success") with { StagedBy = [.. route.StagedBy, attack.Name] };
+        }
+
+        return route;
+    }
+
+    /// <summary>Returns true if a guard can pause or freeze an instance.</summary>
+    public static bool CanBePaused(IWiredInstance instance)
+    {
+        var guards = instance.ListSystem().Where(other => other.Kind.Stage == Stage.Defence);
+        return guards.Any(guard => guard.GetTargets("targets").Concat(guard.GetTargets("freezes")).Contains(instance));
+    }
+}
