@@ -30,7 +30,9 @@ current: {perps.marginMode: cross, perps.initialMargin: 10 %, perps.maintenanceF
 objectives:
   capital: minimise perps.capitalPerNotional.mean
   deleveraging: {report: perps.adlNotional.es95}
-  longs-closed: {report: perps.longsClosed.mean}
+  # Assumed: a closure costs 5 % of the position, such a crash comes once a year, and capital costs 10 % a year.
+  # Longs are half of all positions, so a point of them is worth 0.5 x 5 % / 10 % = 0.25 points of capital.
+  longs-closed: {minimise: perps.longsClosed.mean, worth: 0.25 % per point}
 limits:
   - perps.adlNotional.p95 < 10M USD
   - perps.socialisedLoss.p95 < 500k USD

@@ -1,5 +1,5 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Routes;
 
 namespace ScenarioGrid.Models.Governance;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Routes;
 
 namespace ScenarioGrid.Models.Parts.Claims;
 

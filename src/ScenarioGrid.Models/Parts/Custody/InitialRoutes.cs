@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Routes;
+
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>Reads attack routes from a started component, so that they use the simulation's inputs and code.</summary>

@@ -12,7 +12,7 @@ scenario:
     stake: {kind: validator-stake, market: eth, initialStake: 1M tokens, securedValue: 5B USD, slashedShare: 100 %,
       unbondingTime: 7d, attackRate: 0 /yr}
     bridge: {kind: light-client-bridge, stake: stake, tvl: 300M USD, limit: token-bucket, bucketCapacity: 5M USD,
-      bucketRate: 20 USD/s}
+      bucketRate: 20 USD/s, immutable: true}
   stress:
     - {name: buyer, at: 1d, attack: validator-bribery, target: stake, venue: pool, source: bought, budget: 20B USD,
         dailyVolume: 2M tokens, fixed: all}

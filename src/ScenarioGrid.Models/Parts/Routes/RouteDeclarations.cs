@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Parts.Custody;
+namespace ScenarioGrid.Models.Parts.Routes;
 
 /// <summary>The declarations by which the gate relates an attack route to the limits and the attacks.</summary>
 internal static class RouteDeclarations
