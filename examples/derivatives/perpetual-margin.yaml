@@ -32,7 +32,7 @@ objectives:
   deleveraging: {report: perps.adlNotional.es95}
   # Assumed: a closure costs 5 % of the position, such a crash comes once a year, and capital costs 10 % a year.
   # Longs are half of all positions, so a point of them is worth 0.5 x 5 % / 10 % = 0.25 points of capital.
-  longs-closed: {minimise: perps.longsClosed.mean, worth: 0.25 % per point}
+  longs-closed: {minimise: perps.longsClosed.mean, worth: 0.25 points per point}
 limits:
   - perps.adlNotional.p95 < 10M USD
   - perps.socialisedLoss.p95 < 500k USD

@@ -19,18 +19,23 @@ public sealed class AttackRouteGateTests
     private const string Owner = "{name: coup, at: 1h, shock: key-compromise, target: owner";
     private const string Stolen = "bridge.stolen.p50 < 400M USD";
     private const string Annual = "bridge.annualLoss < 1B USD";
+    private const string Contained = "bridge.stolen.p50 < 100M USD";
+    private const string Indirect = "bridge.backing.p50 > 50 %";
 
     [Theory]
-    [InlineData(SoundOwner, Signers, Stolen, RunStatus.Pass)]
-    [InlineData(WeakOwner, "", Stolen, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers, Stolen, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers, Stolen + ", " + Annual, RunStatus.Pass)]
-    [InlineData(WeakOwner, Signers, Stolen + ", bridge.annualLoss > 1 USD", RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers, Stolen + ", other.annualLoss < 1B USD", RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + "}", Stolen, RunStatus.Pass)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Stolen, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Stolen, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 2}", Stolen, RunStatus.Pass)]
+    [InlineData(SoundOwner, Signers, Contained, RunStatus.Pass)]
+    [InlineData(WeakOwner, "", Contained, RunStatus.Conditional)]
+    [InlineData(WeakOwner, "", "bridge.quorumLoss < 100M USD", RunStatus.Conditional)]
+    [InlineData(WeakOwner, Signers, Contained, RunStatus.Conditional)]
+    [InlineData(WeakOwner, Signers, Stolen, RunStatus.Pass)]
+    [InlineData(WeakOwner, Signers, Contained + ", " + Annual, RunStatus.Pass)]
+    [InlineData(WeakOwner, Signers, Contained + ", bridge.annualLoss > 1 USD", RunStatus.Conditional)]
+    [InlineData(WeakOwner, Signers, Contained + ", other.annualLoss < 1B USD", RunStatus.Conditional)]
+    [InlineData(SoundOwner, Signers, Indirect, RunStatus.Pass)]
+    [InlineData(WeakOwner, Signers, Indirect, RunStatus.Conditional)]
+    [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Contained, RunStatus.Conditional)]
+    [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Contained, RunStatus.Conditional)]
+    [InlineData(WeakOwner, Owner + ", organisations: 2}", "owner.keyCost.p50 < 1M USD", RunStatus.Pass)]
     public void A_frequent_and_large_route_must_be_staged_or_limited(
         string owner, string stress, string limits, RunStatus expected)
     {
