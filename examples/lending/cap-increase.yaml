@@ -40,19 +40,17 @@ scenario:
         assets: "data/sample-assets.csv"
         modes: "data/sample-modes.csv"
   stress:  # ASSUMED
-    - {at: 12h, name: steth-depeg, shock: price-jump, market: steth, size: -7 %, fall: 2h, recovery: 0s}
+    - {at: 6h, name: steth-depeg, shock: price-jump, market: steth, size: -7 %, fall: 2h}
     - {at: 6h, name: steth-flight, shock: liquidity-flight, venue: steth-venue, halfLife: 2h}  # half the depth leaves
-    - {at: 6h, name: eth-crash, shock: price-jump, market: eth, size: -30 %, fall: 12h, recovery: 0s}
+    - {at: 6h, name: eth-crash, shock: price-jump, market: eth, size: -30 %, fall: 12h}
     - {at: 6h, name: eth-flight, shock: liquidity-flight, venue: eth-venue, halfLife: 2h}  # half the depth leaves
 uncertainties:  # ASSUMED: stress cases, in which the limits must hold too
   steth-venue.depthScale: [0.5]
-  steth-depeg.severity: [1.2]
   eth-crash.severity: [1.2]
   cases:
+    - {steth-depeg.size: -8.3 %}
     # The largest borrowers of each price factor draw to the maximum LTV, within caps and cash.
     - {lending.largestBorrowerDraw: 100 %, judgedBy: median}
-assumptions:  # other plausible moves
-  steth-depeg.size: [-8.3 %]
 labels:
   lending.assets.wstETH.supplyCap: "wstETH supply cap"
   lending.largestBorrowerDraw: Largest borrower's credit drawn

@@ -43,6 +43,8 @@ sweep:                                # REPLACE: the alternatives to compare
 uncertainties:                        # stress cases, in which the limit must hold too
   book.depthScale: [0.5]
   crash.severity: [1.2]
+  cases:
+    - {crash.size: 25 %}              # a rally, in which the short positions lose
 labels:
   perps.initialInsuranceFund: Insurance fund
 measures:

@@ -88,6 +88,11 @@ public sealed class ScenarioInputs
         return time.After is { } earlier ? GetLatestOnset(earlier) + delay * GetTimeScale(earlier) : delay;
     }
 
+    /// <summary>Returns true if an entry starts at the same time on all paths.</summary>
+    public bool HasFixedOnset(string name) => !MayNotOccur(name)
+        && GetValue($"{name}.jitter", _times[name].Jitter) == 0
+        && (_times[name].After is not { } earlier || HasFixedOnset(earlier));
+
     /// <summary>Returns true if an entry starts at a random time, possibly after the horizon.</summary>
     public bool MayNotOccur(string name) => GetValue($"{name}.wait", _times[name].Wait) > 0
         || (_times[name].After is { } earlier && MayNotOccur(earlier));

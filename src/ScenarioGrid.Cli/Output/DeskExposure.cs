@@ -64,13 +64,6 @@ internal sealed class DeskExposure(DeskBook book, IReadOnlyList<Diagnostic> warn
     public double ComputeProfit(double priceMove, double volatilityMove) =>
         SumProfits(_holdings, MoveAll(priceMove, volatilityMove));
 
-    /// <summary>Returns the profit in dollars per unit of a small relative move of all underlyings.</summary>
-    public double ComputeDollarDelta()
-    {
-        const double Move = 0.001;
-        return (ComputeProfit(Move, volatilityMove: 0) - ComputeProfit(-Move, volatilityMove: 0)) / (2 * Move);
-    }
-
     /// <summary>Returns the notional value in dollars that liquidatable accounts hold in one underlying.</summary>
     public double SumLiquidatableValue(int market) =>
         Accounts.Where(account => account.IsLiquidatable).Sum(account => account.Notionals[market]);

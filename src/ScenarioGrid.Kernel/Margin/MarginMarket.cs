@@ -21,6 +21,11 @@ public sealed record MarginMarket(string Name, double MarkPrice, string Factor)
     /// <summary>The largest value of all positions on one side, in dollars. It is infinite without a cap.</summary>
     public double OpenInterestCap { get; init; } = Quantity.None;
 
+    /// <summary>Returns true for the names of Bitcoin and Ether. All other markets are assumed to be thin.</summary>
+    public static bool IsMajor(string name) =>
+        "BTC".Equals(name, StringComparison.OrdinalIgnoreCase)
+        || "ETH".Equals(name, StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Returns the dollars that are needed to open a position of an unsigned value.</summary>
     public double GetInitialMargin(double value) => SumTiers(value, tier => tier.InitialMargin);
 

@@ -197,6 +197,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// </summary>
     [Bounds(0)] public Lane<Token> Size { get; } = Lane.Output<Token>();
 
+    /// <summary>True if the positions come from a file, which then contains any hedge that exists.</summary>
+    public FlagLane IsFromFile { get; } = FlagLane.Output();
+
     /// <summary>Number of tokens needed to delta-hedge the vault's positions.</summary>
     public Lane<Token> Delta { get; } = Lane.Output<Token>();
 
@@ -259,6 +262,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Cash[i] = p.Capital;
         Size[i] = 0;
         IsRuined[i] = false;
+        IsFromFile[i] = p.Positions is not null;
         ResetAuctionMeasures(i);
         Performance.Start(i, p.Capital);
         if (p.Positions is not null)

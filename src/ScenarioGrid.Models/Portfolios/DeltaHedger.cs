@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Portfolios;
 /// unhedged delta = delta of the book - tokens held - pending orders
 /// </code>
 /// <para>
-/// The book starts hedged, and that hedge is traded at the venue in the first tick, at its usual cost. The hedge is
+/// A book from a file starts with its own positions alone, and is first hedged after one interval. A generated book
+/// starts hedged, and that hedge is traded at the venue in the first tick, at its usual cost. The hedge is
 /// valued at the same market price as the book. Rules with a no-trade band tolerate an unhedged delta up to a share of
 /// the book's size. For the optimal rule, this share depends on the book's gamma per option.
 /// </para>

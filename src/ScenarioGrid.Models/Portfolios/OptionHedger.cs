@@ -21,8 +21,9 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>
 /// Three options are never cheaper, because a linear programme with two equality constraints has an optimal solution
 /// with at most two non-zero variables. If an order exceeds the quoted size, both orders are scaled down equally and
-/// the remainder waits for the next trading time. The book starts hedged: the first options and tokens are traded at
-/// their usual cost. The hedge is valued at the same instant as the book.
+/// the remainder waits for the next trading time. A book from a file starts with its own positions alone. A generated
+/// book starts hedged: the first options and tokens are traded at their usual cost. The hedge is valued at the same
+/// instant as the book.
 /// </para>
 /// <para>Source: J. C. Hull, "Options, Futures, and Other Derivatives", chapter on the Greek letters.</para>
 /// </remarks>
@@ -176,7 +177,7 @@ public sealed class OptionHedger : QuotingComponent
             Order[c, i] = 0;
         }
 
-        TradeOptions(i, isOpen: true);
+        TradeOptions(i, isOpen: !HedgeAccount.BookIsFromFile[i]);
         HedgeAccount.Start(i, BookDelta[i] - SumHeld(i, ContractDelta));
     }
 

@@ -22,9 +22,9 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     public List<string> DescribeScenario()
     {
         // Prices come first, because the other shocks mostly amplify their moves.
-        var groups = inputs.ActiveShocks
-            .OrderByDescending(shock => shock.Kind.Shock!.StressInput == WellKnownNames.Ports.LogShift)
-            .GroupBy(shock => Describe(shock, inputs.GetSize(shock)));
+        var moves = inputs.ActiveShocks.Where(MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
+        var groups = moves.Concat(inputs.ActiveShocks.Where(shock => !MovesPrice(shock)))
+            .GroupBy(shock => Describe(shock, inputs.GetSize(shock)) + DescribeOrder(shock, moves));
         var shocks = groups.SelectMany(group => AddTargets(group.Key, [.. group])).ToList();
         var crises = inputs.ActiveCrises.Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
         var attacks = inputs.ActiveAttacks.Where(attack => !IsPartOfCrisis(attack.Time!)).Select(DescribeAttack);
@@ -80,6 +80,8 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         return targets.Select(target => clause.Replace(TargetToken, target, StringComparison.Ordinal));
     }
 
+    private static bool MovesPrice(ShockSpec shock) => shock.Kind.Shock!.StressInput == WellKnownNames.Ports.LogShift;
+
     private static string DescribeCrisis(CrisisSpec crisis) => $"the crisis {Prose.Quote(crisis.Crisis)} recurs";
 
     private static string AddArticle(string noun) => $"{("aeiou".Contains(noun[0]) ? "an" : "a")} {noun}";
@@ -100,6 +102,20 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         var hasTwin = inputs.ActiveShocks.Count(other => other.Kind == shock.Kind && other.Target == shock.Target) > 1;
         var name = hasTwin ? $" (shock {Prose.Quote(shock.Name)})" : "";
         return AddTargets(Fill(shock, size), [shock]).Single() + DescribeChance(shock) + name;
+    }
+
+    /// <summary>States when a price move starts, relative to the first. Random onsets have no order.</summary>
+    private string DescribeOrder(ShockSpec shock, List<ShockSpec> moves)
+    {
+        var index = moves.IndexOf(shock);
+        if (index <= 0 || !inputs.HasFixedOnset(shock.Name) || !inputs.HasFixedOnset(moves[0].Name))
+        {
+            return "";
+        }
+
+        var delay = inputs.GetLatestOnset(shock.Name) - inputs.GetLatestOnset(moves[0].Name);
+        var reference = index == 1 ? "later" : "after the first";
+        return delay > 0 ? $" (starting {Prose.Duration(delay)} {reference})" : " (starting together)";
     }
 
     private string DescribeChance(ShockSpec shock) => inputs.MayNotOccur(shock.Name) ? " on some paths" : "";

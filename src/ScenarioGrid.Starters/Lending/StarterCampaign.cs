@@ -214,12 +214,13 @@ public sealed class StarterCampaign
         var hasRally = changed.Count > 0 && opposite.Exists(shock => shock.IsCrash);
         var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
         var reversed = Array.FindAll(shocks, s => s.CanHarmDrawnInReverse(_book, _factors, _exposure.DefaultLimit));
-        var draws = FormatDraws(shocks, reversed);
+        var discounts = StarterShock.ListDiscountCases(shocks).Select(settings => $"    - {FlowMap(settings)}");
+        string[] cases = [.. discounts, .. FormatDraws(shocks, reversed)];
         var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
         var labels = FormatLabels([.. varied.Union(reversed).Union(cancelled)]);
         if (changed.Count == 0)
         {
-            return [UncertaintiesHeading, "  cases:", .. draws, .. FormatAssumptions(shocks, opposite), .. labels];
+            return [UncertaintiesHeading, "  cases:", .. cases, .. FormatAssumptions(shocks, opposite), .. labels];
         }
 
         static string GetDepth(StarterFactor factor) => $"{factor.Prefix}-venue.depthScale";
@@ -232,13 +233,14 @@ public sealed class StarterCampaign
             return $"    - {{{move}{FormatUnmoved(shocks, shock)}}}";
         }
 
+        var intensified = shocks.Where(shock => shock.IsIntensified && MovesAsset(shock));
         var severity = StarterShock.StressSeverity.ToString(CultureInfo.InvariantCulture);
         return
         [
             UncertaintiesHeading,
             .. changed.Select(factor => $"  {GetDepth(factor)}: [0.5]"),
-            .. shocks.Where(MovesAsset).Select(shock => $"  {shock.Name}.severity: [{severity}]"),
-            "  cases:", .. opposite.Select(FormatCase), .. draws, .. FormatAssumptions(shocks.Except(varied), []),
+            .. intensified.Select(shock => $"  {shock.Name}.severity: [{severity}]"),
+            "  cases:", .. opposite.Select(FormatCase), .. cases, .. FormatAssumptions(shocks.Except(varied), []),
             .. labels,
         ];
     }
@@ -272,7 +274,7 @@ public sealed class StarterCampaign
         foreach (var shock in shocks)
         {
             var reversed = opposite.Contains(shock) ? shock.OppositeSize.ToString(CultureInfo.InvariantCulture) : null;
-            var sizes = new[] { reversed, shock.IgnoredDiscount }.OfType<string>().ToList();
+            var sizes = new[] { reversed, shock.AssumedDiscount }.OfType<string>().ToList();
             if (sizes.Count > 0)
             {
                 lines.Add($"  {shock.Name}.size: [{string.Join(", ", sizes.Select(size => $"{size} %"))}]");

@@ -30,10 +30,19 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     /// <summary>True for a fall of a price that is not pegged.</summary>
     public bool IsCrash => !Factor.IsPegged && Size < 0;
 
-    /// <summary>The deepest plausible discount in percent if the oracle ignores it, and otherwise null.</summary>
-    /// <remarks>It is that of the stress cases. The limit on the failure loss covers anything deeper.</remarks>
-    public string? IgnoredDiscount =>
-        Factor.IsPegged && Factor.Oracle.Type != OracleType.Market ? Intensify(-Discount) : null;
+    /// <summary>The deeper discount in percent if the oracle is fixed, and otherwise null.</summary>
+    /// <remarks>It is listed as an assumption, where it replaces the default for such an oracle.</remarks>
+    public string? AssumedDiscount => IgnoresDiscount && !HasDiscountCase ? DeeperDiscount : null;
+
+    /// <summary>True if a proposal tests the move at <see cref="StressSeverity"/> with the other stresses.</summary>
+    public bool IsIntensified => !HasDiscountCase || Size > 0;
+
+    /// <summary>The deepest plausible discount in percent. The limit on the failure loss covers the rest.</summary>
+    private static string DeeperDiscount => Intensify(-Discount);
+
+    private bool IgnoresDiscount => Factor.IsPegged && Factor.Oracle.Type != OracleType.Market;
+
+    private bool HasDiscountCase => IgnoresDiscount && Factor.Oracle.Type != OracleType.Fixed;
 
     public string Name => Factor.Prefix + (Factor.IsPegged, Size < 0) switch
     {
@@ -46,6 +55,12 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
     public static string Intensify(int percent) =>
         (100 * (Math.Pow(1 + percent / 100.0, StressSeverity) - 1)).ToString("G2", CultureInfo.InvariantCulture);
+
+    /// <summary>Returns the settings of the stress cases that deepen the discounts which oracles ignore.</summary>
+    /// <remarks>Borrowed tokens have a separate case, because their discount would offset that of collateral.</remarks>
+    public static IEnumerable<IEnumerable<string>> ListDiscountCases(IEnumerable<StarterShock> shocks) => shocks
+        .Where(shock => shock.HasDiscountCase)
+        .GroupBy(shock => shock.Size > 0, shock => $"{shock.Name}.size: {DeeperDiscount} %");
 
     /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
     public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;
@@ -60,12 +75,17 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     }
 
     /// <summary>Returns the entry of the price move under <c>stress</c>.</summary>
+    /// <remarks>
+    /// A discount that the oracle ignores stops liquidations, so it is worst from the start of the crash. One that the
+    /// oracle reports causes liquidations, so it is worst once the crash has weakened the loans and the venues.
+    /// </remarks>
     public string Format()
     {
-        var jump = $"name: {Name}, shock: price-jump, market: {StarterYaml.Quote(Factor.Market)}, size: {Size} %";
-        return Factor.IsPegged
-            ? $"    - {{at: 12h, {jump}, fall: 2h, recovery: 0s}}"
-            : $"    - {{at: 6h, {jump}, fall: 12h, recovery: 0s}}";
+        var onset = Factor.IsPegged && !IgnoresDiscount ? "12h" : "6h";
+        var duration = Factor.IsPegged ? "2h" : "12h";
+        var size = Size.ToString("+0;-0", CultureInfo.InvariantCulture);
+        return $"    - {{at: {onset}, name: {Name}, shock: price-jump, market: {StarterYaml.Quote(Factor.Market)}, "
+            + $"size: {size} %, fall: {duration}}}";
     }
 
     /// <summary>Returns the entry of the flight of liquidity that accompanies a price move.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Kernel.Options;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Options;
@@ -6,30 +7,17 @@ namespace ScenarioGrid.Starters.Options;
 /// <summary>The first campaign for an options desk, which compares rules for its delta hedge.</summary>
 public static class DeskStarter
 {
-    /// <summary>The delta in dollars, as a share of the equity, above which a desk is not hedged (assumed).</summary>
-    private const double MaxOpenDelta = 0.25;
-
-    /// <summary>Returns the reason why the campaign cannot pass if the desk is far from hedged, or null.</summary>
-    /// <remarks>Every rule starts with a full hedge, which would hide the desk's directional risk.</remarks>
-    /// <param name="book">The desk.</param>
-    /// <param name="delta">Its delta in dollars.</param>
-    public static string? DescribeMissing(DeskBook book, double delta)
-    {
-        ArgumentNullException.ThrowIfNull(book);
-        return Math.Abs(delta) > MaxOpenDelta * book.Equity
-            ? $"The desk has a delta of {Dollars(delta)} on equity of {Dollars(book.Equity)}, but every hedging rule "
-                + "starts with a full hedge. The campaign cannot pass until the positions include that hedge. "
-                + "'scenariogrid exposure' shows the losses without it."
-            : null;
-    }
+    /// <summary>The realised volatility of a calm market, as a share of the implied one (assumed).</summary>
+    private const double CalmVolatilityShare = 0.5;
 
     /// <summary>Returns the text of the campaign.</summary>
     /// <param name="book">The desk, which has one underlying.</param>
-    /// <param name="delta">Its delta in dollars.</param>
+    /// <param name="computeValue">Returns the value of positions in dollars.</param>
     /// <param name="positionsName">The name of the file of positions, relative to the campaign.</param>
     /// <param name="quotesName">The name of the file of quotes, relative to the campaign.</param>
     /// <exception cref="ArgumentException">The desk has several underlyings, or no quotes.</exception>
-    public static string Create(DeskBook book, double delta, string positionsName, string quotesName)
+    public static string Create(
+        DeskBook book, Func<DeskHoldings, double> computeValue, string positionsName, string quotesName)
     {
         ArgumentNullException.ThrowIfNull(book);
         if (book.Markets is not [{ MonthVolatility: { } volatility } market])
@@ -42,9 +30,7 @@ public static class DeskStarter
         var isMajor = market.Name is "BTC" or "ETH";
         var assetClass = isMajor ? "major" : "long-tail";
         var liquidity = isMajor ? "20B USD" : "1B USD";
-        var missing = DescribeMissing(book, delta) is null
-            ? ""
-            : "\nmissing: [the hedge of the desk's present delta]  # Delete this line once it is in place.";
+        var missing = FormatMissing(book, computeValue);
         var scenario = $$"""
             # yaml-language-server: $schema=scenariogrid.schema.json
             # Replace the values that are marked ASSUMED.
@@ -52,11 +38,11 @@ public static class DeskStarter
             campaign: options-desk
             draft: true  # Delete this line when the values are your own.{{missing}}
             description: >-
-              Which delta-hedging rule keeps this {{market.Name}} desk within its limit in a crash and a rally?
-              Every rule starts with a full hedge. No option is traded, and the exchange calls no margin.
+              Which delta-hedging rule keeps this {{market.Name}} desk within its limit in the moves that harm it?
+              Every rule starts from the file's positions. No option is traded, and the exchange calls no margin.
             paths: 256
             scenario:
-              horizon: 2d
+              horizon: {{DeskMoves.HorizonDays}}d
               tick: 10m
               instances:
                 underlying:
@@ -81,13 +67,34 @@ public static class DeskStarter
                 hedger: {kind: delta-hedger, book: desk, router: venue}
 
             """;
-        return (scenario + Question).ReplaceLineEndings("\n");
+        var moves = new DeskMoves(book.Combine(0), computeValue).Choose();
+        return (scenario + FormatQuestion(FormatCases(moves, volatility))).ReplaceLineEndings("\n");
     }
 
-    private static string Question => """
+    /// <summary>Returns a line that prevents a pass if pooling the accounts would hide the ruin of one.</summary>
+    private static string FormatMissing(DeskBook book, Func<DeskHoldings, double> computeValue)
+    {
+        bool CanBeRuined(DeskAccount account) =>
+            new DeskMoves(account.Holdings[0], computeValue).ComputeWorstLoss() > account.Value;
+        return book.Accounts.Count > 1 && book.Accounts.Any(CanBeRuined)
+            ? "\nmissing: [a separate test of each account]  # They are pooled here, but one can lose all its equity."
+            : "";
+    }
+
+    private static string FormatCases(List<double> moves, double volatility)
+    {
+        // At the implied volatility, frequent hedging would earn back the time decay.
+        var calm = $", underlying.volatility: {Percent(Math.Round(CalmVolatilityShare * volatility, 3))}/yr";
+        var cases = moves.Select(move => $"\n    - {{crash.size: {Percent(move)}{(move == 0 ? calm : "")}}}");
+        return moves.Count > 0
+            ? $"\n  cases:  # ASSUMED: calmer markets that harm this desk{string.Concat(cases)}"
+            : "";
+    }
+
+    private static string FormatQuestion(string cases) => $$"""
           stress:
             # ASSUMED: the size of the crash. 'scenariogrid series prices.csv' prints the worst real falls.
-            - {name: crash, at: 3h, shock: price-jump, market: underlying, size: -20 %, fall: 12h, recovery: 0s}
+            - {name: crash, at: 3h, shock: price-jump, market: underlying, size: {{Percent(-DeskMoves.Size)}}, fall: 12h}
             - {at: 3h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}
         current:  # ASSUMED: how you hedge today
           hedger.rule: interval
@@ -96,8 +103,8 @@ public static class DeskStarter
           hedger.rule: [interval, band, optimal]
           hedger.interval: [1h, 4h, 1d]
         uncertainties:  # stress cases, in which the limit must hold too
-          crash.size: [20 %]
-          surface.fallResponse: [50 /yr]
+          crash.size: [{{Percent(DeskMoves.Size)}}]
+          surface.fallResponse: [50 /yr]{{cases}}
         labels:
           hedger.rule: Hedging rule
           hedger.interval: Hedging interval

@@ -21,7 +21,13 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
     public bool IsLoosened { get; init; }
 
     /// <summary>True for Bitcoin and Ether. All other markets are assumed to be thin.</summary>
-    internal bool IsMajor => Name.ToUpperInvariant() is "BTC" or "ETH";
+    internal bool IsMajor => MarginMarket.IsMajor(Name);
+
+    /// <summary>The size of its crash and of its squeeze (assumed).</summary>
+    internal double Move => IsMajor ? 0.2 : 0.4;
+
+    /// <summary>The indices of the markets that follow it.</summary>
+    internal IReadOnlyList<int> Markets { get; private init; } = [];
 
     /// <summary>The start of the names of its instances and shocks.</summary>
     internal string Prefix => char.IsAsciiLetter(Name[0]) ? Name.ToLowerInvariant() : $"m{Name.ToLowerInvariant()}";
@@ -51,6 +57,7 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
             var changes = proposal?.Changes.Where(change => change.Setting.Market == markets.Key).ToList() ?? [];
             factors.Add(new ExchangeFactor(markets.Key, leads ? book.Markets[own].MarkPrice : 1, interest)
             {
+                Markets = [.. markets],
                 IsChanged = leads && changes.Count > 0,
                 IsLoosened = leads && changes.Exists(change => change.Loosens || change.AddsCap),
             });

@@ -37,11 +37,6 @@ public sealed class ExchangeStarter(
     /// <summary>The share of the book's larger side that a new margin may liquidate at once.</summary>
     private const double LiquidatedShare = 0.01;
 
-    /// <summary>The sizes of the crash and the squeeze, for BTC and ETH and for other markets.</summary>
-    private const double MajorMove = 0.2;
-
-    private const double ThinMove = 0.4;
-
     private const string Correlation = "0.6";
 
     private readonly IReadOnlyList<ExchangeFactor> _factors = ExchangeFactor.List(book, proposal);
@@ -120,8 +115,6 @@ public sealed class ExchangeStarter(
     private static bool IsRemovedCap(MarketChange change) =>
         change is { Setting.Term: MarketTerm.OpenInterestCap, Proposed: Quantity.None };
 
-    private static double GetMove(ExchangeFactor factor) => factor.IsMajor ? MajorMove : ThinMove;
-
     private static string FormatValue(MarketSetting setting, double value) => value switch
     {
         Quantity.None => Quantity.NoneText,
@@ -152,7 +145,7 @@ public sealed class ExchangeStarter(
         yield return $"  {Dollars(Fund)} and a backstop vault of {Dollars(Backstop)}. Traders add no margin.";
         if (proposal?.Markets.Any(market => proposal.Proposed.Markets[market].OpenInterestCap < Quantity.None) == true)
         {
-            yield return "  The changed markets grow to their caps, at the highest leverage beyond twice today's size.";
+            yield return "  The changed markets grow to their caps. New room in a thin one has the highest leverage.";
         }
 
         yield return "  The mark price is not manipulated, and these liquidations have no backtest.";
@@ -226,7 +219,7 @@ public sealed class ExchangeStarter(
         {
             var name = factor.Prefix;
             yield return $"    - {{at: 1m, name: {name}-move, shock: price-jump, market: {name}-market, "
-                + $"size: {Percent(-GetMove(factor))}, fall: 40m, recovery: 0s}}";
+                + $"size: {Percent(-factor.Move)}, fall: 40m}}";
             yield return $"    - {{at: 1m, name: {name}-flight, shock: liquidity-flight, venue: {name}-book, "
                 + "halfLife: 8m}  # half of the depth leaves";
         }
@@ -236,11 +229,12 @@ public sealed class ExchangeStarter(
     {
         var changed = _factors.Where(factor => factor.IsChanged).ToList();
         var halfDepth = changed.DefaultIfEmpty(_factors[0]).Select(factor => $"{factor.Prefix}-book.depthScale: 0.5");
-        string FormatCase(Func<ExchangeFactor, double> getSize)
+        string FormatCase(IEnumerable<double> shares)
         {
             // Reports name a case by its first settings, so the markets that move come first.
-            var moves = _factors.OrderBy(factor => getSize(factor) == 0).ThenBy(factor => !factor.IsChanged)
-                .Select(factor => $"{factor.Prefix}-move.size: {Percent(getSize(factor))}");
+            var sizes = _factors.Zip(shares, (factor, share) => (Factor: factor, Size: share * factor.Move));
+            var moves = sizes.OrderBy(move => move.Size == 0).ThenBy(move => !move.Factor.IsChanged)
+                .Select(move => $"{move.Factor.Prefix}-move.size: {Percent(move.Size)}");
             return $"    - {FlowMap(moves.Concat(halfDepth))}";
         }
 
@@ -248,12 +242,16 @@ public sealed class ExchangeStarter(
         yield return "  cases:";
         yield return "    # The crash, and then a squeeze in all markets. Every case has a thinner order book.";
         yield return $"    - {FlowMap(halfDepth)}";
-        yield return FormatCase(GetMove);
-        foreach (var alone in changed.Where(_ => _factors.Count > 1))
+        yield return FormatCase(_factors.Select(_ => 1.0));
+        var apart = new ExchangeMoves(proposal?.Proposed ?? book, _factors).Choose();
+        if (apart.Count > 0)
         {
-            yield return $"    # {alone.Name} alone falls or rises, so that other positions do not hedge it.";
-            yield return FormatCase(factor => factor == alone ? -GetMove(factor) : 0);
-            yield return FormatCase(factor => factor == alone ? GetMove(factor) : 0);
+            yield return "    # Markets move apart, so that positions in one do not hedge those in another.";
+        }
+
+        foreach (var shares in apart)
+        {
+            yield return FormatCase(shares);
         }
     }
 

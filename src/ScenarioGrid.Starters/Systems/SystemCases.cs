@@ -31,8 +31,8 @@ internal sealed class SystemCases
     public IEnumerable<string> Format()
     {
         var cases = ListCases().Select(settings => StarterYaml.FlowMap(settings)).Except(["{}"]);
-        var pegs = Shocks.Where(shock => shock.IgnoredDiscount is not null)
-            .Select(shock => $"  {shock.Name}.size: [{shock.IgnoredDiscount} %]");
+        var pegs = Shocks.Where(shock => shock.AssumedDiscount is not null)
+            .Select(shock => $"  {shock.Name}.size: [{shock.AssumedDiscount} %]");
         return
         [
             StarterCampaign.UncertaintiesHeading, "  cases:", .. cases.Select(settings => $"    - {settings}"),
@@ -123,6 +123,7 @@ internal sealed class SystemCases
         }
 
         cases.AddRange(Combine(ListMoves(Shocks), _lenders.SelectMany(lender => ListMoves(_own[lender]))));
+        cases.AddRange(StarterShock.ListDiscountCases(Shocks).SelectMany(c => new[] { c, c.Concat(noTheft) }));
         var draws = _lenders.Select(l => $"{l.Member.Name}.largestBorrowerDraw: 100 %").Append("judgedBy: median");
         cases.AddRange(Combine([GetMoves(Shocks)], _lenders.SelectMany(ListDrawnMoves)).Select(c => c.Concat(draws)));
         return cases;

@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Runs;
@@ -309,13 +310,9 @@ internal sealed class InitCommand
         var book = _desk.Read(parsed, _book.GetPath(parsed), hasOneUnderlying: true, new DiagnosticBag());
         List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes)];
         var names = GetLocalNames(paths, folder);
-
-        // The accounts have separate margin, so their deltas do not offset each other.
-        var accounts = book.Accounts.Select(account => new DeskExposure(book with { Accounts = [account] }, []));
-        var delta = accounts.Sum(account => Math.Abs(account.ComputeDollarDelta()));
-        var text = DeskStarter.Create(book, delta, names[0], names[1]);
+        var text = DeskStarter.Create(book, DeskValuation.ComputeValue, names[0], names[1]);
         await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
-        return WriteStarter(parsed, text, DeskStarter.DescribeMissing(book, delta), paths);
+        return WriteStarter(parsed, text, advice: null, paths);
     }
 
     private string? GetMarkets(ParseResult parsed)

@@ -40,6 +40,11 @@ public static class DeskValuation
         return total;
     }
 
+    /// <summary>Computes the value of all positions in dollars, with futures at their notional value.</summary>
+    public static double ComputeValue(DeskHoldings holdings) => ComputeGreeks(holdings).OptionValue
+        + holdings.Coins * holdings.Spot
+        + holdings.Futures.Sum(future => future.Size * future.Price);
+
     /// <summary>Computes the profit in dollars from an instant move of all prices and volatilities.</summary>
     /// <param name="holdings">The positions.</param>
     /// <param name="priceMove">The relative move of the prices.</param>
@@ -47,7 +52,7 @@ public static class DeskValuation
     public static double ComputeProfit(DeskHoldings holdings, double priceMove, double volatilityMove)
     {
         ArgumentNullException.ThrowIfNull(holdings);
-        return SumValues(holdings.Move(priceMove, volatilityMove)) - SumValues(holdings);
+        return ComputeValue(holdings.Move(priceMove, volatilityMove)) - ComputeValue(holdings);
     }
 
     /// <summary>Computes the equity in dollars that Derive's portfolio margin requires for the positions.</summary>
@@ -90,9 +95,4 @@ public static class DeskValuation
         var stdDev = option.Volatility * Math.Sqrt(option.Years);
         return new DeriveOption(option.Strike, LaneMath.Log(forward / option.Strike), stdDev, option.CallPutSign);
     }
-
-    /// <summary>Returns the value of all positions, with futures at their notional value.</summary>
-    private static double SumValues(DeskHoldings holdings) => ComputeGreeks(holdings).OptionValue
-        + holdings.Coins * holdings.Spot
-        + holdings.Futures.Sum(future => future.Size * future.Price);
 }

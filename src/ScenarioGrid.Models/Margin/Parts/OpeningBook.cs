@@ -20,7 +20,7 @@ internal sealed class OpeningBook
         var stated = p.Positions ?? Generate(p);
         var terms = MarketTerms.Configure(stated, p);
         Today = p.TradersAdapt && p.Positions is not null ? Adapt(terms, stated, p) : terms;
-        var filled = OpenInterestFill.Apply(Today, market => MarketTerms.IsFilled(market, p.MarketSettings));
+        var filled = OpenInterestFill.Apply(Today, stated, market => MarketTerms.IsFilled(market, p.MarketSettings));
         var factors = stated.Pricing?.Factors.ToList();
         _factorOfMarket = [.. filled.Markets.Select(market => factors?.IndexOf(market.Factor) ?? 0)];
 

@@ -11,6 +11,9 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
     /// <summary>Market price of the underlying.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("book/surface/market.price");
 
+    /// <summary>True if the book's positions come from a file, so that the hedger starts with none.</summary>
+    public FlagLane BookIsFromFile { get; } = FlagLane.Input("book.isFromFile?", fallback: false);
+
     /// <summary>Profit on the hedge in this tick.</summary>
     public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);
 
@@ -20,11 +23,11 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
     /// <summary>Market price at the latest valuation.</summary>
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Opens the hedge with tokens at the market price. The first trade pays for their execution.</summary>
+    /// <summary>Opens the hedge of a generated book at the market price. The first trade pays its costs.</summary>
     public void Start(int i, Vec tokens)
     {
-        rebalancer.Tokens[i] = tokens;
-        rebalancer.Cash[i] -= tokens * MarketPrice[i];
+        rebalancer.Tokens[i] = Vec.Where(!BookIsFromFile[i], tokens);
+        rebalancer.Cash[i] -= rebalancer.Tokens[i] * MarketPrice[i];
         PreviousPrice[i] = MarketPrice[i];
     }
 

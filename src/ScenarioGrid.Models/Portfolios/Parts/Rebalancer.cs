@@ -101,7 +101,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <summary>The limit that lets every check take place.</summary>
     public TickLimit TickLimit => new(p.Interval, "it checks its position once per interval");
 
-    /// <summary>Determines whether the deviation is checked in this tick. The position starts at its target.</summary>
+    /// <summary>Determines whether the deviation is checked in this tick. No check is due at the start.</summary>
     public void Begin(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
 
     /// <summary>Updates the balances with the results of earlier orders.</summary>
