@@ -12,7 +12,7 @@ namespace ScenarioGrid.Starters;
 /// </para>
 /// </remarks>
 /// <param name="factors">The number of price factors.</param>
-/// <param name="computeLosses">Returns the loss in dollars of each part of the book, such as an account.</param>
+/// <param name="computeLosses">Returns the loss in dollars of each part of the book, such as a position.</param>
 internal sealed class AdverseMoves(int factors, Func<double[], double[]> computeLosses)
 {
     /// <summary>The largest number of arrangements that are chosen for their added loss.</summary>

@@ -104,11 +104,12 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         return AddTargets(Fill(shock, size), [shock]).Single() + DescribeChance(shock) + name;
     }
 
-    /// <summary>States when a price move starts, relative to the first. Random onsets have no order.</summary>
+    /// <summary>States when a further market starts to move. Random onsets have no order.</summary>
     private string DescribeOrder(ShockSpec shock, List<ShockSpec> moves)
     {
         var index = moves.IndexOf(shock);
-        if (index <= 0 || !inputs.HasFixedOnset(shock.Name) || !inputs.HasFixedOnset(moves[0].Name))
+        var isFurther = index > 0 && shock.Target != moves[0].Target;
+        if (!isFurther || !inputs.HasFixedOnset(shock.Name) || !inputs.HasFixedOnset(moves[0].Name))
         {
             return "";
         }

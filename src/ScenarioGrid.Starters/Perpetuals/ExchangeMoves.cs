@@ -3,7 +3,10 @@ using ScenarioGrid.Kernel.Margin;
 namespace ScenarioGrid.Starters.Perpetuals;
 
 /// <summary>The valuation of an exchange's accounts for <see cref="AdverseMoves"/>.</summary>
-/// <remarks>An account's loss is the growth of its shortfall below the maintenance margin.</remarks>
+/// <remarks>
+/// An account's loss is the growth of its shortfall below the maintenance margin. It is attributed to the positions
+/// that cause it, because each is closed in its own order book.
+/// </remarks>
 /// <param name="book">The accounts, under the terms to test.</param>
 /// <param name="factors">The price factors.</param>
 internal sealed class ExchangeMoves(MarginBook book, IReadOnlyList<ExchangeFactor> factors)
@@ -26,10 +29,12 @@ internal sealed class ExchangeMoves(MarginBook book, IReadOnlyList<ExchangeFacto
 
     private static double GetShortfall(MarginState state) => Math.Max(state.MaintenanceMargin - state.Equity, 0);
 
+    private double GetSignedValue(MarginPosition position) => position.Size * book.Markets[position.Market].MarkPrice;
+
     private double[] GetNetPositions(MarginAccount account)
     {
         double GetNet(ExchangeFactor factor) => account.Positions.Where(held => factor.Markets.Contains(held.Market))
-            .Sum(held => held.Size * book.Markets[held.Market].MarkPrice);
+            .Sum(GetSignedValue);
         return [.. factors.Select(GetNet)];
     }
 
@@ -44,8 +49,14 @@ internal sealed class ExchangeMoves(MarginBook book, IReadOnlyList<ExchangeFacto
             }
         }
 
-        double GetLoss(MarginAccount account) =>
-            GetShortfall(book.Evaluate(account, moves)) - GetShortfall(book.Evaluate(account));
-        return [.. book.Accounts.Select(GetLoss)];
+        return [.. book.Accounts.SelectMany(account => AttributeLoss(account, moves))];
+    }
+
+    private IEnumerable<double> AttributeLoss(MarginAccount account, double[] moves)
+    {
+        var shortfall = GetShortfall(book.Evaluate(account, moves)) - GetShortfall(book.Evaluate(account));
+        var losses = account.Positions.Select(held => Math.Max(-GetSignedValue(held) * moves[held.Market], 0)).ToList();
+        var total = losses.Sum();
+        return losses.Select(loss => total > 0 ? shortfall * loss / total : 0);
     }
 }

@@ -264,7 +264,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var limited = (await _system.BindAsync(text)).Limits.Select(limit => limit.Text.Split(' ')[0]).ToList();
         Assert.Contains("aave.failureLoss.cbETH", limited);
         Assert.Contains("odd.failureLoss.cbETH", limited);
-        Assert.Contains("cbeth-depeg.size: [-8.3 %]", text);
+        Assert.Contains("cbeth-depeg.size: -8.3 %", text);
         Assert.DoesNotContain("stale-price-borrow", text);
     }
 

@@ -322,7 +322,7 @@ public sealed class LenderImportTests
 
         var result = await new FakeAave().ImportAsync(new() { Follows = follows });
 
-        Assert.Contains("market: eur, size: 30 %", result.Campaign, StringComparison.Ordinal);
+        Assert.Contains("market: eur, size: +30 %", result.Campaign, StringComparison.Ordinal);
         Assert.NotNull(ImportedBook.LoadCampaign(result));
     }
 

@@ -34,6 +34,16 @@ public class DeltaHedgerTests
     }
 
     [Fact]
+    public void A_book_from_a_file_is_not_hedged_before_the_first_interval_ends()
+    {
+        var (hedger, harness) = Run(IntervalRule with { Interval = new(4 * Hour) });
+        harness.Set(hedger.HedgeAccount.BookIsFromFile, 1).Start().Step(3);
+        Assert.Equal(0, Value(hedger.Rebalancer.Tokens));
+        harness.Step(2);
+        Assert.Equal(100, Value(hedger.Rebalancer.Tokens), 1e-9);
+    }
+
+    [Fact]
     public void The_band_rule_trades_to_the_edge_of_the_band()
     {
         var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Band });

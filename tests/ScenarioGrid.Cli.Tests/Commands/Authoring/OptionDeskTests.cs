@@ -99,9 +99,10 @@ public sealed class OptionDeskTests : IDisposable
 
     [Theory]
     [InlineData("", false)]
+    [InlineData("other,ETH-PERPETUAL,50,3000,100000", false)]
     [InlineData("other,ETH-PERPETUAL,5000,3000,100000", true)]
     [InlineData("long,ETH-PERPETUAL,5000,3000,100000\nshort,ETH-PERPETUAL,-5000,3000,100000", true)]
-    public async Task The_starter_cannot_pass_a_desk_that_is_far_from_hedged(string row, bool isMissing)
+    public async Task The_starter_cannot_pass_if_pooling_hides_the_ruin_of_an_account(string row, bool isMissing)
     {
         await AppendAsync("desk.csv", row);
 

@@ -52,7 +52,7 @@ public sealed class StarterCampaignTests : IDisposable
         Assert.DoesNotContain("OTHER", text, StringComparison.Ordinal);
         Assert.All(
             text.Split('\n').Where(line => line.Contains("price-jump", StringComparison.Ordinal)),
-            line => Assert.Contains("recovery: 0s", line, StringComparison.Ordinal));
+            line => Assert.DoesNotContain("recovery", line, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class StarterCampaignTests : IDisposable
         var campaign = ended.Expect(ExitCode.Ok).OutLines[0];
         Assert.Empty((await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines);
         var text = await File.ReadAllTextAsync(campaign);
-        Assert.Contains("market: eth, size: 30 %", text, StringComparison.Ordinal);
+        Assert.Contains("market: eth, size: +30 %", text, StringComparison.Ordinal);
         Assert.Contains("eth-rally.size: [-30 %]", text, StringComparison.Ordinal);
     }
 

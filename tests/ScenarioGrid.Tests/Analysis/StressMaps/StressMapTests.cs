@@ -100,6 +100,20 @@ public sealed class StressMapTests
         Assert.Equal(GetHead(before), GetHead(memo));
     }
 
+    [Theory]
+    [InlineData("at: 1h", "ETH falls by 30 % and BTC falls by 5 % (starting together)")]
+    [InlineData("at: 30m", "BTC falls by 5 % and ETH falls by 30 % (starting 30 minutes later)")]
+    [InlineData("at: 1h, recovery: 2h", "BTC falls by 5 % and recovers with a half-life of 2 hours")]
+    public void The_scenario_states_the_order_and_the_recovery_of_price_moves(string timing, string expected)
+    {
+        var other = $"{{{timing}, shock: price-jump, market: btc, size: -5 %, fall: 0s}}";
+
+        var outcome = Run("eth.price.p50 > 550 USD", $"{Crash}, size: -30 %}}, {other}");
+
+        var memo = DecisionMemo.Create(new ReportData(outcome));
+        Assert.Contains(expected, memo.Screen.Scenario, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_failing_scenario_shows_the_milder_stress_that_it_survives()
     {

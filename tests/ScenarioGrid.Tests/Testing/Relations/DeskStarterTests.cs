@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Models;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Starters.Options;
 using ScenarioGrid.Testing.Relations;
 using ScenarioGrid.Tests.Engine.Loading;
@@ -35,7 +36,7 @@ public sealed class DeskStarterTests : IDisposable
         var positions = Path.Combine(Cases, "desk.csv");
         var quotes = Path.Combine(Cases, "quotes.csv");
         var book = DeskReader.Read(positions, quotes, hasOneUnderlying: true, new DiagnosticBag())!;
-        var text = DeskStarter.Create(book, delta: 0, positions, quotes);
+        var text = DeskStarter.Create(book, DeskValuation.ComputeValue, positions, quotes);
         var scenario = text[..text.IndexOf("current:", StringComparison.Ordinal)];
         var limits = text[text.IndexOf("limits:", StringComparison.Ordinal)..];
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
