@@ -10,6 +10,8 @@ public static class DeskStarter
     /// <summary>The realised volatility of a calm market, as a share of the implied one (assumed).</summary>
     private const double CalmVolatilityShare = 0.5;
 
+    private static string MoveSize => Percent(DeskMoves.Size);
+
     /// <summary>Returns the text of the campaign.</summary>
     /// <param name="book">The desk, which has one underlying.</param>
     /// <param name="computeValue">Returns the value of positions in dollars.</param>
@@ -94,7 +96,7 @@ public static class DeskStarter
     private static string FormatQuestion(string cases) => $$"""
           stress:
             # ASSUMED: the size of the crash. 'scenariogrid series prices.csv' prints the worst real falls.
-            - {name: crash, at: 3h, shock: price-jump, market: underlying, size: {{Percent(-DeskMoves.Size)}}, fall: 12h}
+            - {name: crash, at: 3h, shock: price-jump, market: underlying, size: -{{MoveSize}}, fall: 12h}
             - {at: 3h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}
         current:  # ASSUMED: how you hedge today
           hedger.rule: interval
@@ -103,7 +105,7 @@ public static class DeskStarter
           hedger.rule: [interval, band, optimal]
           hedger.interval: [1h, 4h, 1d]
         uncertainties:  # stress cases, in which the limit must hold too
-          crash.size: [{{Percent(DeskMoves.Size)}}]
+          crash.size: [{{MoveSize}}]
           surface.fallResponse: [50 /yr]{{cases}}
         labels:
           hedger.rule: Hedging rule
