@@ -154,7 +154,8 @@ class Campaign:
 
         :param proposal: The change to judge. It replaces the file's presets, so like them it must repeat each setting
             of ``current`` that differs from the scenario.
-        :param settings: Overrides as for ``--set``, such as ``{"paths": 1024}``.
+        :param settings: Overrides as for ``--set``, such as ``{"paths": 1024}``. The size of a rising price jump
+            needs its sign, and is therefore text, as in ``{"rally.size": "+35 %"}``.
         :param runs: The folder in which the run's own folder is created.
         """
         return self._run("run", proposal, settings, runs)

@@ -87,6 +87,20 @@ public class GateCaseTests
         Assert.True(result.Outcome != RelationOutcome.Violated, result.Details);
     }
 
+    [Theory]
+    [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
+    [InlineData("fall: 7d", RunStatus.Fail)]
+    [InlineData("fall: 7d, recovery: 24h", RunStatus.Pass)]
+    public async Task Only_a_stated_recovery_saves_a_treasury_from_a_bear_market(string shape, RunStatus expected)
+    {
+        var text = TestCampaigns.ReadCase("bear-market-recovers").Replace("fall: 7d", shape, StringComparison.Ordinal);
+
+        var result = await CampaignRunner.RunAsync(TestCampaigns.Parse(text), new CampaignRunOptions { Workers = 1 });
+
+        Assert.Equal(expected, result.Assessment.Status);
+    }
+
     private static void AssertRefused(RunStatus status, FindingCode reason, RunAssessment assessment) => Assert.True(
         assessment.Status == status && GetErrors(assessment).Contains(reason),
         $"Expected {status} because of {reason}. {Describe(assessment)}");

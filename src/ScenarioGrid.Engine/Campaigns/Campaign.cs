@@ -183,8 +183,11 @@ public sealed record Campaign
         StatisticCatalog.Get(statistic).GetUnit(Measures[measure].Port.Unit);
 
     /// <summary>Returns the upper bound of a statistic of a measure, which is 1 for a probability.</summary>
-    public double GetUpperBound(int measure, string statistic) =>
-        StatisticCatalog.Get(statistic).GetUpperBound(GetBounds(measure).Highest);
+    public double GetUpperBound(int measure, string statistic)
+    {
+        var (lowest, highest) = GetBounds(measure);
+        return StatisticCatalog.Get(statistic).GetBounds(lowest, highest).Highest;
+    }
 
     /// <summary>Returns the bounds of a measure on any path. For a total, they cover all ticks.</summary>
     public (double Lowest, double Highest) GetBounds(int measure)

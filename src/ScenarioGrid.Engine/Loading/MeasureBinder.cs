@@ -126,9 +126,22 @@ internal sealed class MeasureBinder
             scalar.ColumnOf(scalar.Text.IndexOf(limit, at + sign.Length + 1, StringComparison.Ordinal)),
             limit, isPlain: true, textColumn: 0);
         var comparison = StressCaseVerdict.ParseComparison(sign);
-        return _values.ReadQuantity(node, "the limit", unit, out _) is { } value
-            ? new LimitSpec(measure, statistic, comparison, value, scalar.Text) { IsExact = _all[measure].IsExact }
-            : null;
+        if (_values.ReadQuantity(node, "the limit", unit, out var suffix) is not { } value)
+        {
+            return null;
+        }
+
+        var spec = new LimitSpec(
+            measure, statistic, comparison, value, scalar.Text) { IsExact = _all[measure].IsExact };
+        if (new MeasureBounds(_system.Instances, _all).FindSatisfyingBound(spec) is not { } bound)
+        {
+            return spec;
+        }
+
+        var side = spec.IsUpper ? "above" : "below";
+        _keys.Problems.Add(node, "ALWAYS_MET", $"nothing can breach this limit, because {scalar.Text[..at].Trim()} is "
+            + $"never {side} {QuantityFormat.Text(bound, unit, suffix)}; correct its comparison, sign or unit");
+        return null;
     }
 
     /// <summary>Resolves text such as "vaults.badDebt.es99". Returns null after reporting an error.</summary>

@@ -108,6 +108,7 @@ internal sealed class StressBinder(
 
         var slot = kind.Shock!.Slot;
         var numbers = kinds.ReadValues(map, kind, ["shock", slot, .. CommonKeys, .. StressTime.GetFields(kind)]);
+        CheckSign(map, kind, numbers);
         var time = ReadTime(map, parent);
         if (keys.Text(map, slot) is not { } target)
         {
@@ -138,6 +139,16 @@ internal sealed class StressBinder(
         }
 
         return first;
+    }
+
+    private void CheckSign(SpecMap map, ComponentKind kind, double[] numbers)
+    {
+        if (kind.Phrase is { RequiresSign: true, Size: { } name } && numbers[kind.IndexOf(name)] > 0
+            && map.TryGet(name, out var node) && node is SpecScalar { Text: [not ('+' or '-'), ..] } size)
+        {
+            Problems.Add(
+                size, "SIGN", $"{name} needs a sign; write -{size.Text} for a fall or +{size.Text} for a rise");
+        }
     }
 
     /// <summary>Returns the crisis whose events are being read, or null.</summary>

@@ -38,7 +38,8 @@ public sealed class ContinuousRankedProbabilityScore() : Statistic("crps")
 
     public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
 
-    public override double GetUpperBound(double measureBound) => measureBound;
+    public override (double Lowest, double Highest) GetBounds(double lowest, double highest) =>
+        (0, Math.Max(-lowest, highest));
 
     public override string GetLabel(string measure) => $"CRPS of {measure}";
 

@@ -22,7 +22,7 @@ internal sealed class Maximum() : Statistic("max")
 
     public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
 
-    public override double GetUpperBound(double measureBound) => measureBound;
+    public override (double Lowest, double Highest) GetBounds(double lowest, double highest) => (lowest, highest);
 
     public override string GetLabel(string measure) => $"highest {measure} on any path";
 

@@ -28,7 +28,8 @@ internal sealed class Probability() : Statistic("prob")
 
     public override UnitInfo GetUnit(UnitInfo measureUnit) => Fraction.Info;
 
-    public override double GetUpperBound(double measureBound) => 1;
+    public override (double Lowest, double Highest) GetBounds(double lowest, double highest) =>
+        (lowest > 0 ? 1 : 0, highest > 0 ? 1 : 0);
 
     public override string GetLabel(string measure) => $"probability of {measure}";
 

@@ -45,7 +45,7 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name)
 
     public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
 
-    public override double GetUpperBound(double measureBound) => measureBound;
+    public override (double Lowest, double Highest) GetBounds(double lowest, double highest) => (lowest, highest);
 
     public override string GetLabel(string measure) => percent == 50
         ? $"median of {measure}"

@@ -29,7 +29,7 @@ internal sealed class StandardDeviation() : Statistic("sd")
 
     public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
 
-    public override double GetUpperBound(double measureBound) => measureBound;
+    public override (double Lowest, double Highest) GetBounds(double lowest, double highest) => (0, highest - lowest);
 
     public override string GetLabel(string measure) => $"standard deviation of {measure}";
 

@@ -44,8 +44,8 @@ public abstract class Statistic(string name)
     /// <summary>Returns the unit of the statistic, given that of the measure.</summary>
     public abstract UnitInfo GetUnit(UnitInfo measureUnit);
 
-    /// <summary>Returns the upper bound of the statistic, given that of the measure.</summary>
-    public abstract double GetUpperBound(double measureBound);
+    /// <summary>Returns bounds of the statistic, given those of the measure.</summary>
+    public abstract (double Lowest, double Highest) GetBounds(double lowest, double highest);
 
     /// <summary>Returns the display label of this statistic for the given measure label.</summary>
     public abstract string GetLabel(string measure);

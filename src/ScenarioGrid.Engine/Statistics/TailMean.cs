@@ -46,7 +46,7 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
 
     public override UnitInfo GetUnit(UnitInfo measureUnit) => measureUnit;
 
-    public override double GetUpperBound(double measureBound) => measureBound;
+    public override (double Lowest, double Highest) GetBounds(double lowest, double highest) => (lowest, highest);
 
     /// <summary>Returns the distance by which a bound lies beyond that of a normal interval.</summary>
     /// <remarks>It falls in proportion to the number of paths, whereas the rest falls with its square root.</remarks>

@@ -138,7 +138,8 @@ public sealed class WhatIfInputs
             var parameter = shock.Kind.Parameters[index];
             var input = FromParameter(shock.Name, shock.Path, parameter, shock.Values[index]);
             var isSize = shock.Kind.Phrase?.Size is { } size ? parameter.Name == size : rank == 0;
-            yield return input with { IsMain = isSize };
+            var needsPlus = isSize && shock.Kind.Phrase is { RequiresSign: true } && shock.Values[index] > 0;
+            yield return input with { IsMain = isSize, Value = needsPlus ? $"+{input.Value}" : input.Value };
         }
     }
 

@@ -18,6 +18,12 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>The name of the figure of <see cref="ForQuorumLoss"/>.</summary>
     public const string QuorumLoss = "quorumLoss";
 
+    /// <summary>The smallest value in any configuration, which is 0 for an amount.</summary>
+    public double Low { get; init; } = double.NegativeInfinity;
+
+    /// <summary>The largest value in any configuration.</summary>
+    public double High { get; init; } = double.PositiveInfinity;
+
     /// <summary>The advice that ends the error message if a campaign uses the figure while it is unknown.</summary>
     public string Remedy { get; init; } = "state the inputs that it needs";
 
@@ -53,6 +59,7 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
             + "of a rate.";
         return new ExactFigure(AnnualLoss, "annual loss", Usd.Info, Definition, () => SumAnnualLosses(getRoutes()))
         {
+            Low = 0,
             Remedy = "'scenariogrid exposure' shows the route that lacks a rate or an amount; limit a simulated loss "
                 + "instead",
         };
@@ -66,6 +73,7 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
             + "response time. It ignores a guardian's pause. If there are signers, it concerns only their quorum.";
         return new ExactFigure(QuorumLoss, "loss after a lost quorum detected late", Usd.Info, Definition, compute)
         {
+            Low = 0,
             Remedy = "name the holders of the upgrade keys in 'council'",
         };
     }

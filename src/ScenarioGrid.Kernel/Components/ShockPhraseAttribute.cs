@@ -37,6 +37,10 @@ public sealed class ShockPhraseAttribute(string text) : Attribute
     /// shock whose simulated peak falls short of it.</remarks>
     public string? Size { get; init; }
 
+    /// <summary>True if an entry of the stress schedule must write a positive size with a plus sign.</summary>
+    /// <remarks>A forgotten minus sign then cannot turn a fall into a rise.</remarks>
+    public bool RequiresSign { get; init; }
+
     /// <summary>The effect of the severity on the size.</summary>
     public SizeScale Scale { get; init; }
 }

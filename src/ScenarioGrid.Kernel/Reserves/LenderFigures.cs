@@ -29,7 +29,10 @@ public static class LenderFigures
         yield return new ExactFigure(
             "liquidatableAtOnce", "debt liquidatable at once", Usd.Info,
             "The debt that is liquidatable under the configuration's terms, but not under those of the files.",
-            () => configured.Value is { } book ? ForcedLiquidations.Compute(stated.Unmerge(), book).Debt : null);
+            () => configured.Value is { } book ? ForcedLiquidations.Compute(stated.Unmerge(), book).Debt : null)
+        {
+            Low = 0,
+        };
     }
 
     private static ExactFigure Create(
@@ -45,6 +48,8 @@ public static class LenderFigures
         var name = $"{figure.Name}.{asset.Name}";
         var exact = new ExactFigure(name, label, figure.GetUnit(asset), figure.Definition, Compute)
         {
+            Low = 0,
+            High = figure == ReserveFigure.MaxLtv ? 1 : double.PositiveInfinity,
             Remedy = "add the totals, caps, rates or depth that it needs to the file of assets",
             UnboundedRemedy = GetUnboundedRemedy(figure),
         };

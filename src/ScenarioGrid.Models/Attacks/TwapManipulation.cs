@@ -317,7 +317,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<Number> OracleShift { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Multiple of the fair price that the attacker chose when it last considered the first round.</summary>
-    public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Aggregation.Final);
+    [Bounds(0)] public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Aggregation.Final);
 
     /// <summary>Expected cost when the first round was last evaluated, if the target multiple is reachable.</summary>
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -325,7 +325,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>
     /// Maximum gain if the oracle reaches the target multiple. This is the value that the oracle puts at risk.
     /// </summary>
-    public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Expected cost divided by the potential gain, capped at 10^6. The attack is unprofitable above 1. It is defined
@@ -338,7 +338,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// Reserve per side of a full-range pool at which the attacker's losses to arbitrageurs equal the potential gain.
     /// It is larger than in the equation above if the venue's refillTime exceeds a block.
     /// </summary>
-    public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Exposure * MarketPrice[0][0];

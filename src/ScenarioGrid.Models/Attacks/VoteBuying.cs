@@ -164,7 +164,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's wealth at the market price, minus the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);

@@ -208,13 +208,13 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public Lane<Usd> Offered { get; } = Lane.State<Usd>();
 
     /// <summary>Value withdrawn from venues.</summary>
-    [Inflow("usd")] public Lane<Usd> Withdrawn { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] [Inflow("usd")] public Lane<Usd> Withdrawn { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value deposited in venues.</summary>
-    [Outflow("usd")] public Lane<Usd> Deposited { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] [Outflow("usd")] public Lane<Usd> Deposited { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total transfer cost.</summary>
-    [Outflow("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] [Outflow("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Largest gap of any venue as a share of its target, averaged over time.</summary>
     [Bounds(0)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(0, Aggregation.Mean);

@@ -182,7 +182,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     public FlagLane IsUp { get; } = FlagLane.Output(true);
 
     /// <summary>Largest share of the output lost relative to the optimal split of the same amount.</summary>
-    [Bounds(-1e-6, 1)] [DefinedWhen(nameof(Executed))]
+    [Bounds(0, 1)] [DefinedWhen(nameof(Executed))]
     public Lane<Fraction> Regret { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
@@ -190,7 +190,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     /// remaining impact of earlier orders. Amounts that are not sent do not count.
     /// </summary>
     [DisplayName("loss against the best route")]
-    public Lane<Usd> RegretLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Usd> RegretLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Execution cost at each venue relative to the pre-trade spot price, including the fee.</summary>
     [DisplayName("cost of execution")]
@@ -218,7 +218,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     /// <summary>Annualised value executed, net of slippage, divided by the value of the reserves.</summary>
     [MeanOver(nameof(Reserves), IsLevel = true)]
     [DisplayName("turnover of capital")]
-    public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Base in the sell orders that users cancelled.</summary>
     [Outflow("base")] public Lane<Token> UserCancelledBase { get; } = Lane.State<Token>();

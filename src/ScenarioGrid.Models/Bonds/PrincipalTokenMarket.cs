@@ -137,10 +137,10 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     [Bounds(0)] public Lane<Second> TimeLeft { get; } = Lane.Output<Second>();
 
     /// <summary>Redemption value of the token if it matured now.</summary>
-    public Lane<UsdPerToken> FaceValue { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Min);
+    [Bounds(0)] public Lane<UsdPerToken> FaceValue { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Min);
 
     /// <summary>Value of one initial unit of the asset, including accrued yield.</summary>
-    public Lane<UsdPerToken> AssetValue { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Final);
+    [Bounds(0)] public Lane<UsdPerToken> AssetValue { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Final);
 
     /// <summary>Price of the yield token, which receives the asset's yield until maturity.</summary>
     [Bounds(0)] public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);

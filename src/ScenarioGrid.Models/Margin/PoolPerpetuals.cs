@@ -284,6 +284,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [PaidFrom("pool", "unpaid")]
     [BorneBy("liquidity providers", "pool", ShareOf = ["pool"])] [Peak] [CreditLoss]
     [DisplayName("liquidity providers' loss")]
+    [Bounds(double.NegativeInfinity, 1)]
     [HasExposure] public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of the positions that traders requested to open.</summary>

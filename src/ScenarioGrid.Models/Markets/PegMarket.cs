@@ -264,7 +264,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Tokens that exiting holders sell in this tick.</summary>
-    public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Aggregation.Total);
+    [Bounds(0)] public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Aggregation.Total);
 
     /// <summary>Part of the sales that is spread over the tick, which is all of them.</summary>
     public Lane<Token> SellSteady { get; } = Lane.Push<Token>("venue.sellSteady");

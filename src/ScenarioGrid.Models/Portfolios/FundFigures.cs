@@ -16,7 +16,7 @@ internal sealed class FundFigures
         "riskShare", "Risk share", "risk share", Fraction.Info,
         "The asset's contribution to the variance of the portfolio at the start, in calm markets. The shares sum to "
         + "100 %, and a hedge has a negative one.",
-        (plan, token) => plan.GetRiskShare(plan.Weights, token));
+        (plan, token) => plan.GetRiskShare(plan.Weights, token), IsSigned: true);
 
     private static readonly Column Target = new(
         "targetWeight", "Target", "target weight", Fraction.Info,
@@ -31,7 +31,7 @@ internal sealed class FundFigures
     private static readonly Column RiskShareAfter = new(
         "riskShareAfter", "Risk after", "risk share after the trades", Fraction.Info,
         "The risk share after the trades.",
-        (plan, token) => plan.GetRiskShare(plan.WeightsAfter, token), IsAction: true);
+        (plan, token) => plan.GetRiskShare(plan.WeightsAfter, token), IsAction: true, IsSigned: true);
 
     private static readonly Column Trade = new(
         "trade", "Trade", "trade", Usd.Info,
@@ -41,7 +41,7 @@ internal sealed class FundFigures
     private static readonly Column Tokens = new(
         "tokensTraded", "Tokens", "tokens traded", Number.Info,
         "The tokens that the trade buys or, if negative, sells.",
-        (plan, token) => plan.GetTokensTraded(token), IsAction: true);
+        (plan, token) => plan.GetTokensTraded(token), IsAction: true, IsSigned: true);
 
     private static readonly Column Cost = new(
         "tradeCost", "Cost", "cost of the trade", Usd.Info,
@@ -136,6 +136,7 @@ internal sealed class FundFigures
         var label = $"{column.Label} ({asset})";
         return new ExactFigure($"{column.Name}.{asset}", label, column.Unit, column.Definition, Compute)
         {
+            Low = column.IsSigned ? double.NegativeInfinity : 0,
             Cell = CreateCell(column, asset),
             IsExemptFromWildcard = asset == FundHoldings.CashName,
         };
@@ -143,9 +144,9 @@ internal sealed class FundFigures
 
     private ExactFigure CreateTotal(
         string name, string label, UnitInfo unit, string definition, Func<FundPlan, double?> compute) =>
-        new(name, label, unit, definition, () => _plan.Value is { } plan ? compute(plan) : null);
+        new(name, label, unit, definition, () => _plan.Value is { } plan ? compute(plan) : null) { Low = 0 };
 
     private sealed record Column(
         string Name, string Heading, string Label, UnitInfo Unit, string Definition,
-        Func<FundPlan, int, double?> Compute, bool IsAction = false);
+        Func<FundPlan, int, double?> Compute, bool IsAction = false, bool IsSigned = false);
 }

@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Shocks;
 [ShockPhrase(
     "{target} rises by {size}[ in {fall}][ and returns with a half-life of {recovery}]",
     IfNegative = "{target} falls by {size}[ in {fall}][ and recovers with a half-life of {recovery}]",
-    Size = "size", Scale = SizeScale.RelativeChange)]
+    Size = "size", Scale = SizeScale.RelativeChange, RequiresSign = true)]
 [MainParameters("size", "fall", "recovery")]
 public sealed class PriceJump(PriceJump.Parameters p) : Shock
 {
@@ -33,7 +33,8 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>
-        /// Relative price change at the extreme of the move. For example, -16 % leaves 84 % of the price.
+        /// Relative price change at the extreme of the move. For example, -16 % leaves 84 % of the price. In the
+        /// stress schedule, a rise needs its sign, as in +16 %.
         /// </summary>
         [Sourced("ETH, 10 October 2025", IsEstimate = true)]
         [Bounds(-0.999, 100)] public Quantity<Fraction> Size { get; init; } = new(-0.16);

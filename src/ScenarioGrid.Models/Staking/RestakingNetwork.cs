@@ -127,7 +127,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Yield that restaking adds, averaged over all stake.</summary>
-    public Lane<PerYear> Reward { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<PerYear> Reward { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>
     /// Excess of the stake at risk over the gain from an attack, relative to that gain. An attack is profitable below

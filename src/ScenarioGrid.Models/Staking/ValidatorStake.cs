@@ -293,7 +293,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> Discount { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Yield per year.</summary>
-    public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Share of the stake that votes.</summary>
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Participation { get; } = Lane.Output<Fraction>(1, Aggregation.Min);

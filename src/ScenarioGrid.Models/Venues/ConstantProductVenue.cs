@@ -48,7 +48,7 @@ public sealed class ConstantProductVenue : Venue
     public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
-    [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+    [Bounds(0)] [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Initial spot price.</summary>
     public Lane<UsdPerToken> InitialSpot { get; } = Lane.State<UsdPerToken>(1);

@@ -63,22 +63,26 @@ internal static class Restatements
         return document.Load();
     }
 
-    /// <summary>Returns the campaign with limits that always hold.</summary>
-    /// <remarks>One opposes the first limit. The other is on an unused feed, which lengthens the wait.</remarks>
+    /// <summary>Returns the campaign with limits that are far from a breach.</summary>
+    /// <remarks>
+    /// One is on an unused feed, which lengthens the wait. Another opposes the first limit, unless the bounds of the
+    /// measure make that an error.
+    /// </remarks>
     public static Campaign AddSlackLimits(Campaign campaign)
     {
         var document = new CampaignDocument(campaign);
         var feed = new YamlMappingNode { { "kind", IdleFeedKind }, { "market", "idle-market" }, { "heartbeat", "1d" } };
         document.Instances.Add("idle-market", new YamlMappingNode { { "kind", "gbm-market" } });
         document.Instances.Add("idle-feed", feed);
+        var limits = (YamlSequenceNode)document.Root["limits"];
+        limits.Add("idle-feed.staleTime.p50 < 3650d");
+        var withIdleFeed = document.Load();
 
         var limit = campaign.Limits[0];
         var measure = campaign.Measures[limit.Measure];
         var farBound = QuantityFormat.Exact(-limit.AdverseSign * 1e12, measure.Port.Unit);
-        var limits = (YamlSequenceNode)document.Root["limits"];
         limits.Add($"{measure.Name}.p50 {(limit.IsUpper ? '>' : '<')} {farBound}");
-        limits.Add("idle-feed.staleTime.p50 < 3650d");
-        return document.Load();
+        return document.TryLoad(new DiagnosticBag()) ?? withIdleFeed;
     }
 
     /// <summary>Returns the campaign with its protocols' small annual rates raised, or null without any.</summary>

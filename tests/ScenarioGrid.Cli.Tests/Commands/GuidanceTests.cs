@@ -118,6 +118,21 @@ public sealed class GuidanceTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task A_rise_with_the_suggested_sign_can_be_run_and_resumed()
+    {
+        const string Stress = "  stress: [{name: rally, shock: price-jump, market: eth, size: 0.35, fall: 0s}]";
+        await File.WriteAllTextAsync(_folder["c.yaml"], Start + Stress);
+        string[] runs = ["--runs", _folder["runs"]];
+
+        var unsigned = await ConsoleRun.RunAsync("validate", _folder["c.yaml"]);
+        var signed = await ConsoleRun.RunAsync(["run", _folder["c.yaml"], "--set", "rally.size=+0.35", .. runs]);
+
+        Assert.Contains("+0.35", unsigned.Error, StringComparison.Ordinal);
+        signed.Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["resume", "c-01", "--paths", "32", .. runs])).Expect(ExitCode.Ok);
+    }
+
     private static void AssertCaretAt(string text, CliResult result)
     {
         var lines = result.ErrorLines;

@@ -14,4 +14,4 @@ scenario:
     feed: {kind: push-feed, market: eth, heartbeat: 2h}
   stress:
     - {name: burst, at: 10s, shock: traffic-burst, service: rpc, multiple: 10, ramp: 1m, for: 2m}
-limits: [rpc.availability.p25 > 60 %, rpc.availability.p75 < 101 %, feed.staleTime.p50 < 3650d]
+limits: [rpc.availability.p25 > 60 %, rpc.availability.p75 < 100 %, feed.staleTime.p50 < 3650d]

@@ -58,6 +58,13 @@ public sealed class ValueReader(DiagnosticBag problems)
             return ReadChoice(scalar, parameter);
         }
 
+        // In a proposal, "+2 %" would look like an increase, but would set the value to 2 %.
+        if (parameter.Low >= 0 && scalar.Text.StartsWith('+'))
+        {
+            problems.Add(scalar, "SIGN", $"{parameter.Name} takes a value, not an increase; write it without '+'");
+            return null;
+        }
+
         var quantity = ReadQuantity(scalar, parameter.Name, parameter.Unit!, out suffix);
         return quantity is { } value && ValidateRange(scalar, parameter, value, suffix) ? value : null;
     }

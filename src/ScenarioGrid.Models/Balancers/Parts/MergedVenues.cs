@@ -58,7 +58,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// Largest absolute log deviation |ln spot/reference| of any venue. The reference is the router's market price or,
     /// without one, the venue's own market price.
     /// </summary>
-    public Lane<Number> Dispersion { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> Dispersion { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Ticks until arbitrageurs respond to an order.</summary>
     public Lane<Count> ArbitrageLag { get; } = Lane.Output<Count>(1);

@@ -102,7 +102,7 @@ internal sealed record MarketTerms
         foreach (var (index, market) in book.Markets.Index().Where(market => book.IsNamed(market.Item)))
         {
             ExactFigure Create(string name, string label, UnitInfo unit, string definition, Func<double?> compute) =>
-                new($"{name}.{market.Name}", $"{label} ({market.Name})", unit, definition, compute);
+                new($"{name}.{market.Name}", $"{label} ({market.Name})", unit, definition, compute) { Low = 0 };
 
             double? GetInterest() => interests.Value[index].LargerSide;
             double? GetLeverage() => 1 / markets.Value[index].Tiers[0].InitialMargin;

@@ -126,19 +126,19 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 
     /// <summary>Absolute log deviation from the market price, averaged over time.</summary>
     [DisplayName("oracle lag")]
-    public Lane<Fraction> Lag { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<Fraction> Lag { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Largest absolute log deviation from the market price.</summary>
     [DisplayName("largest oracle lag")]
-    public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Time in which the price is older than staleAge, or a halt, a chain outage or a guard keeps it from updating.
     /// </summary>
-    public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Time during which a guard of the oracle rejected the price, or its rate limit held it back.</summary>
-    public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Share of time with a valid price that is further from the market than falseLimit.</summary>
     [DisplayName("share of time with a false price")]

@@ -173,14 +173,14 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     [Bounds(0, 1)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Absolute log deviation |ln spot/market| at the end of each tick, averaged over time.</summary>
-    public Lane<Number> Mispricing { get; } = Lane.Output<Number>(0, Aggregation.Mean);
+    [Bounds(0)] public Lane<Number> Mispricing { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Largest absolute log deviation |ln spot/market| at the end of a tick.</summary>
-    public Lane<Number> MispricingMax { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> MispricingMax { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Total value locked: the value of both reserves at the spot price.</summary>
     [DisplayName("value locked")]
-    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Returns the limits on the length of a tick.</summary>
     public IEnumerable<TickLimit> GetTickLimits(double blockSeconds)

@@ -17,6 +17,7 @@ public sealed class Performance : Part
     [Peak]
     [BorneBy("the portfolio's owners", "drawdown", "netAssetValue", ShareOf = ["value", "capital"])]
     [DisplayName("loss of the portfolio")]
+    [Bounds(double.NegativeInfinity, 1)]
     [HasExposure] public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Maximum drawdown from the peak value.</summary>

@@ -167,7 +167,7 @@ public sealed class StressMapTests
     [InlineData("eth.price.p50 > 800 USD", "-99.5 %")]
     [InlineData("eth.price.p50 > 1 USD", "-99.5 %")]
     [InlineData("eth.price.p50 > 1 USD", "-0.001 %")]
-    [InlineData("eth.price.p50 < 200000 USD", "10000 %")]
+    [InlineData("eth.price.p50 < 200000 USD", "+10000 %")]
     public async Task The_tested_square_is_on_the_map_whatever_the_size_of_a_shock(string limit, string size)
     {
         var screen = await DescribeAsync(limit, $"{Crash}, size: {size}}}, {Depeg}");

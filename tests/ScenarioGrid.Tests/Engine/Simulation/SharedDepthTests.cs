@@ -58,8 +58,8 @@ public class SharedDepthTests
 
     [Fact]
     public void Exchanges_share_the_asks_when_they_close_short_positions() => AssertSameLoss(
-        Create(Split("perpetuals", [1], Direct), move: "50 %"),
-        Create(Split("perpetuals", UnequalParts, Direct), move: "50 %"));
+        Create(Split("perpetuals", [1], Direct), move: "+50 %"),
+        Create(Split("perpetuals", UnequalParts, Direct), move: "+50 %"));
 
     [Fact]
     public void Routers_share_a_slippage_limit_for_orders_that_nobody_announced()

@@ -112,11 +112,11 @@ public sealed class StolenTokenScenarioTests : IDisposable
 
     [Theory]
     [InlineData("-30 %")]
-    [InlineData("15 %")]
+    [InlineData("+15 %")]
     public void A_later_move_of_the_underlying_does_not_change_the_division_of_the_loss(string size)
     {
         string[] settings = ["wrapped.underlying=other", "other.volatility=0 %/yr", "thief.pace=1M USD/s"];
-        var move = $"\n    - {{at: 110m, shock: price-jump, recovery: 24h, market: other, size: {size}}}";
+        var move = $"\n    - {{at: 110m, shock: price-jump, market: other, size: {size}, recovery: 24h}}";
 
         var moved = CampaignRun.Means(Load(Text + move, settings));
         var level = Run(settings);

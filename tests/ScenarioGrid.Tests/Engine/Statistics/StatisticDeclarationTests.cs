@@ -18,7 +18,20 @@ public class StatisticDeclarationTests
         var factor = statistic.GetUnit(Usd.Info) == Usd.Info ? 2 : 1;
 
         Assert.Equal(factor * Evaluate(statistic, rank => rank), Evaluate(statistic, rank => 2 * rank));
-        Assert.Equal(factor * statistic.GetUpperBound(Paths), statistic.GetUpperBound(2 * Paths));
+        Assert.Equal(factor * statistic.GetBounds(0, Paths).Highest, statistic.GetBounds(0, 2 * Paths).Highest);
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_statistic_stays_within_its_bounds(string name)
+    {
+        var statistic = StatisticCatalog.Get(name);
+        foreach (var low in (int[])[-8, -2, 0, 8])
+        {
+            var (lowest, highest) = statistic.GetBounds(low, low + 4);
+
+            Assert.InRange(Evaluate(statistic, rank => low + rank % 5), lowest - 1e-9, highest + 1e-9);
+        }
     }
 
     [Theory]

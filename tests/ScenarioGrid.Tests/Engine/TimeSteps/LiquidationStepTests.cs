@@ -61,7 +61,7 @@ public class LiquidationStepTests
     [Fact]
     public void The_rest_of_a_bankrupt_short_position_causes_no_fault()
     {
-        var mean = Run("2h", Exchange, "12s", "size: 60 %, fall: 0s", horizon: "4d");
+        var mean = Run("2h", Exchange, "12s", "size: +60 %, fall: 0s", horizon: "4d");
 
         Assert.True(mean("badDebt") > 1e6);
     }

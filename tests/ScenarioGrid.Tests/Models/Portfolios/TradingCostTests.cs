@@ -8,10 +8,10 @@ public class TradingCostTests
     /// <summary>After one jump the price is constant, so the value changes only by the cost of trading.</summary>
     [Theory]
     [InlineData("pool", "-40 %")]
-    [InlineData("pool", "60 %")]
+    [InlineData("pool", "+60 %")]
     [InlineData("book", "-40 %")]
     [InlineData("router", "-40 %")]
-    [InlineData("router", "60 %")]
+    [InlineData("router", "+60 %")]
     public void The_reported_cost_is_the_value_that_a_portfolio_loses_by_trading(string venue, string jump)
     {
         Func<string, double> Run(string interval) => CampaignRun.Means($$"""

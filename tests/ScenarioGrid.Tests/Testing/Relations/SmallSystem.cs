@@ -28,7 +28,7 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
         new("lenders-stale-price", "lending.debt=100k USD", [Split, RaiseHazards]),
         new("lenders-twap", "lending.debt=100k USD", [Split, EndBeforeLoss, RaiseHazards]),
         new("exchanges", "crash.size=-1 %", [EndBeforeLoss, RaiseHazards]) { DivisibleInstances = ["perps"] },
-        new("exchanges-pool", "rally.size=1 %", [Split, EndBeforeLoss, RaiseHazards]),
+        new("exchanges-pool", "rally.size=+1 %", [Split, EndBeforeLoss, RaiseHazards]),
         new("options", "crash.size=-1 %", [EndBeforeLoss, RaiseHazards]) { DivisibleInstances = ["vault"] },
         new("options-arbitrage", "crash.size=-1 %", [Split, AddTinyCut, RaiseHazards]),
         new("options-margin", "crash.size=-1 %", [Split, EndBeforeLoss, RaiseHazards]),
