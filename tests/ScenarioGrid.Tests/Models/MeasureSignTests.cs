@@ -40,7 +40,8 @@ public class MeasureSignTests
 
     [Fact]
     public void The_worst_value_of_a_loss_is_its_highest() => AssertNone(port =>
-        (port.IsLossOrForcedTransfer || port.IsExpectedLoss || port.IsLossRate || (port.Low < 0 && IsIn(NetLosses, port)))
+        (port.IsLossOrForcedTransfer || port.IsExpectedLoss || port.IsLossRate
+            || (port.Low < 0 && IsIn(NetLosses, port)))
         && (port.High <= 0 || port.Aggregation == Aggregation.Min || port.Peak is (_, Aggregation.Min)));
 
     private static bool IsProfit(PortInfo port) => port.Property.Name.EndsWith("Profit", StringComparison.Ordinal);
