@@ -71,18 +71,23 @@ internal sealed class RouteReview(
         // A simulated mean already counts the thefts that occur at a known rate.
         var limits = _campaign.Limits.Where(limit => !limit.IsWaived)
             .Where(limit => route.AnnualRate is null || limit.IsExact || limit.Statistic != "mean");
-        var amounts =
-            from limit in limits
-            from term in ListTerms(limit)
-            where harms.Contains(term.Name) && limit.AdverseSign * term.Factor > 0
-            select (double?)GetAllowedAmount(limit, term);
-        return amounts.Min();
-    }
+        double? GetAllowedAmount(LimitSpec limit, Term term)
+        {
+            // This is the value at which the term reaches the limit alone.
+            var bound = (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor;
+            if (limit.AdverseSign * term.Factor > 0 && harms.Contains(term.Name))
+            {
+                return limit.Estimator.GetUnit(term.Unit) == Usd.Info ? Math.Max(0, bound) : 0;
+            }
 
-    /// <summary>Returns the value of a term that reaches its limit alone, or 0 for a probability or a share.</summary>
-    private double GetAllowedAmount(LimitSpec limit, Term term) => limit.Estimator.GetUnit(term.Unit) == Usd.Info
-        ? Math.Max(0, (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor)
-        : 0;
+            return limit.AdverseSign * term.Factor < 0
+                && route.Lowers.FirstOrDefault(lowered => lowered.Measure == term.Name) is { } balance
+                ? Math.Max(0, balance.Initial - bound) * balance.UsdPerUnit
+                : null;
+        }
+
+        return limits.SelectMany(ListTerms, GetAllowedAmount).Min();
+    }
 
     private IEnumerable<Term> ListTerms(LimitSpec limit)
     {

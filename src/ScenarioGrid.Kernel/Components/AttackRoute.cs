@@ -42,6 +42,9 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     /// </summary>
     public IReadOnlyList<string>? Harms { get; init; }
 
+    /// <summary>The measures that a theft lowers.</summary>
+    public IReadOnlyList<RouteBalance> Lowers { get; init; } = [];
+
     /// <summary>The names of the campaign's attacks that stage the route.</summary>
     public IReadOnlyList<string> StagedBy { get; init; } = [];
 

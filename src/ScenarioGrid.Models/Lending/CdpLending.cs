@@ -101,6 +101,7 @@ public enum ToxicRule
 [DefiningMechanism(
     "excess collateral, which keepers liquidate for a bonus",
     "liquidationThreshold", "borrowGap", "liquidationBonus")]
+[ResponseHasPolicy]
 [MainParameters(
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]

@@ -62,6 +62,7 @@ namespace ScenarioGrid.Models.Lending;
 [MultiAsset(typeof(MultiAssetCompoundLending))]
 [Protocol("Compound v3", "Comet", Scope = "Follows its absorption of accounts and its sale of collateral.")]
 [OracleMatchesVenue]
+[ResponseHasPolicy]
 [MainParameters(
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
     "initialInsuranceFund", "keeperCapital", "policy")]

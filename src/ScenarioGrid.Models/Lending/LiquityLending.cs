@@ -75,6 +75,7 @@ namespace ScenarioGrid.Models.Lending;
     "Liquity v1", Scope = "Follows its stability pool, redistribution and recovery mode. Version 2 is not modelled.")]
 [OracleMatchesVenue]
 [DefiningMechanism("the stability pool", "poolShare")]
+[ResponseHasPolicy]
 [MainParameters(
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
     "gasCompensation", "policy", "keeperLatency")]

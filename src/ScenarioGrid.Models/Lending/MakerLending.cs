@@ -49,6 +49,7 @@ namespace ScenarioGrid.Models.Lending;
 [Component("maker-lending", Family.Lending)]
 [Protocol("Maker", "MakerDAO", "Sky", Scope = "Follows its vaults and collateral auctions.")]
 [OracleMatchesVenue]
+[ResponseHasPolicy]
 [MainParameters(
     "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
     "keeperCapital")]

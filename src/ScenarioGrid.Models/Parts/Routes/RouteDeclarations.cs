@@ -8,8 +8,21 @@ internal static class RouteDeclarations
         route with { Harms = [.. route.Harms ?? [], .. measures.Select(measure => $"{victim.Name}.{measure}")] };
 
     /// <summary>Returns a route that harms the measures of a theft from an instance.</summary>
-    public static AttackRoute StealingFrom(this AttackRoute route, IWiredInstance victim) =>
-        route.Harming(victim, "stolen", "isExploited", ExactFigure.QuorumLoss);
+    public static AttackRoute StealingFrom(this AttackRoute route, IWiredInstance victim)
+    {
+        route = route.Harming(victim, "stolen", "isExploited", ExactFigure.QuorumLoss);
+        if ((victim.FindValue("tvl") ?? victim.FindValue("value")) is not { } value)
+        {
+            return route;
+        }
+
+        RouteBalance Amount(string measure) => new($"{victim.Name}.{measure}", value, UsdPerUnit: 1);
+        RouteBalance Share(string measure) => new($"{victim.Name}.{measure}", Initial: 1, value);
+        return route with
+        {
+            Lowers = [Amount("locked"), Amount("tvl"), Amount("funds"), Share("backing"), Share("knownBacking")],
+        };
+    }
 
     /// <summary>Returns a route that some attacks stage. It harms their measures of the outcome too.</summary>
     public static AttackRoute WithAttacks(this AttackRoute route, IEnumerable<IWiredInstance> attacks)

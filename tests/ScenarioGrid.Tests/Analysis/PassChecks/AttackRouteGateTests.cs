@@ -20,7 +20,8 @@ public sealed class AttackRouteGateTests
     private const string Stolen = "bridge.stolen.p50 < 400M USD";
     private const string Annual = "bridge.annualLoss < 1B USD";
     private const string Contained = "bridge.stolen.p50 < 100M USD";
-    private const string Indirect = "bridge.backing.p50 > 50 %";
+    private const string Indirect = "owner.keyCost.p50 < 1M USD";
+    private const string Backed = "bridge.backing.p50 > 50 %";
 
     [Theory]
     [InlineData(SoundOwner, Signers, Contained, RunStatus.Pass)]
@@ -31,11 +32,13 @@ public sealed class AttackRouteGateTests
     [InlineData(WeakOwner, Signers, Contained + ", " + Annual, RunStatus.Pass)]
     [InlineData(WeakOwner, Signers, Contained + ", bridge.annualLoss > 1 USD", RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers, Contained + ", other.annualLoss < 1B USD", RunStatus.Conditional)]
+    [InlineData(SoundOwner, "", Backed, RunStatus.Pass)]
+    [InlineData(WeakOwner, "", Backed, RunStatus.Conditional)]
     [InlineData(SoundOwner, Signers, Indirect, RunStatus.Pass)]
     [InlineData(WeakOwner, Signers, Indirect, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Contained, RunStatus.Conditional)]
     [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Contained, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Owner + ", organisations: 2}", "owner.keyCost.p50 < 1M USD", RunStatus.Pass)]
+    [InlineData(WeakOwner, Owner + ", organisations: 2}", Indirect, RunStatus.Pass)]
     public void A_frequent_and_large_route_must_be_staged_or_limited(
         string owner, string stress, string limits, RunStatus expected)
     {
