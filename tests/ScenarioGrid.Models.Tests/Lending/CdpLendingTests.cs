@@ -186,7 +186,8 @@ public class CdpLendingTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        var rig = new LendingRig(new CdpLending.Parameters().With(new { InitialInsuranceFund = 1e6 }), count: 60);
+        var changes = new { InitialInsuranceFund = 1e6, Policy = BorrowerPolicy.TopUp };
+        var rig = new LendingRig(new CdpLending.Parameters().With(changes), count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;

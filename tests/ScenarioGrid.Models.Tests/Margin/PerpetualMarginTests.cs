@@ -228,8 +228,9 @@ public partial class PerpetualMarginTests
     public void A_fixed_crash_gives_the_pinned_result()
     {
         var rig = new MarginRig(
-            new() { Leverage = new(8), InitialInsuranceFund = new(1e6), ClosePerBlock = new(1) }, depth: 50e6,
-            slippage: 0.01);
+            new() { Leverage = new(8), InitialInsuranceFund = new(1e6), ClosePerBlock = new(1),
+                ResponsiveShare = new(0.3) },
+            depth: 50e6, slippage: 0.01);
         for (var tick = 0; tick < 60; tick++)
         {
             rig.Step(100 - 0.5 * tick);

@@ -10,7 +10,7 @@ scenario:
   instances:
     chain: {kind: proof-of-stake-chain}
     bridge: {kind: optimistic-bridge, chain: chain, tvl: 300M USD, window: 6h, watchers: 3, limit: token-bucket,
-      bucketCapacity: 50M USD, bucketRate: 1 USD/s}
+      bucketCapacity: 50M USD, bucketRate: 1 USD/s, immutable: true}
   stress:
     - {name: censor, at: 1h, attack: challenge-censorship, target: bridge, budget: 500M USD, claim: 100M USD,
         defenderBudget: 1k USD, rational: false, fixed: all}

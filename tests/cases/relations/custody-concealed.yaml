@@ -1,5 +1,5 @@
 # A custodian conceals a shortfall for many months, because few customers verify its proofs.
-# Weaker: custodian.verifyingShare=0 %
+# Weaker: custodian.misappropriatedShare=40 %
 version: 1
 campaign: custody-concealed
 paths: 16

@@ -13,7 +13,7 @@ scenario:
     stake: {kind: validator-stake, market: eth, initialStake: 1M tokens, securedValue: 5B USD, slashedShare: 100 %,
       unbondingTime: 7d, attackRate: 0 /yr}
     bridge: {kind: light-client-bridge, stake: stake, tvl: 300M USD, limit: token-bucket, bucketCapacity: 50M USD,
-      bucketRate: 1 USD/s}
+      bucketRate: 1 USD/s, immutable: true}
   stress:
     - {name: buyer, at: 1d, attack: validator-bribery, target: stake, venue: pool, source: bought, budget: 20B USD,
         dailyVolume: 2M tokens, fixed: all}

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "c8d6834b169244607b4c7fdf4f179fe25640358829f907252905b793937e03ef";
+    public const string Hash = "f57e620a577df5470a63aebe7e95f9f69ed074f85419a4bdaea91f460b6a490d";
 
     private const string Text = """
         version: 1

@@ -97,7 +97,8 @@ public class CapsTests
         {
             Loans = p.Loans with
             {
-                RateElasticity = new(0), Caps = caps, Borrowers = p.Loans.Borrowers with { Debt = new(100e6) },
+                RateElasticity = new(0), Caps = caps,
+                Borrowers = p.Loans.Borrowers with { Debt = new(100e6), Policy = BorrowerPolicy.TopUp },
             },
         });
         var harness = new Harness(lender);

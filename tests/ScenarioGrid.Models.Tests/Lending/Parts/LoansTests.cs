@@ -190,7 +190,7 @@ public class LoansTests
             "compound-lending" => new CompoundLending(
                 Set(new CompoundLending.Parameters { TargetReserves = new(5e6 * scale) })),
             "liquity-lending" => new LiquityLending(
-                Set(new LiquityLending.Parameters { GasCompensation = new(200 * scale) })),
+                Set(new LiquityLending.Parameters { GasCompensation = new(200 * scale), PoolRefill = new(12) })),
             _ => new MakerLending(Set(new MakerLending.Parameters().With(new
             {
                 Auction = kind == "maker-flip" ? AuctionKind.Flip : AuctionKind.Clip, Bidders = bidders,

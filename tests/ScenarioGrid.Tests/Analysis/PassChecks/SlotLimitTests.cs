@@ -104,7 +104,8 @@ public sealed class SlotLimitTests
     {
         var campaign = TestCampaigns.Parse($$"""
             {{Crash}}
-                bridge: {kind: multisig-bridge}
+                bridge: {kind: multisig-bridge, immutable: true, limit: token-bucket, bucketCapacity: 1M USD,
+                         bucketRate: 1 USD/s}
                 custodian: {kind: custodian, market: eth, verifyingShare: 0 %, leakRate: 0 /yr}
                 token: {kind: peg-market, bridge: {{declared}} }
             {{choice}}

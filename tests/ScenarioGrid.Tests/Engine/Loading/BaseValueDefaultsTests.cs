@@ -64,7 +64,7 @@ public class BaseValueDefaultsTests
     [InlineData("maker-lending",
         "sweep: {vaults.liquidationRatio: [1.3, 1.5], vaults.borrowersAdapt: [true, false]}", true)]
     [InlineData("liquity-lending", "sweep: {vaults.minimumRatio: [1.05, 1.1]}", true)]
-    [InlineData("cdp-lending, saleShare: 50 %", "", true)]
+    [InlineData("cdp-lending, policy: top-up, saleShare: 50 %", "", true)]
     public void More_room_for_a_fixed_book_or_an_unused_sale_share_causes_a_warning(
         string lender, string sections, bool warns) =>
         Assert.Equal(warns ? 1 : 0, Load(lender, sections).Warnings.Count(warning => warning.Code == "ASSUMPTION"));

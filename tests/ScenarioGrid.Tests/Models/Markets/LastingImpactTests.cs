@@ -60,7 +60,7 @@ public class LastingImpactTests
     public void Noise_trades_have_no_lasting_impact()
     {
         static Func<string, double> Run(string assetClass) => CampaignRuns.RunMeans(TestCampaigns.Parse(
-            Write($"gbm-market, assetClass: {assetClass}", Pool + ", arbitrage: false").Replace("-30 %", "30 %")));
+            Write($"gbm-market, assetClass: {assetClass}", Pool + ", arbitrage: false").Replace("-30 %", "+30 %")));
 
         var longTail = Run("long-tail");
 

@@ -113,7 +113,7 @@ public class ManipulationRouteTests
 
         Assert.True(unstaged.Takes > unstaged.Cost);
         Assert.Equal(unstaged.Takes, system.GetRoute("oracle", Staged, Weak).Takes);
-        Assert.Contains(unstaged, system.GetRoutes("oracle", Weak + ", targetMultiple: 0.5"));
+        Assert.Equal(unstaged.Takes, system.GetRoute("oracle", unstaged.Name, Weak + ", targetMultiple: 0.5").Takes);
         Assert.Null(system.GetRoute("oracle", Staged, Weak + ", fixed: all").Takes);
     }
 

@@ -50,8 +50,8 @@ public class VoteRouteTests
     public void Votes_have_the_same_price_without_an_attack_as_with_a_default_one()
     {
         var system = Create("votingDelay: 0s");
-        var staged = system.GetRoutes("dao", Attack).Select(route => route with { Note = null });
-        Assert.Equal(staged, system.GetRoutes("dao").Select(route => route with { Note = null }));
+        var staged = system.GetRoutes("dao", Attack).Select(route => (route.Needs, route.Capital, route.Cost));
+        Assert.Equal(staged, system.GetRoutes("dao").Select(route => (route.Needs, route.Capital, route.Cost)));
     }
 
     [Theory]

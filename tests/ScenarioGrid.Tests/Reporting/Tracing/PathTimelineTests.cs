@@ -32,7 +32,8 @@ public class PathTimelineTests
     public void The_events_have_the_same_times_on_an_uneven_grid()
     {
         var plan = Plan(
-            "hourlyLoss: 1M USD", "{at: 6h, shock: price-jump, market: eth, size: -50 %, fall: 1h, recovery: 24h}", "1m");
+            "hourlyLoss: 1M USD",
+            "{at: 6h, shock: price-jump, market: eth, size: -50 %, fall: 1h, recovery: 24h}", "1m");
 
         Assert.False(plan.Campaign.Grid.IsUniform);
         Assert.Contains("0d 06:00  lender and other: paused for 2 h", Replay(plan).Lines);
