@@ -10,7 +10,7 @@ description: >-
 seed: 20220509
 paths: 512
 scenario:
-  horizon: 60d
+  horizon: 112d # At 60 days, the run is still under way.
   tick: 2h
   stressTick: 15m # Saves time. Shorter ticks give the same means.
   instances:

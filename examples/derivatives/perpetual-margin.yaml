@@ -27,12 +27,14 @@ sweep:
   perps.maintenanceFraction: [30 %, 60 %, 90 %]
   perps.initialInsuranceFund: [1M USD, 5M USD, 10M USD]
 current: {perps.marginMode: cross, perps.initialMargin: 10 %, perps.maintenanceFraction: 60 %, perps.initialInsuranceFund: 1M USD}
+measures:
+  # Assumed: such a crash comes once a year, a closure costs 5 % of the position, and the fund costs 10 % a year.
+  # Traders' capital is only reported, because isolated margin merely keeps their cash outside the account.
+  cost: 0.05 * perps.liquidated + 0.05 * perps.adlNotional + 0.1 * perps.initialInsuranceFund
 objectives:
-  capital: minimise perps.capitalPerNotional.mean
-  deleveraging: {report: perps.adlNotional.es95}
-  # Assumed: a closure costs 5 % of the position, such a crash comes once a year, and capital costs 10 % a year.
-  # Longs are half of all positions, so a point of them is worth 0.5 x 5 % / 10 % = 0.25 points of capital.
-  longs-closed: {minimise: perps.longsClosed.mean, worth: 0.25 points per point}
+  cost: minimise cost.mean
+  longs-closed: {report: perps.longsClosed.mean}
+  capital: {report: perps.capitalPerNotional.mean}
 limits:
   - perps.adlNotional.p95 < 10M USD
   - perps.socialisedLoss.p95 < 500k USD

@@ -22,7 +22,7 @@ scenario:
 uncertainties:
   token.drift: [800 %/yr]
   # The slower arbitrageurs are, the cheaper it is to hold the price.
-  spot.refillTime: [1m]
+  spot.refillTime: [5m]
 sweep:
   perpetuals.openInterestCap: [500k USD, 1M USD, 2M USD, 4M USD]
   perpetuals.tradeFee: [20 bps, 30 bps, 45 bps]

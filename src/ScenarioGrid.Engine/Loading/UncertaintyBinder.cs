@@ -40,6 +40,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         axes.AddRange(substitutions.Select(p => substitutes.ReadAxis(p, criteria)).OfType<Axis>());
         axes.AddRange(
             correlations.Select(c => correlationBinder.ReadAxis(map, c, system.Correlations, values)).OfType<Axis>());
+        Axis[] varied = [.. axes];
         axes.AddRange(ReadListedAxes(map, axes));
         axes.ForEach(new GroupAxes(system, keys.Problems).RequireBaseValue);
         correlationBinder.CheckStressCases(map, axes, system);
@@ -54,6 +55,12 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         if (keys.Problems.HasErrors || axes.Count == 0)
         {
             return StressCaseSet.None;
+        }
+
+        foreach (var axis in varied.Where(a => a.ListedLevels is [var only] && only == system.GetBaseValue(a)))
+        {
+            keys.Problems.Warn(map.TryGet(axis.Name, out var node) ? node : map, "NO_EFFECT",
+                $"{axis.Name} lists only its value in the base case, and adds no stress case; change or remove it");
         }
 
         double[] baseValues = [.. axes.Select(system.GetBaseValue)];

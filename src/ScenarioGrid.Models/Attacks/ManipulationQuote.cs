@@ -30,17 +30,17 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
     /// Returns the most profitable round or, if none pays, the one with the highest ratio of gain to cost. The result
     /// is null if the attack does not fit the instances in its slots.
     /// </summary>
-    public static ManipulationQuote? Find(IWiredInstance attack)
+    public static ManipulationQuote? Find(IWiredInstance attack, params (string, double)[] changes)
     {
         var parameters = (TwapManipulation.Parameters)attack.Parameters;
-        (string, double)[] funds =
-            [EconomicRoutes.Maximise(attack, "budget"), EconomicRoutes.Maximise(attack, "collateral")];
-        if (attack.Start(funds) is not TwapManipulation written)
+        (string, double)[] values =
+            [EconomicRoutes.Maximise(attack, "budget"), EconomicRoutes.Maximise(attack, "collateral"), .. changes];
+        if (attack.Start(values) is not TwapManipulation written)
         {
             return null;
         }
 
-        var variants = ListOtherHolds(written).Select(hold => attack.Start([.. funds, ("holdTime", hold)]));
+        var variants = ListOtherHolds(written).Select(hold => attack.Start([.. values, ("holdTime", hold)]));
         var quotes = variants.OfType<TwapManipulation>().Prepend(written)
             .Select(variant => Create(variant, parameters.TargetMultiple.Value));
         var byProfit = quotes.OrderByDescending(quote => quote.IsReachable)

@@ -7,14 +7,15 @@ namespace ScenarioGrid.Models.Oracles;
 /// The attack routes through an oracle that averages a venue's price, priced by <see cref="TwapManipulation"/>.
 /// </summary>
 /// <remarks>
-/// There is a route for each staged attack, and for each other lender or exchange that the attack can exploit. One
-/// more route, with an unknown amount, stands for all remaining readers.
+/// There is a route for each staged attack, and for each other lender or exchange that the attack can exploit, directly
+/// or through a composite oracle. One more route, with an unknown amount, stands for all remaining readers.
 /// </remarks>
 internal static class ManipulationRoutes
 {
     private const string Name = "false price";
     private const string TargetSlot = "target";
     private const string LenderSlot = "lending";
+    private const string VenueSlot = "venue";
     private const string Defaults = "Priced with the defaults of twap-manipulation.";
 
     private static readonly string[] VictimSlots = [LenderSlot, "perpetuals"];
@@ -25,14 +26,12 @@ internal static class ManipulationRoutes
         var staged = EconomicRoutes.FindStaged<TwapManipulation>(self, TargetSlot).ToList();
         var routes = staged.ConvertAll(attack => DescribeStaged(self, attack));
         List<string> otherReaders = [];
-        var readers = EconomicRoutes.FindReaders(self)
-            .Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage != Stage.Defence);
-        foreach (var reader in readers.Where(reader => !staged.Exists(attack => Exploits(attack, reader))))
+        foreach (var reader in FindVictims(self).Where(reader => !staged.Exists(attack => Exploits(attack, reader))))
         {
-            if (QuoteAgainst(self, reader) is { } quote)
+            routes.AddRange(ListThroughComposite(self, reader));
+            if (QuoteAgainst(self, reader, oracle: self, passThrough: 1) is { } quote)
             {
-                var route = Describe($"{Name} at {reader.Name}", quote).WithNote(Defaults);
-                routes.Add(route with { Harms = [.. ListHarms(reader, route.Takes)] });
+                routes.Add(DescribeUnstaged(reader, quote));
             }
             else
             {
@@ -50,6 +49,72 @@ internal static class ManipulationRoutes
         }
 
         return routes;
+    }
+
+    /// <summary>Returns the unstaged routes to the readers of a composite oracle that follows a source.</summary>
+    private static IEnumerable<AttackRoute> ListThroughComposite(IWiredInstance self, IWiredInstance composite)
+    {
+        var passThrough = GetPassThrough(self, composite);
+        if (passThrough == 0)
+        {
+            yield break;
+        }
+
+        var staged = self.ListSystem().Where(target => MovesWith(self, target))
+            .SelectMany(target => EconomicRoutes.FindStaged<TwapManipulation>(target, TargetSlot)).ToList();
+        foreach (var reader in FindVictims(composite))
+        {
+            var isStaged = staged.Exists(attack => Exploits(attack, reader));
+            if (!isStaged && QuoteAgainst(self, reader, composite, passThrough) is { } quote)
+            {
+                yield return DescribeUnstaged(reader, quote);
+            }
+        }
+    }
+
+    /// <summary>Returns the share of a push that a composite oracle follows, or 0 for any other reader.</summary>
+    private static double GetPassThrough(IWiredInstance self, IWiredInstance reader)
+    {
+        if (reader.Parameters is not CompositeOracle.Parameters composite)
+        {
+            return 0;
+        }
+
+        var sources = reader.GetTargets("sources");
+        if (composite.Rule != CompositeOracle.Rule.Median)
+        {
+            return sources[0].Name == self.Name ? 1 : 0;
+        }
+
+        // The median of an even number of sources is the mean of the middle two.
+        var majority = 2 * sources.Count(source => MovesWith(source, self)) - sources.Count;
+        return majority switch
+        {
+            > 0 => 1,
+            0 => 0.5,
+            _ => 0,
+        };
+    }
+
+    /// <summary>Returns true if an oracle averages the same venue as a pushed one, over at most as long.</summary>
+    private static bool MovesWith(IWiredInstance oracle, IWiredInstance pushed) =>
+        FindAveragingTime(oracle) <= FindAveragingTime(pushed)
+        && oracle.GetTargets(VenueSlot).SequenceEqual(pushed.GetTargets(VenueSlot));
+
+    private static double? FindAveragingTime(IWiredInstance oracle) => oracle.Parameters switch
+    {
+        TwapOracle.Parameters => oracle.FindValue("window"),
+        EmaOracle.Parameters => oracle.FindValue("halfLife"),
+        _ => null,
+    };
+
+    private static IEnumerable<IWiredInstance> FindVictims(IWiredInstance oracle) =>
+        EconomicRoutes.FindReaders(oracle).Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage != Stage.Defence);
+
+    private static AttackRoute DescribeUnstaged(IWiredInstance victim, ManipulationQuote quote)
+    {
+        var route = Describe($"{Name} at {victim.Name}", quote).WithNote(Defaults);
+        return route with { Harms = [.. ListHarms(victim, route.Takes)] };
     }
 
     private static AttackRoute DescribeStaged(IWiredInstance self, IWiredInstance attack)
@@ -81,15 +146,17 @@ internal static class ManipulationRoutes
     }
 
     /// <summary>Returns the best push against a reader, or null if it fits no slot of the attack.</summary>
-    private static ManipulationQuote? QuoteAgainst(IWiredInstance self, IWiredInstance reader)
+    private static ManipulationQuote? QuoteAgainst(
+        IWiredInstance self, IWiredInstance reader, IWiredInstance oracle, double passThrough)
     {
         // A lender with several assets has this slot only for the asset that attackers pledge.
-        if (!EconomicRoutes.Names(reader, "oracle", self))
+        if (!EconomicRoutes.Names(reader, "oracle", oracle))
         {
             return null;
         }
 
-        var quotes = VictimSlots.Select(slot => ManipulationQuote.Find(CreateAttack(self, (slot, reader))));
+        var quotes = VictimSlots.Select(slot => CreateAttack(self, (slot, reader)))
+            .Select(attack => ManipulationQuote.Find(attack, ("passThrough", passThrough)));
         return quotes.FirstOrDefault(quote => quote is not null);
     }
 

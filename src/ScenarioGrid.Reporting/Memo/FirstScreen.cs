@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -100,7 +101,7 @@ public sealed record FirstScreen
         {
             yield return new ClauseList("In the base case, the simulated limits would hold if", edges);
         }
-        else
+        else if (cell.Limits.All(result => result.Verdict != Verdict.Fail))
         {
             var cases = cell.BrokenCases.Select(result => $"{context.NameCase(result.Name)} occurs").Take(1);
             string[] condition = cell.Assumptions is { Holds: false } check
@@ -122,7 +123,7 @@ public sealed record FirstScreen
             var takes = Figures.FormatIfKnown(route.Takes, Usd.Info);
             var name = Prose.Quote($"{instance}: {route.Name}");
             var clause = $"{takes} by route {name}, which needs {RoutesBlock.FormatNeeds(route)}";
-            yield return new ClauseList("The largest possible theft is", [clause]);
+            yield return new ClauseList("Before any shock, the largest listed theft is", [clause]);
         }
     }
 }

@@ -53,7 +53,7 @@ public class EditorPageTests
         var picker = page.GetByLabel("Input files");
 
         await ReplaceAsync(page, "[^]*", BookCampaign.Text);
-        await Expect(problems).ToContainTextAsync("Line 17: 'positions.csv' is not among the input files");
+        await Expect(problems).ToContainTextAsync("Line 18: 'positions.csv' is not among the input files");
         await picker.SetInputFilesAsync([folder["positions.csv"], folder["assets.csv"], folder["campaign.yaml"]]);
         await Expect(problems).ToContainTextAsync("positions.csv:403: unknown asset '<img>'");
         await page.GetByLabel("Remove campaign.yaml").ClickAsync();

@@ -53,12 +53,12 @@ public sealed class AdverseCaseTests : IDisposable
         (await RunAsync(options, GetBook("new-traders-like-old"))).Expect(exitCode);
     }
 
-    /// <summary>A move of 20 % in one market costs the account 6M, and it has 3M.</summary>
+    /// <summary>A move of 20 % in one market costs the account 6M. It has 3M, or 10M if it is funded.</summary>
     [Theory]
-    [InlineData("50k", ExitCode.LimitViolated)]
-    [InlineData("200M", ExitCode.Ok)]
-    public async Task A_long_position_in_one_market_does_not_hedge_a_short_one_in_another(string depth, int exitCode) =>
-        (await RunAsync($"perps --depth BTC={depth} --depth ETH={depth}", GetBook("markets-apart"))).Expect(exitCode);
+    [InlineData("markets-apart", ExitCode.LimitViolated)]
+    [InlineData("markets-apart-funded", ExitCode.Ok)]
+    public async Task A_long_position_in_one_market_does_not_hedge_a_short_one_in_another(string book, int exitCode) =>
+        (await RunAsync("perps --depth BTC=50k --depth ETH=50k", GetBook(book))).Expect(exitCode);
 
     /// <summary>Straddles of 319k expire within the horizon. The unhedged desk holds 360k of ETH on 1.5M.</summary>
     [Theory]

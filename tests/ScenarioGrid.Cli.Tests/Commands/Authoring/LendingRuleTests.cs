@@ -82,18 +82,21 @@ public sealed class LendingRuleTests : IDisposable
         (await RunAsync("--set", $"limits=[{limits}]")).Expect(ExitCode.LimitViolated);
     }
 
-    [Fact]
+    /// <summary>The caps add loans of 5k and 100k USD. Only the first is negligible beside a limit of 240k.</summary>
+    [Theory]
     [Trait("Length", "Long")]
-    public async Task The_other_limits_of_a_proposal_with_an_inherited_breach_face_every_check()
+    [InlineData(1005, ExitCode.Undecided)]
+    [InlineData(1100, ExitCode.LimitViolated)]
+    public async Task A_proposal_with_an_inherited_breach_faces_the_listed_assumptions(int cap, int exitCode)
     {
-        (await InitAsync("unrelated-breach", HarmlessCap)).Expect(ExitCode.Ok);
+        (await InitAsync("unrelated-breach", $"aave-v3 --change WETH.supplyCap={cap}")).Expect(ExitCode.Ok);
 
         // Without liquidity, the crash of ETH costs nothing at the stated size, but much at the listed one.
         var ended = await RunAsync(
             "--set", "eth-venue.depthAt2Percent=100 USD",
             "--set", "uncertainties={}", "--set", "labels={}", "--set", "assumptions={eth-crash.size: [-95 %]}");
 
-        Assert.Contains("is breached today", Flatten(ended.Expect(ExitCode.Undecided).Out), StringComparison.Ordinal);
+        ended.Expect(exitCode);
     }
 
     [Theory]

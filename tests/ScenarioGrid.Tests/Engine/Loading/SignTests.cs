@@ -50,6 +50,15 @@ public class SignTests
         Assert.Single(Parse("0 %", $"{section}\nlimits: [eth.price.p50 > 1 USD]").Shocks);
 
     [Theory]
+    [InlineData("-30 %", true), InlineData("-40 %", false)]
+    public void An_uncertainty_that_repeats_the_base_case_is_reported(string size, bool isReported)
+    {
+        var campaign = Parse("-30 %", $"uncertainties: {{move.size: [{size}]}}\nlimits: [eth.price.p50 > 1 USD]");
+
+        Assert.Equal(isReported, campaign.Warnings.Any(warning => warning.Code == "NO_EFFECT"));
+    }
+
+    [Theory]
     [InlineData("+35 %")]
     [InlineData("+0.35")]
     [InlineData("'+0.35'")]
