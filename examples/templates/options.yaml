@@ -47,7 +47,7 @@ sweep:                                # REPLACE: the alternatives to compare
 uncertainties:                        # stress cases, in which the limit must hold too
   crash.severity: [1.2]
   cases:
-    - {crash.size: 25 %}              # a rally, in which the short positions lose
+    - {crash.size: +25 %}             # a rally, in which the short positions lose
 labels:
   exchange.priceRange: Price range of margin scenarios
 objectives:

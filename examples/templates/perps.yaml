@@ -44,7 +44,7 @@ uncertainties:                        # stress cases, in which the limit must ho
   book.depthScale: [0.5]
   crash.severity: [1.2]
   cases:
-    - {crash.size: 25 %}              # a rally, in which the short positions lose
+    - {crash.size: +25 %}             # a rally, in which the short positions lose
 labels:
   perps.initialInsuranceFund: Insurance fund
 measures:

@@ -16,7 +16,8 @@ internal sealed class RouteCheck : IPassCheck
     public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases) =>
         Run(inspector.Campaign, cases);
 
-    /// <summary>Checks the cases of one cell. A route that one of them stages counts as staged in all.</summary>
+    /// <summary>Checks the cases of one cell.</summary>
+    /// <remarks>A route that one of them stages counts as staged in those in which it takes no more.</remarks>
     public IEnumerable<CaseCheck> Run(Campaign campaign, List<RequiredCase> cases)
     {
         if (!campaign.Instances.Any(spec => spec.Kind.HasAttackRoutes))
@@ -30,15 +31,15 @@ internal sealed class RouteCheck : IPassCheck
         var schedules = settings.ConvertAll(plan.GetSchedule);
         var attacks = campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Name)
             .Where(attack => schedules.Exists(schedule => schedule.Of(attack).Severity > 0)).ToList();
-        return cases.Select(required =>
+        var reviews = settings.ConvertAll(own =>
         {
             // Another case may aim the same shock at another instance, through a slot or a substitute.
-            var own = plan.GetShocks(required.Request.Settings);
-            var aims = own.Select(shock => (shock.Target, shock.StressInput)).ToHashSet();
+            var aims = plan.GetShocks(own).Select(shock => (shock.Target, shock.StressInput)).ToHashSet();
             var aimed = shocks.FindAll(shock => aims.Contains((shock.Target, shock.StressInput)));
-            return new RouteReview(plan, required.Request.Settings, aimed, attacks).FindOpenRoute() is { } reason
-                ? required.Withhold(Check, CaseOutcome.Conditional, reason)
-                : required.Hold(Check);
+            return new RouteReview(plan, own, aimed, attacks);
         });
+        return cases.Zip(reviews, (required, review) => review.FindOpenRoute(reviews) is { } reason
+            ? required.Withhold(Check, CaseOutcome.Conditional, reason)
+            : required.Hold(Check));
     }
 }

@@ -26,31 +26,37 @@ internal sealed class RouteReview(
 
     private readonly Campaign _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign, settings);
     private readonly CaseFigures _figures = new(plan, settings);
+    private readonly Dictionary<string, IReadOnlyList<AttackRoute>> _routes = [];
 
     /// <summary>Returns the finding on the first instance that has an open route, or null.</summary>
-    public Finding? FindOpenRoute() =>
-        _figures.Analysis.Instances.Select(Review).FirstOrDefault(finding => finding is not null);
+    /// <param name="cases">The reviews of all required cases, including this one.</param>
+    public Finding? FindOpenRoute(List<RouteReview> cases) =>
+        _figures.Analysis.Instances.Select(owner => Review(owner, cases)).FirstOrDefault(found => found is not null);
 
-    private Finding? Review(IWiredInstance owner)
+    private Finding? Review(IWiredInstance owner, List<RouteReview> cases)
     {
-        var routes = _figures.Analysis.GetRoutes(owner.Name);
-        var borne = FindBorneAmount(routes);
+        var routes = GetRoutes(owner.Name);
+        var staged = routes.Where(route => shocks.Exists(shock => Stages(shock, route)))
+            .Where(route => cases.Prepend(this).Any(other => other.StagesAsMuchAs(owner.Name, route))).ToList();
+        var borne = FindBorneAmount(routes, staged);
         double? GetAllowance(AttackRoute route) => FindLimitedAmount(owner, route) ?? borne;
         bool IsLarge(AttackRoute route) =>
-            GetAllowance(route) is { } allowance && (route.Takes ?? double.PositiveInfinity) > allowance;
+            GetAllowance(route) is { } allowance && (GetAmount(route) ?? double.PositiveInfinity) > allowance;
         Finding Describe(FindingCode code, AttackRoute route) =>
             new Finding(code, FindingSeverity.Error) { Subject = $"{owner.Name}.{route.Name}" }
                 .With("takes", route.Takes).With("allowance", GetAllowance(route));
 
-        var large = routes.Where(route => !IsStagedByShock(route) && IsLarge(route)).ToList();
+        var large = routes.Except(staged).Where(IsLarge).ToList();
 
         // Without any rate, price or attack, nothing in the run can move the limited measure.
         var isUnassessed = routes.All(route => route is { IsEconomic: true, Cost: null } && !IsStagedByAttack(route));
-        var profitable = large.Where(route => isUnassessed || (route.Cost < route.Takes && !IsExcused(route)));
+        bool IsProfitable(AttackRoute route) => route.Cost < GetAmount(route) && !IsExcused(route);
+        var profitable = large.Where(route => isUnassessed || IsProfitable(route));
         if (profitable.MinBy(route => route.Cost) is { } cheapest)
         {
             return Describe(FindingCode.RouteProfitable, cheapest).With("cost", cheapest.Cost)
-                .With("capital", cheapest.Capital).With("budget", FindBudget(cheapest));
+                .With("capital", cheapest.Capital).With("budget", FindBudget(cheapest))
+                .With("maxTakes", cheapest.MaxTakes);
         }
 
         var rated = _figures.LimitsAnnualLoss(owner.Name) ? [] : large.FindAll(route => !route.IsEconomic);
@@ -60,6 +66,21 @@ internal sealed class RouteReview(
                 .With("totalRate", totalRate).With("maxRate", MaxAnnualRate)
             : null;
     }
+
+    private IReadOnlyList<AttackRoute> GetRoutes(string owner) =>
+        _routes[owner] = _routes.GetValueOrDefault(owner) ?? _figures.Analysis.GetRoutes(owner);
+
+    /// <summary>Returns true if a shock occurs in this case, and steals about as much by the same route.</summary>
+    private bool StagesAsMuchAs(string owner, AttackRoute route)
+    {
+        var occurring = plan.GetShocks(settings).Where(shock => shock.Timing.Severity > 0).ToList();
+        return occurring.Exists(shock => Targets(shock, route))
+            && GetRoutes(owner).FirstOrDefault(candidate => candidate.Name == route.Name) is { } own
+            && occurring.Exists(shock => Stages(shock, own))
+            && !(route.Takes > LargerRatio * own.Takes);
+    }
+
+    private static double? GetAmount(AttackRoute route) => route.Takes ?? route.MaxTakes;
 
     private static double GetRate(AttackRoute route) => route.AnnualRate ?? double.PositiveInfinity;
 
@@ -75,9 +96,11 @@ internal sealed class RouteReview(
         {
             // This is the value at which the term reaches the limit alone.
             var bound = (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor;
-            if (limit.AdverseSign * term.Factor > 0 && harms.Contains(term.Name))
+            var remainder = route.Remainders.FirstOrDefault(insured => insured.Measure == term.Name);
+            if (limit.AdverseSign * term.Factor > 0 && (harms.Contains(term.Name) || remainder is not null))
             {
-                return limit.Estimator.GetUnit(term.Unit) == Usd.Info ? Math.Max(0, bound) : 0;
+                var tolerated = limit.Estimator.GetUnit(term.Unit) == Usd.Info ? Math.Max(0, bound) : 0;
+                return tolerated + (remainder?.Cover ?? 0);
             }
 
             return limit.AdverseSign * term.Factor < 0
@@ -107,7 +130,7 @@ internal sealed class RouteReview(
     }
 
     /// <summary>Returns the theft that the system is shown to bear, or null if no shock aims at the routes.</summary>
-    private double? FindBorneAmount(IReadOnlyList<AttackRoute> routes)
+    private double? FindBorneAmount(IReadOnlyList<AttackRoute> routes, List<AttackRoute> staged)
     {
         if (!routes.Any(route => shocks.Exists(shock => Targets(shock, route))))
         {
@@ -115,7 +138,7 @@ internal sealed class RouteReview(
         }
 
         // A theft that is stopped, or never starts, does not show that its amount can be borne.
-        var completed = routes.Where(route => IsStagedByShock(route) && route.AttemptRate is null);
+        var completed = staged.Where(route => route.AttemptRate is null);
         return LargerRatio * (completed.Max(route => route.Takes) ?? 0);
     }
 
@@ -133,8 +156,6 @@ internal sealed class RouteReview(
         return staging.Max(
             attack => attack.FindValue(WellKnownNames.Parameters.Budget) * schedule.Of(attack.Name).Severity);
     }
-
-    private bool IsStagedByShock(AttackRoute route) => shocks.Exists(shock => Stages(shock, route));
 
     private static bool Targets(ShockSchedule.Entry shock, AttackRoute route) =>
         route.Trigger?.Instance == shock.Target && route.Trigger.Port == shock.StressInput;

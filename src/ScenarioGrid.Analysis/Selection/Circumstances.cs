@@ -9,7 +9,7 @@ internal static class Circumstances
 {
     /// <summary>Returns true for a sweep of circumstances of which one is known not to pass.</summary>
     public static bool HasOpenCircumstance(this Frontier frontier, Campaign campaign) =>
-        AreSwept(frontier, campaign) && frontier.Cells.Any(c => !c.MeetsLimits || !c.IsTested || c.IsConditional);
+        AreSwept(frontier, campaign) && !frontier.HoldsInEveryCell;
 
     /// <summary>Returns the circumstances, harshest first, as long as all of them may still hold.</summary>
     public static IEnumerable<EvaluatedCell> FindCircumstances(this Frontier frontier, Campaign campaign)

@@ -43,6 +43,10 @@ public sealed record Frontier(
     /// </summary>
     public const int MaxMembershipCells = 5000;
 
+    /// <summary>True if every cell meets the limits, and no check has withheld its pass so far.</summary>
+    internal bool HoldsInEveryCell =>
+        Cells.All(cell => cell is { MeetsLimits: true, IsTested: true, IsConditional: false });
+
     /// <summary>Computes the frontier, recommendation and sensitivities from a campaign's results.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="grid">Its cells.</param>
@@ -130,9 +134,14 @@ public sealed record Frontier(
     /// Returns the configuration that reports describe: the recommended one, otherwise the current one, otherwise the
     /// first cell with the best verdict. Returns null if no cell has a result.
     /// </summary>
+    /// <remarks>
+    /// If every circumstance holds, the one with the least headroom is reported, because its checks decide the run.
+    /// </remarks>
     /// <param name="current">The cell of the current configuration, or null.</param>
     public EvaluatedCell? FindReported(long? current) =>
-        Recommendation?.Cell ?? Cells.FirstOrDefault(cell => cell.Index == current) ?? Cells.MinBy(Rank);
+        Recommendation?.Cell
+        ?? Cells.FirstOrDefault(cell => cell.Index == current)
+        ?? (HoldsInEveryCell ? Cells.MinBy(cell => cell.Margin) : Cells.MinBy(Rank));
 
     /// <summary>Returns the current configuration, the reported one and the proposal, in that order and each once.
     /// </summary>

@@ -11,6 +11,9 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     /// <summary>The annual rate of attempts, if a defence stops some of them. Otherwise it is null.</summary>
     public double? AttemptRate { get; init; }
 
+    /// <summary>The most that a theft can take, if <see cref="Takes"/> is unknown. Null if nothing bounds it.</summary>
+    public double? MaxTakes { get; init; }
+
     /// <summary>The money that the attacker must hold, and may recover.</summary>
     public double? Capital { get; init; }
 
@@ -41,6 +44,9 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     /// route's own instance.
     /// </summary>
     public IReadOnlyList<string>? Harms { get; init; }
+
+    /// <summary>The measures that a theft raises only once it exceeds an insurance cover.</summary>
+    public IReadOnlyList<RouteRemainder> Remainders { get; init; } = [];
 
     /// <summary>The measures that a theft lowers.</summary>
     public IReadOnlyList<RouteBalance> Lowers { get; init; } = [];

@@ -8,7 +8,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// </summary>
 /// <remarks>
 /// There is a route for each staged attack, and for each other lender or exchange that the attack can exploit, directly
-/// or through a composite oracle. One more route, with an unknown amount, stands for all remaining readers.
+/// or through a composite oracle. The amount is unknown for any other reader, but at most the funds that it exposes.
+/// One more route stands for all readers without such funds.
 /// </remarks>
 internal static class ManipulationRoutes
 {
@@ -29,9 +30,9 @@ internal static class ManipulationRoutes
         foreach (var reader in FindVictims(self).Where(reader => !staged.Exists(attack => Exploits(attack, reader))))
         {
             routes.AddRange(ListThroughComposite(self, reader));
-            if (QuoteAgainst(self, reader, oracle: self, passThrough: 1) is { } quote)
+            if (FindUnstaged(self, reader, oracle: self, passThrough: 1) is { } route)
             {
-                routes.Add(DescribeUnstaged(reader, quote));
+                routes.Add(route);
             }
             else
             {
@@ -65,9 +66,9 @@ internal static class ManipulationRoutes
         foreach (var reader in FindVictims(composite))
         {
             var isStaged = staged.Exists(attack => Exploits(attack, reader));
-            if (!isStaged && QuoteAgainst(self, reader, composite, passThrough) is { } quote)
+            if (!isStaged && FindUnstaged(self, reader, composite, passThrough) is { } route)
             {
-                yield return DescribeUnstaged(reader, quote);
+                yield return route;
             }
         }
     }
@@ -111,10 +112,34 @@ internal static class ManipulationRoutes
     private static IEnumerable<IWiredInstance> FindVictims(IWiredInstance oracle) =>
         EconomicRoutes.FindReaders(oracle).Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage != Stage.Defence);
 
-    private static AttackRoute DescribeUnstaged(IWiredInstance victim, ManipulationQuote quote)
+    /// <summary>Returns the route to a reader, or null if it exposes no funds or the push has no price.</summary>
+    private static AttackRoute? FindUnstaged(
+        IWiredInstance self, IWiredInstance victim, IWiredInstance oracle, double passThrough)
     {
-        var route = Describe($"{Name} at {victim.Name}", quote).WithNote(Defaults);
-        return route with { Harms = [.. ListHarms(victim, route.Takes)] };
+        var name = $"{Name} at {victim.Name}";
+        AttackRoute route;
+        if (QuoteAgainst(self, victim, oracle, passThrough) is { } quote)
+        {
+            route = Describe(name, quote).WithNote(Defaults);
+        }
+        else if (FindExposure(victim) is { } exposure && ManipulationQuote.Find(CreateAttack(self)) is { } push)
+        {
+            route = Describe(name, push).WithNote("The loss is not estimated.") with { MaxTakes = exposure };
+        }
+        else
+        {
+            return null;
+        }
+
+        return (route with { Harms = [.. ListHarms(victim, route.Takes ?? route.MaxTakes)] }).WithInsurers(victim);
+    }
+
+    /// <summary>Returns the larger of a reader's exposure and its largest loss if one collateral fails.</summary>
+    private static double? FindExposure(IWiredInstance reader)
+    {
+        var figures = (reader.Parameters as IExactFigures)?.GetFigures(reader) ?? [];
+        var failureLosses = figures.Where(figure => figure.FailedAsset is not null).Select(figure => figure.Compute());
+        return failureLosses.Append(reader.Start()?.GetExposure(loss: null, horizon: 0)).Max();
     }
 
     private static AttackRoute DescribeStaged(IWiredInstance self, IWiredInstance attack)
@@ -126,7 +151,7 @@ internal static class ManipulationRoutes
             Harms = [.. victims.SelectMany(victim => ListHarms(victim, quote?.Gain))],
             HasDefence = quote is { NeedsProposals: true } || victims.Append(self).Any(RouteDeclarations.CanBePaused),
         };
-        return route.WithAttacks([attack]);
+        return victims.Aggregate(route, RouteDeclarations.WithInsurers).WithAttacks([attack]);
     }
 
     /// <summary>Returns the losses of a victim, without those that its insurance fund would prevent.</summary>

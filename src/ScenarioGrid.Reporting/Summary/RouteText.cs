@@ -29,6 +29,13 @@ internal static class RouteText
             return ("Its cost is unknown.", Stage);
         }
 
+        if (finding.GetFigure("maxTakes") is { } exposure)
+        {
+            var reason = $"Moving the price costs {Figures.FormatDollars(cost)}, and "
+                + $"{Figures.FormatDollars(exposure)} depends on that price.";
+            return (reason, "Use a deeper venue or a longer window. For a lender, set attackAsset to get an estimate.");
+        }
+
         var capital = Figures.FormatDollars(finding.GetFigure("capital") ?? cost);
         var remedy = finding.Figures.ContainsKey("budget")
             ? $"Make it unprofitable, add a defence, or accept it with an attacker's budget below {capital}."

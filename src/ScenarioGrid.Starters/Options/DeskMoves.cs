@@ -12,6 +12,9 @@ internal sealed class DeskMoves(DeskHoldings holdings, Func<DeskHoldings, double
     /// <summary>The size of the crash and the rally (assumed).</summary>
     public const double Size = 0.2;
 
+    /// <summary>The share by which implied volatilities fall (assumed).</summary>
+    public const double VolatilityFall = 0.2;
+
     public const int HorizonDays = 2;
 
     private const double HorizonYears = HorizonDays / 365.0;
@@ -35,14 +38,18 @@ internal sealed class DeskMoves(DeskHoldings holdings, Func<DeskHoldings, double
     }
 
     /// <summary>Returns the largest loss in dollars among all moves, if the positions are not traded.</summary>
-    public double ComputeWorstLoss() => Choose().Concat([-Size, Size]).Max(ComputeLoss);
+    public double ComputeWorstLoss() => Choose().Concat([-Size, Size]).Max(move => ComputeLoss(move));
+
+    /// <summary>Returns true if a calm market exceeds a loss in dollars only if implied volatilities fall.</summary>
+    public bool NeedsVolatilityFallToLose(double loss) =>
+        ComputeLoss(move: 0) <= loss && ComputeLoss(move: 0, -VolatilityFall) > loss;
 
     private static DeskOption Age(DeskOption option) =>
         option with { Years = Math.Max(option.Years - HorizonYears, ExpiredYears) };
 
-    private double ComputeLoss(double move)
+    private double ComputeLoss(double move, double volatilityMove = 0)
     {
         var atHorizon = holdings with { Options = [.. holdings.Options.Select(Age)] };
-        return computeValue(holdings) - computeValue(atHorizon.Move(move, volatilityMove: 0));
+        return computeValue(holdings) - computeValue(atHorizon.Move(move, volatilityMove));
     }
 }

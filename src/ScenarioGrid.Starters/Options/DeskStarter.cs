@@ -10,6 +10,9 @@ public static class DeskStarter
     /// <summary>The realised volatility of a calm market, as a share of the implied one (assumed).</summary>
     private const double CalmVolatilityShare = 0.5;
 
+    /// <summary>The share of its equity that the desk may lose (assumed).</summary>
+    private const double MaxLostShare = 0.2;
+
     private static string MoveSize => Percent(DeskMoves.Size);
 
     /// <summary>Returns the text of the campaign.</summary>
@@ -73,14 +76,25 @@ public static class DeskStarter
         return (scenario + FormatQuestion(FormatCases(moves, volatility))).ReplaceLineEndings("\n");
     }
 
-    /// <summary>Returns a line that prevents a pass if pooling the accounts would hide the ruin of one.</summary>
+    /// <summary>Returns a line that prevents a pass if the valuation shows a loss that no case simulates.</summary>
     private static string FormatMissing(DeskBook book, Func<DeskHoldings, double> computeValue)
     {
         bool CanBeRuined(DeskAccount account) =>
             new DeskMoves(account.Holdings[0], computeValue).ComputeWorstLoss() > account.Value;
-        return book.Accounts.Count > 1 && book.Accounts.Any(CanBeRuined)
-            ? "\nmissing: [a separate test of each account]  # They are pooled here, but one can lose all its equity."
-            : "";
+        var entries = "";
+        if (book.Accounts.Count > 1 && book.Accounts.Any(CanBeRuined))
+        {
+            entries += "\n  - a separate test of each account  # They are pooled, but one can lose all its equity.";
+        }
+
+        var limit = MaxLostShare * book.Accounts.Sum(account => account.Value);
+        if (new DeskMoves(book.Combine(0), computeValue).NeedsVolatilityFallToLose(limit))
+        {
+            entries += "\n  - a test of falling implied volatility  # No case has one, but a fall by "
+                + $"{Percent(DeskMoves.VolatilityFall)} breaches the limit.";
+        }
+
+        return entries.Length > 0 ? $"\nmissing:{entries}" : "";
     }
 
     private static string FormatCases(List<double> moves, double volatility)
@@ -114,7 +128,7 @@ public static class DeskStarter
           cost: minimise hedger.tradingCost.mean
           loss: {report: desk.lost.mean}
         limits:
-          - desk.lost.p95 < 20 %  # ASSUMED: the share of its equity that the desk may lose
+          - desk.lost.p95 < {{Percent(MaxLostShare)}}  # ASSUMED: the share of its equity that the desk may lose
 
         """;
 }

@@ -10,7 +10,7 @@ internal static class RouteDeclarations
     /// <summary>Returns a route that harms the measures of a theft from an instance.</summary>
     public static AttackRoute StealingFrom(this AttackRoute route, IWiredInstance victim)
     {
-        route = route.Harming(victim, "stolen", "isExploited", ExactFigure.QuorumLoss);
+        route = route.Harming(victim, "stolen", "isExploited", ExactFigure.QuorumLoss).WithInsurers(victim);
         if ((victim.FindValue("tvl") ?? victim.FindValue("value")) is not { } value)
         {
             return route;
@@ -18,10 +18,34 @@ internal static class RouteDeclarations
 
         RouteBalance Amount(string measure) => new($"{victim.Name}.{measure}", value, UsdPerUnit: 1);
         RouteBalance Share(string measure) => new($"{victim.Name}.{measure}", Initial: 1, value);
-        return route with
+        List<RouteBalance> balances =
+            [Amount("locked"), Amount("tvl"), Amount("funds"), Share("backing"), Share("knownBacking")];
+        if (victim.FindValue("spending") is > 0 and var spending)
         {
-            Lowers = [Amount("locked"), Amount("tvl"), Amount("funds"), Share("backing"), Share("knownBacking")],
-        };
+            balances.Add(new RouteBalance($"{victim.Name}.runway", value / spending, spending));
+        }
+
+        return route with { Lowers = [.. route.Lowers, .. balances] };
+    }
+
+    /// <summary>Returns a route that also harms the funds that insure a victim.</summary>
+    public static AttackRoute WithInsurers(this AttackRoute route, IWiredInstance victim)
+    {
+        foreach (var fund in victim.ListSystem().Where(other => other.GetTargets("covered").Contains(victim)))
+        {
+            var capital = fund.FindValue("capital") ?? 0;
+            var cover = Math.Min(capital, fund.FindValue("limit") ?? capital);
+            RouteRemainder[] remainders = [new($"{fund.Name}.unpaid", cover), new($"{fund.Name}.isRuined", capital)];
+            RouteBalance[] balances =
+                [new($"{fund.Name}.funds", capital, 1), new($"{fund.Name}.availableCover", cover, 1)];
+            route = route.Harming(fund, "paid") with
+            {
+                Remainders = [.. route.Remainders, .. remainders],
+                Lowers = [.. route.Lowers, .. balances],
+            };
+        }
+
+        return route;
     }
 
     /// <summary>Returns a route that some attacks stage. It harms their measures of the outcome too.</summary>

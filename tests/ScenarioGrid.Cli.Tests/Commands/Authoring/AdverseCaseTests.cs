@@ -73,6 +73,17 @@ public sealed class AdverseCaseTests : IDisposable
         (await RunAsync("options", files, "--set", $"limits=[desk.lost.p95 < {limit}]")).Expect(exitCode);
     }
 
+    /// <summary>Straddles lose 341k if implied volatility falls by a fifth. The equity is 600k or 6M.</summary>
+    [Theory]
+    [InlineData("long-vega", ExitCode.Undecided)]
+    [InlineData("long-vega-funded", ExitCode.Ok)]
+    public async Task A_desk_that_cannot_bear_a_fall_of_implied_volatility_does_not_pass(string desk, int exitCode)
+    {
+        string[] files = ["--positions", GetFile("desks", desk), "--quotes", GetFile("desks", "quotes")];
+
+        (await RunAsync("options", files)).Expect(exitCode);
+    }
+
     private static string GetFile(string folder, string name) =>
         Repository.Path("tests", "cases", "starters", folder, $"{name}.csv");
 

@@ -31,6 +31,20 @@ public class TimeStepCheckTests
         Assert.True(mean.Fine > mean.Coarse);
     }
 
+    [Theory]
+    [InlineData("100 %/yr", RunStatus.Undecided)]
+    [InlineData("20 %/yr", RunStatus.Pass)]
+    public async Task The_tightest_circumstance_is_checked(string volatility, RunStatus status)
+    {
+        var assessment = await AssessAsync($$"""
+            sweep: {eth.volatility: [10 %/yr, {{volatility}}]}
+            limits: [eth.drawdown.mean < 3.5 %]
+            """);
+
+        Assert.Equal(status, assessment.Status);
+        Assert.Equal([1], assessment.TimeStep!.Cases.Select(result => result.Cell));
+    }
+
     [Fact]
     public async Task The_current_and_the_recommended_cell_are_checked()
     {
