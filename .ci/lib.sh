@@ -134,8 +134,8 @@ run_tests() {
   local failed_before=$failed file exit_code
   results=$PWD/artifacts/test-results/$1
   rm -rf "$results"
-  timeout 55m "${@:2}" --logger trx --results-directory "$results" \
-    --blame-hang-timeout 5m --blame-hang-dump-type none | tee "$work/tests"
+  timeout "${test_timeout:-55m}" "${@:2}" --logger trx --results-directory "$results" \
+    --blame-hang-timeout "${hang_timeout:-5m}" --blame-hang-dump-type none | tee "$work/tests"
   exit_code=${PIPESTATUS[0]}
   grep -A 6 '^  Failed ' "$work/tests" | cut -c 1-300 >>"$failures"
   for file in "$results"/*.trx; do
