@@ -96,11 +96,18 @@ internal sealed class RouteReview(
         {
             // This is the value at which the term reaches the limit alone.
             var bound = (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor;
-            var remainder = route.Remainders.FirstOrDefault(insured => insured.Measure == term.Name);
-            if (limit.AdverseSign * term.Factor > 0 && (harms.Contains(term.Name) || remainder is not null))
+            var isCeiling = limit.AdverseSign * term.Factor > 0;
+            var toleratedLoss = limit.Estimator.GetUnit(term.Unit) == Usd.Info ? Math.Max(0, bound) : 0;
+            if (isCeiling && harms.Contains(term.Name))
             {
-                var tolerated = limit.Estimator.GetUnit(term.Unit) == Usd.Info ? Math.Max(0, bound) : 0;
-                return tolerated + (remainder?.Cover ?? 0);
+                return toleratedLoss;
+            }
+
+            var layer = route.Layers.FirstOrDefault(insured => insured.Measure == term.Name);
+            if (layer is not null && isCeiling == (layer.Balance is null))
+            {
+                var tolerated = layer.Balance is { } initial ? Math.Max(0, initial - bound) : toleratedLoss;
+                return tolerated < layer.Width ? layer.Attachment + tolerated : null;
             }
 
             return limit.AdverseSign * term.Factor < 0

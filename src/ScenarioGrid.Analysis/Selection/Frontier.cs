@@ -141,7 +141,8 @@ public sealed record Frontier(
     public EvaluatedCell? FindReported(long? current) =>
         Recommendation?.Cell
         ?? Cells.FirstOrDefault(cell => cell.Index == current)
-        ?? (HoldsInEveryCell ? Cells.MinBy(cell => cell.Margin) : Cells.MinBy(Rank));
+        ?? (HoldsInEveryCell ? FindTightest() : null)
+        ?? Cells.MinBy(Rank);
 
     /// <summary>Returns the current configuration, the reported one and the proposal, in that order and each once.
     /// </summary>
@@ -167,6 +168,10 @@ public sealed record Frontier(
         var skipped = Cells.Where(cell => cell.PassesOnlyAtStatedValues && !cell.IsConditional);
         return [.. skipped.Where(cell => goal.IsClearlyBetter(cell, choice))];
     }
+
+    /// <summary>Returns the cell with the least headroom. Of equals it is the last, as ranges tend to rise.</summary>
+    private EvaluatedCell? FindTightest() =>
+        Cells.Where(cell => cell.Limits.Length > 0).MinBy(cell => (cell.Margin, -cell.Index));
 
     /// <summary>Returns a number that is smaller for a cell with a better verdict.</summary>
     internal static int Rank(EvaluatedCell cell) => cell switch

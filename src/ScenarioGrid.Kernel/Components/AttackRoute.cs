@@ -45,8 +45,8 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     /// </summary>
     public IReadOnlyList<string>? Harms { get; init; }
 
-    /// <summary>The measures that a theft raises only once it exceeds an insurance cover.</summary>
-    public IReadOnlyList<RouteRemainder> Remainders { get; init; } = [];
+    /// <summary>The measures of the insurers that bear a part of a theft.</summary>
+    public IReadOnlyList<RouteLayer> Layers { get; init; } = [];
 
     /// <summary>The measures that a theft lowers.</summary>
     public IReadOnlyList<RouteBalance> Lowers { get; init; } = [];

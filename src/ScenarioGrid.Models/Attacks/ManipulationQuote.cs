@@ -48,6 +48,22 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
         return byProfit.ThenByDescending(quote => quote.Gain / quote.Cost).ThenBy(quote => quote.Cost).First();
     }
 
+    /// <summary>Returns the cheapest push to the attack's target multiple, which waits out a rate limit.</summary>
+    public static ManipulationQuote? FindWithoutVictim(IWiredInstance attack)
+    {
+        if (attack.Start() is not TwapManipulation written || written.OracleRateLimit[0][0] <= 0)
+        {
+            return Find(attack);
+        }
+
+        var target = ((TwapManipulation.Parameters)attack.Parameters).TargetMultiple.Value;
+        var hours = LaneMath.Log(target) / written.OracleRateLimit[0][0];
+        var hold = written.OracleWindow[0][0] + hours * TimeSpan.SecondsPerHour;
+        var longestHold = EconomicRoutes.Maximise(attack, "holdTime").Value;
+        var patient = attack.Start(("holdTime", Math.Min(hold, longestHold)));
+        return patient is TwapManipulation slow ? Create(slow, target) : null;
+    }
+
     private static double[] ListOtherHolds(TwapManipulation attack)
     {
         // A proposer cannot choose how many consecutive blocks it gets.

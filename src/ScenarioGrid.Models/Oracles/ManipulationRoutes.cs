@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Parts.Routes;
 
@@ -42,7 +43,7 @@ internal static class ManipulationRoutes
 
         if (otherReaders.Count > 0 || routes.Count == 0)
         {
-            var route = Describe(Name, ManipulationQuote.Find(CreateAttack(self)));
+            var route = Describe(Name, ManipulationQuote.FindWithoutVictim(CreateAttack(self)));
             var reason = otherReaders.Count > 0
                 ? $"The loss through {string.Join(", ", otherReaders)} is not estimated."
                 : "No protocol in this configuration reads the oracle.";
@@ -122,7 +123,8 @@ internal static class ManipulationRoutes
         {
             route = Describe(name, quote).WithNote(Defaults);
         }
-        else if (FindExposure(victim) is { } exposure && ManipulationQuote.Find(CreateAttack(self)) is { } push)
+        else if (FindExposure(victim, oracle) is { } exposure
+            && ManipulationQuote.FindWithoutVictim(CreateAttack(self)) is { } push)
         {
             route = Describe(name, push).WithNote("The loss is not estimated.") with { MaxTakes = exposure };
         }
@@ -134,12 +136,16 @@ internal static class ManipulationRoutes
         return (route with { Harms = [.. ListHarms(victim, route.Takes ?? route.MaxTakes)] }).WithInsurers(victim);
     }
 
-    /// <summary>Returns the larger of a reader's exposure and its largest loss if one collateral fails.</summary>
-    private static double? FindExposure(IWiredInstance reader)
+    /// <summary>Returns the largest loss if a collateral that an oracle prices fails, or else all exposure.</summary>
+    private static double? FindExposure(IWiredInstance reader, IWiredInstance oracle)
     {
+        bool IsPriced(BookAsset asset) =>
+            EconomicRoutes.Names(reader, $"{FactorPricing.OraclesKey}.{asset.Factor}", oracle);
+        var assets = (reader.Parameters as IDataDependentParameters)?.GetBook()?.Assets ?? [];
+        var priced = assets.Where(IsPriced).Select(asset => asset.Name).ToHashSet();
         var figures = (reader.Parameters as IExactFigures)?.GetFigures(reader) ?? [];
-        var failureLosses = figures.Where(figure => figure.FailedAsset is not null).Select(figure => figure.Compute());
-        return failureLosses.Append(reader.Start()?.GetExposure(loss: null, horizon: 0)).Max();
+        var failures = figures.Where(figure => figure.FailedAsset is { } asset && priced.Contains(asset));
+        return failures.Max(figure => figure.Compute()) ?? reader.Start()?.GetExposure(loss: null, horizon: 0);
     }
 
     private static AttackRoute DescribeStaged(IWiredInstance self, IWiredInstance attack)

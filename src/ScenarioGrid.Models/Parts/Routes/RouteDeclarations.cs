@@ -25,24 +25,30 @@ internal static class RouteDeclarations
             balances.Add(new RouteBalance($"{victim.Name}.runway", value / spending, spending));
         }
 
-        return route with { Lowers = [.. route.Lowers, .. balances] };
+        return route with { Lowers = balances };
     }
 
     /// <summary>Returns a route that also harms the funds that insure a victim.</summary>
     public static AttackRoute WithInsurers(this AttackRoute route, IWiredInstance victim)
     {
+        var deductible = victim.FindValue("initialInsuranceFund") ?? 0;
         foreach (var fund in victim.ListSystem().Where(other => other.GetTargets("covered").Contains(victim)))
         {
             var capital = fund.FindValue("capital") ?? 0;
-            var cover = Math.Min(capital, fund.FindValue("limit") ?? capital);
-            RouteRemainder[] remainders = [new($"{fund.Name}.unpaid", cover), new($"{fund.Name}.isRuined", capital)];
-            RouteBalance[] balances =
-                [new($"{fund.Name}.funds", capital, 1), new($"{fund.Name}.availableCover", cover, 1)];
-            route = route.Harming(fund, "paid") with
-            {
-                Remainders = [.. route.Remainders, .. remainders],
-                Lowers = [.. route.Lowers, .. balances],
-            };
+            var limit = fund.FindValue("limit") ?? double.PositiveInfinity;
+            var cover = Math.Min(capital, limit);
+            RouteLayer[] payments =
+            [
+                new($"{fund.Name}.paid", deductible, limit),
+                new($"{fund.Name}.funds", deductible, limit, capital),
+                new($"{fund.Name}.availableCover", deductible, limit, cover),
+            ];
+            RouteLayer[] remainders =
+            [
+                new($"{fund.Name}.unpaid", deductible + cover),
+                new($"{fund.Name}.isRuined", deductible + capital, limit - cover),
+            ];
+            route = route with { Layers = [.. route.Layers, .. payments, .. remainders] };
         }
 
         return route;
