@@ -101,7 +101,7 @@ public sealed record FirstScreen
         {
             yield return new ClauseList("In the base case, the simulated limits would hold if", edges);
         }
-        else if (cell.Limits.All(result => result.Verdict != Verdict.Fail))
+        else if (map is { BreachesExactLimit: true } || cell.Limits.All(result => result.Verdict != Verdict.Fail))
         {
             var cases = cell.BrokenCases.Select(result => $"{context.NameCase(result.Name)} occurs").Take(1);
             string[] condition = cell.Assumptions is { Holds: false } check
