@@ -2,10 +2,10 @@
 version: 1
 campaign: on-chain-pricing
 description: >-
-  How many option positions can an account hold and still be liquidated in one transaction? To check an account's
-  margin, a contract prices each option in 33 scenarios. A low position limit forces market makers to split their books
-  and post margin for risks that would offset. An account whose check exceeds the gas limit can never be liquidated.
-  Ethereum allows 16.8M gas per transaction.
+  How many option positions can an account hold and still be liquidated in one transaction? On Derive's
+  contracts, a liquidation takes 620k gas plus 231k for each position, and Ethereum allows 16.8M per transaction. A low
+  position limit forces market makers to split their books and post margin for risks that would offset. An account above
+  the gas limit can never be liquidated.
 seed: 20251203
 paths: 96
 scenario:
@@ -26,14 +26,12 @@ scenario:
     - {name: crash, at: 1d, shock: price-jump, market: eth, size: -16 %, fall: 3h}
     - {name: rush, at: 1d, shock: gas-demand, chain: ethereum, multiple: 2, for: 24h}
 sweep:
-  pricer.library: [lyra-utils, solady, premia]
-  pricer.positions: [60, 80, 100, 120, 160]
+  pricer.positions: [40, 50, 60, 70, 80, 120]
 uncertainties:
   crash.size: [-22 %]
   rush.multiple: [4]
-current: {pricer.library: lyra-utils, pricer.positions: 120}
+current: {pricer.positions: 120}
 labels:
-  pricer.library: Pricing library
   pricer.positions: Positions per account
 assumptions:
   venues.refillTime: [5m]

@@ -10,7 +10,9 @@ scenario:
   horizon: 14d
   tick: 30m
   instances:
-    eth: {kind: bates-market, spot: 3000 USD}
+    # The price process is a premise, because the smile below is fitted to it. Change both together.
+    eth: {kind: bates-market, spot: 3000 USD, initialVariance: 64 %/yr, varianceMean: 70 %/yr, meanReversion: 3 /yr,
+          volatilityOfVariance: 150 %/yr, leverage: -0.3, jumpIntensity: 6 /yr, jumpMean: -0.05, jumpVolatility: 0.08}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     rollup: {kind: optimistic-rollup, chain: ethereum, airgap: 3.5d}
     # There is no volatility risk premium, so the arbitrageur's profit comes from pricing errors alone.

@@ -26,9 +26,8 @@ scenario:
     surface: {kind: volatility-surface, market: eth}
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, expiries: 2,
                strikes: 6, riskInterval: 6h, makerInterval: 1h}
-    # Analytical cross-check. With these jumps, a position's tail loss is 1.8 times that under a lognormal price.
-    desk: {kind: tail-reserve, market: eth, volatility: 60 %/yr, jumpIntensity: 12 /yr, jumpMean: -0.05,
-           jumpVolatility: 0.12}
+    # A cross-check: this reserve is sized for a lognormal price, and jumps breach it more often.
+    desk: {kind: tail-reserve, market: eth}
   stress:
     - {at: 15d, shock: chain-halt, chain: rollup, for: 12h}
     - {at: 15d, shock: liquidity-flight, venue: venues, fraction: 60 %, for: 12h, recovery: 1d}

@@ -30,7 +30,7 @@ scenario:
        collateral: 80M USD, targetMultiple: 1.5, holdTime: 0s}
 sweep:
   twap.window: [1m, 5m, 15m, 30m, 1h, 2h]
-  vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
+  vaults.liquidationThreshold: [65 %, 70 %, 75 %, 80 %, 85 %]
 current: {twap.window: 30m, vaults.liquidationThreshold: 80 %}
 change:
   vaults.liquidationThreshold: {step: 3 points}

@@ -18,7 +18,8 @@ namespace ScenarioGrid.ModelChecking;
 ///   actions: {price-falls: {shock: price-jump, market: eth, size: -25 %}}
 ///   campaign: {...}                  the campaign, without a stress schedule
 /// </code>
-/// An attack is scheduled only once, at the first occurrence of its action.
+/// An attack is scheduled only once, at the first occurrence of its action. The model's constants and the actions that
+/// are not listed have no effect on the campaign.
 /// </remarks>
 public static class Replay
 {
@@ -51,8 +52,7 @@ public static class Replay
         var stress = new List<string>();
         foreach (var (i, step) in trace.Index().Where(s => s.Item.Action is not null))
         {
-            var actionName = step.Action!.Split('(')[0];
-            if (!actions.TryGet(actionName, out var found) || found is not SpecMap entry)
+            if (FindEntry(actions, GetActionName(step)) is not { } entry)
             {
                 continue;
             }
@@ -72,6 +72,20 @@ public static class Replay
             ? null
             : CampaignOverrides.Read(campaign.File, campaign, [schedule], catalog, problems);
     }
+
+    /// <summary>Returns the actions of a trace that have no shock or attack in the campaign, each once.</summary>
+    public static IReadOnlyList<string> ListIgnoredActions(CheckModel model, IReadOnlyList<TraceStep> trace)
+    {
+        ArgumentNullException.ThrowIfNull(model);
+        var actions = model.Replay is { } replay ? FindEntry(replay, "actions") : null;
+        var names = trace.Where(step => step.Action is not null).Select(GetActionName).Distinct();
+        return [.. names.Where(name => actions is null || FindEntry(actions, name) is null)];
+    }
+
+    private static string GetActionName(TraceStep step) => step.Action!.Split('(')[0];
+
+    private static SpecMap? FindEntry(SpecMap map, string key) =>
+        map.TryGet(key, out var node) ? node as SpecMap : null;
 
     /// <summary>Formats a node as single-line YAML (flow style).</summary>
     private static string ToFlowYaml(SpecNode node) => node switch

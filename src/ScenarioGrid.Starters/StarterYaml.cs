@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Starters;
@@ -25,6 +26,25 @@ internal static class StarterYaml
 
     /// <summary>Formats entries of the form "key: value" as a map on one line.</summary>
     public static string FlowMap(IEnumerable<string> entries) => $"{{{string.Join(", ", entries)}}}";
+
+    /// <summary>Returns the keys that describe the layout of the files of a book.</summary>
+    public static IEnumerable<string> FormatLayout(PositionFileOptions options)
+    {
+        static string FormatMap(IReadOnlyDictionary<string, string> headers) =>
+            FlowMap(headers.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"));
+
+        var ignored = string.Join(", ", options.IgnoreColumns.Select(Quote));
+        string?[] lines =
+        [
+            options.Columns.Count > 0 ? $"columns: {FormatMap(options.Columns)}" : null,
+            options.AssetColumns.Count > 0 ? $"assetColumns: {FormatMap(options.AssetColumns)}" : null,
+            options.IgnoreColumns.Count > 0 ? $"ignoreColumns: [{ignored}]" : null,
+            options.Units == AmountUnits.Base ? "units: base" : null,
+            options.Units == AmountUnits.Tokens ? "units: tokens" : null,
+            options.AcceptUnderwater ? "acceptUnderwater: true" : null,
+        ];
+        return lines.OfType<string>();
+    }
 
     /// <summary>Formats a known amount.</summary>
     public static string ExactDollars(double value) => value.ToString("G12", CultureInfo.InvariantCulture) + " USD";

@@ -115,6 +115,11 @@ public sealed class Harness
             {
                 lane.Attach(port);
             }
+
+            if (_component is IModelReader reader && reader.ModelSource == lane)
+            {
+                reader.ReadModel(other);
+            }
         }
 
         return this;

@@ -1,4 +1,4 @@
-# No trades occur, so spreads and slippage are undefined. Expected: all three limits are undecided for lack of data, the
+# No trades occur, so slippage is undefined. Expected: all three limits are undecided for lack of data, the
 # exit code is 98, and counts and sums are 0.
 version: 1
 campaign: nodata
@@ -11,6 +11,6 @@ scenario:
     eth: {kind: gbm-market}
     book: {kind: order-book-venue, market: eth, liquidity: 1M USD, turnover: 0 /yr}
 limits:
-  - book.effectiveHalfSpreadLarge.mean < 10 bps
-  - book.effectiveHalfSpreadSmall.mean < 10 bps
+  - book.slippage.mean < 10 bps
+  - book.slippage.p50 < 10 bps
   - book.slippage.max < 1 %

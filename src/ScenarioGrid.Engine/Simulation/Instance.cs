@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Numerics;
@@ -89,6 +90,22 @@ public sealed class Instance
     /// <summary>Returns true if the component has these parameter values and onset, and this size of block.</summary>
     internal bool IsBoundTo(double[] values, double onset, int paths) => Paths == paths
         && ParameterValues.AsSpan().SequenceEqual(values) && (Component is not Attack attack || attack.Onset == onset);
+
+    /// <summary>Returns the position of the instance whose model this one reads, or null if there is none.</summary>
+    /// <param name="index">The position of this instance.</param>
+    /// <param name="wiring">The wiring of the case.</param>
+    internal int? FindModelSource(int index, Wiring wiring)
+    {
+        if (Component is not IModelReader reader)
+        {
+            return null;
+        }
+
+        bool IsSource(Wire wire) =>
+            wire.To.Instance == index && Lanes[wire.To.Port][wire.To.Item] == reader.ModelSource;
+
+        return wiring.Inputs.FirstOrDefault(IsSource)?.From.Instance;
+    }
 
     /// <summary>Takes over the component and the memory of an instance that is no longer used.</summary>
     internal void TakeComponentOf(Instance other)

@@ -80,8 +80,17 @@ public static class ScenarioFactory
             new ObservedMarkets(plan, settings, instances).Inform(observer);
         }
 
+        var wiring = plan.WiringVariants.GetWiring(settings);
+        foreach (var (index, instance) in instances.Index())
+        {
+            if (instance.Component is IModelReader reader && instance.FindModelSource(index, wiring) is { } source)
+            {
+                reader.ReadModel(instances[source].Component);
+            }
+        }
+
         Lane LaneAt(LaneAddress at) => instances[at.Instance].Lanes[at.Port][at.Item];
-        foreach (var (lane, template) in plan.WiringVariants.GetWiring(settings).Tables)
+        foreach (var (lane, template) in wiring.Tables)
         {
             LaneAt(lane).UseRowCountOf(LaneAt(template));
         }

@@ -7,7 +7,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>The keys under which the recordings of a case are stored.</summary>
 /// <remarks>
 /// An instance's results are a function of the key of the block, the key of the instance, and the values that it reads
-/// from other instances. Those values are compared during a replay, so the keys do not name their sources.
+/// from other instances. Those values are compared during a replay, so the keys do not name their sources. The model
+/// that an <see cref="IModelReader"/> receives is not such a value, so it is part of the key.
 /// </remarks>
 /// <param name="plan">The campaign's plan.</param>
 /// <param name="settings">The settings of the case.</param>
@@ -95,6 +96,11 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
         if (instance.Component is Attack attack)
         {
             key.AddNumbers(attack.Onset).AddText(string.Join(' ', attack.PinnedTactics));
+        }
+
+        if (instance.FindModelSource(index, wiring) is { } source)
+        {
+            key.AddIdentity(plan.Campaign.Instances[source].Kind).AddNumbers(plan.GetParameterValues(source, settings));
         }
 
         key.AddNumbers([.. actions.Select(action => (double)action)]);

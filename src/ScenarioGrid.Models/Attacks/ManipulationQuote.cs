@@ -14,7 +14,10 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
     /// <summary>The multiple of the spot price up to which venues publish their depth.</summary>
     private const double MaxQuotedMultiple = 10;
 
-    /// <summary>True if the spot price leaves the range for which the venue publishes its depth.</summary>
+    /// <summary>A target multiple that selects the downward direction.</summary>
+    private const double DownwardMultiple = 0.5;
+
+    /// <summary>True if a venue without a known curve is pushed beyond the depth that it publishes.</summary>
     public bool IsExtrapolated { get; private init; }
 
     /// <summary>True if the oracle can be brought to the multiple.</summary>
@@ -30,23 +33,12 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
     /// Returns the most profitable round or, if none pays, the one with the highest ratio of gain to cost. The result
     /// is null if the attack does not fit the instances in its slots.
     /// </summary>
-    public static ManipulationQuote? Find(IWiredInstance attack, params (string, double)[] changes)
-    {
-        var parameters = (TwapManipulation.Parameters)attack.Parameters;
-        (string, double)[] values =
-            [EconomicRoutes.Maximise(attack, "budget"), EconomicRoutes.Maximise(attack, "collateral"), .. changes];
-        if (attack.Start(values) is not TwapManipulation written)
-        {
-            return null;
-        }
+    public static ManipulationQuote? Find(IWiredInstance attack, params (string, double)[] changes) =>
+        Find(attack, loan: null, changes);
 
-        var variants = ListOtherHolds(written).Select(hold => attack.Start([.. values, ("holdTime", hold)]));
-        var quotes = variants.OfType<TwapManipulation>().Prepend(written)
-            .Select(variant => Create(variant, parameters.TargetMultiple.Value));
-        var byProfit = quotes.OrderByDescending(quote => quote.IsReachable)
-            .ThenByDescending(quote => Math.Max(quote.Gain - quote.Cost, 0));
-        return byProfit.ThenByDescending(quote => quote.Gain / quote.Cost).ThenBy(quote => quote.Cost).First();
-    }
+    /// <summary>Returns the best downward push for a loan of the asset that it makes cheap.</summary>
+    public static ManipulationQuote? Find(IWiredInstance attack, UnderpricedLoan loan) =>
+        Find(attack, loan, [("targetMultiple", DownwardMultiple)]);
 
     /// <summary>Returns the cheapest push to the attack's target multiple, which waits out a rate limit.</summary>
     public static ManipulationQuote? FindWithoutVictim(IWiredInstance attack)
@@ -56,15 +48,30 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
             return Find(attack);
         }
 
-        var target = ((TwapManipulation.Parameters)attack.Parameters).TargetMultiple.Value;
-        var hours = LaneMath.Log(target) / written.OracleRateLimit[0][0];
+        var hours = LaneMath.Log(written.TargetMultiple) / written.OracleRateLimit[0][0];
         var hold = written.OracleWindow[0][0] + hours * TimeSpan.SecondsPerHour;
         var longestHold = EconomicRoutes.Maximise(attack, "holdTime").Value;
         var patient = attack.Start(("holdTime", Math.Min(hold, longestHold)));
-        return patient is TwapManipulation slow ? Create(slow, target) : null;
+        return patient is TwapManipulation slow ? Create(slow, loan: null) : null;
     }
 
-    private static double[] ListOtherHolds(TwapManipulation attack)
+    private static ManipulationQuote? Find(IWiredInstance attack, UnderpricedLoan? loan, (string, double)[] changes)
+    {
+        (string, double)[] values =
+            [EconomicRoutes.Maximise(attack, "budget"), EconomicRoutes.Maximise(attack, "collateral"), .. changes];
+        if (attack.Start(values) is not TwapManipulation written)
+        {
+            return null;
+        }
+
+        var variants = ListOtherHolds(written).Select(hold => attack.Start([.. values, ("holdTime", hold)]));
+        var quotes = variants.OfType<TwapManipulation>().Prepend(written).Select(variant => Create(variant, loan));
+        var byProfit = quotes.OrderByDescending(quote => quote.IsReachable)
+            .ThenByDescending(quote => Math.Max(quote.Gain - quote.Cost, 0));
+        return byProfit.ThenByDescending(quote => quote.Gain / quote.Cost).ThenBy(quote => quote.Cost).First();
+    }
+
+    private static List<double> ListOtherHolds(TwapManipulation attack)
     {
         // A proposer cannot choose how many consecutive blocks it gets.
         var isProposer =
@@ -74,46 +81,52 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
             return [];
         }
 
-        // One block suits a venue whose liquidity ends, just over half the window suits a median, and three windows
-        // suit an exponential or rate-limited average.
+        // Just over half the window suits a median, and three windows suit an exponential or rate-limited average.
         var window = attack.OracleWindow[0][0];
         var block = attack.SpotManipulation.BlockSeconds(0)[0];
-        return [block, window / 2 + block, window, 3 * window];
+        List<double> holds = [block, window / 2 + block, window, 3 * window];
+
+        // If depth ends or thins out, the cheapest hold is the shortest one that reaches the target.
+        var hasLadder = attack.SpotManipulation.Trader.Sales.HasLadder[0].Any;
+        for (var hold = 2 * block; hasLadder && hold < window / 2; hold *= 2)
+        {
+            holds.Add(hold);
+        }
+
+        return holds;
     }
 
-    private static ManipulationQuote Create(TwapManipulation attack, double targetMultiple)
+    private static ManipulationQuote Create(TwapManipulation attack, UnderpricedLoan? loan)
     {
-        var estimator = new Estimator(attack);
-        var push = estimator.Estimate(targetMultiple);
+        var estimator = new Estimator(attack, loan);
+        var push = estimator.Estimate(attack.TargetMultiple);
         if (!attack.IsSizeFixed)
         {
-            var best = PushSizes.Find(estimator, targetMultiple > 1, PushGoal.Profit, acceptedLoss: 0);
+            var best = PushSizes.Find(estimator, attack.TargetMultiple > 1, PushGoal.Profit, acceptedLoss: 0);
             push = best.Gain[0] > 0 ? best : push;
         }
 
         var rateLimits = attack.OracleMoveLimit[0] + attack.OracleRateLimit[0] + attack.LenderRateLimit[0];
         var spotMove = Math.Max(push.SpotMultiple[0], 1 / push.SpotMultiple[0]);
-        var capital = attack.EstimateAtStart(push.Multiple).Capital;
+        var capital = attack.EstimateAtStart(push.Multiple).Capital + (loan?.Evaluate(push.Multiple).Collateral ?? 0);
+        var trading = attack.SpotManipulation;
+        var usesLadder = trading.Trader.Sales.HasLadder[0].Any && trading.TargetPool.Shape is null;
         return new(push.Multiple[0], attack.PlannedHold(0)[0], push.Gain[0], push.Cost[0], capital[0])
         {
             IsReachable = push.IsReachable.ToIndicator()[0] > 0,
             IsRateLimited = rateLimits[0] > 0,
-            IsExtrapolated = spotMove > MaxQuotedMultiple && attack.SpotManipulation.Trader.Sales.HasLadder[0].Any,
-            NeedsProposals = attack.SpotManipulation.Regime == ArbitrageRegime.ProposerControl,
+            IsExtrapolated = spotMove > MaxQuotedMultiple && usesLadder,
+            NeedsProposals = trading.Regime == ArbitrageRegime.ProposerControl,
         };
     }
 
-    /// <summary>The attack's estimates without a limit on its budget.</summary>
-    private readonly struct Estimator(TwapManipulation attack) : IPushEstimator
+    /// <summary>The attack's estimates without a limit on its budget, plus the gain of a loan that it omits.</summary>
+    private readonly struct Estimator(TwapManipulation attack, UnderpricedLoan? loan) : IPushEstimator
     {
-        /// <summary>Spot multiple from which a plan may have been clamped, so that it misses its target.</summary>
-        private const double MaxSpotMultiple = 1e17;
-
         public PushEstimate Estimate(Vec multiple)
         {
             var push = attack.EstimateAtStart(multiple).Push;
-            var isInRange = Vec.Max(push.SpotMultiple, 1 / push.SpotMultiple) < MaxSpotMultiple;
-            return push with { IsReachable = push.IsReachable & isInRange, IsAffordable = true };
+            return push with { Gain = push.Gain + (loan?.Evaluate(push.Multiple).Gain ?? 0), IsAffordable = true };
         }
     }
 }

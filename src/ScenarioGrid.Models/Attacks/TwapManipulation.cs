@@ -1,9 +1,11 @@
 using ScenarioGrid.Models.Attacks.Parts;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Attacks;
 
@@ -43,10 +45,16 @@ namespace ScenarioGrid.Models.Attacks;
 /// probability s^(m+1). The blocks of a shorter sequence are skipped.
 /// </para>
 /// <para>
-/// From the onset, the attacker looks for an opportunity in every tick until the maximum wait ends. A venue that
-/// publishes its liquidity per price range (a <see cref="Formulas.Routing.LiquidityLadder"/>) is traded range by range,
-/// and the price moves at no cost beyond the last range with liquidity. The lender's own oracle determines the loan.
-/// The parameter passThrough is the share of the move that the attacker expects that oracle to follow.
+/// From the onset, the attacker looks for an opportunity in every tick until the maximum wait ends. The lender's own
+/// oracle determines the loan. The parameter passThrough is the share of the move that the attacker expects that oracle
+/// to follow. Any budget that the push does not need buys more collateral. The attacker is assumed to get it at the
+/// fair price, which understates the cost if the token is traded nowhere else.
+/// </para>
+/// <para>
+/// At a constant-product, concentrated, stableswap or weighted pool, the attacker plans and trades on the pool's own
+/// curve. Once it has emptied concentrated liquidity, it sets any price up to e^88.7 times the fair price at no further
+/// cost. That is Uniswap's range from tick 0. A pool at another tick really has more room on one side, and less on the
+/// other.
 /// </para>
 /// <para>
 /// At an order book, the attacker takes the quotes up to its target in every block and sets the closing price by
@@ -64,7 +72,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// </para>
 /// <para>
 /// After a profitable round, the attacker looks for another while it unwinds, and for up to maxWait. Loans that it has
-/// received fund larger pushes and more collateral, which it buys at the fair price. The exposure settles only once.
+/// received fund larger pushes and more collateral. The exposure settles only once.
 /// Against a perpetuals exchange, it first unwinds and lets the oracle return to the fair price. If ticks are longer
 /// than blocks, a round takes longer than it should. The rounds against an exchange that would have fitted into the
 /// extra time are added with the same gain and cost. Rounds against a lender are delayed by a few ticks each.
@@ -99,7 +107,8 @@ namespace ScenarioGrid.Models.Attacks;
     "budget", "regime", "proposerShare", "holdTime", "sizing", "targetMultiple", "collateral", "financing", "rational",
     "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital", "securityMargin")]
-public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
+[PledgesManipulatedAsset]
+public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IModelReader
 {
     /// <summary>Upper limit on the security margin, also reported when there is nothing to gain.</summary>
     private const double MaxSecurityMargin = 1e6;
@@ -288,9 +297,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Value of the initial collateral that has been posted, at the time of posting.</summary>
     public Lane<Usd> OwnCollateral { get; } = Lane.State<Usd>();
 
-    /// <summary>Loans received and not yet spent on more collateral.</summary>
-    public Lane<Usd> LoanProceeds { get; } = Lane.State<Usd>();
-
     /// <summary>Loan amount requested in the current round.</summary>
     public Lane<Usd> LoanRequested { get; } = Lane.State<Usd>();
 
@@ -339,6 +345,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// It is larger than in the equation above if the venue's refillTime exceeds a block.
     /// </summary>
     [Bounds(0)] public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    Lane IModelReader.ModelSource => SpotManipulation.ArbitrageLag;
+
+    void IModelReader.ReadModel(Component source) => SpotManipulation.TargetPool.Shape = (source as Venue)?.Shape;
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Exposure * MarketPrice[0][0];
@@ -521,6 +531,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>True if the attacker pushes to exactly the target multiple.</summary>
     internal bool IsSizeFixed => _isSizeFixed ??= p.Sizing == PushSizing.Fixed
         || (p.Sizing == PushSizing.Automatic && PinnedTactics.Contains("targetMultiple"));
+
+    /// <summary>The multiple that gives the direction of the push, and its size if that is fixed.</summary>
+    internal double TargetMultiple => p.TargetMultiple;
 
     /// <summary>Ticks from the last push to the request for the loan.</summary>
     private int RequestDelay => p.Bundled ? 0 : 1;
@@ -768,10 +781,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return (loan, posted);
     }
 
-    /// <summary>Returns the useful collateral that the attacker holds or can buy with earlier loans.</summary>
+    /// <summary>Returns the useful collateral that the attacker holds or can buy with its spare funds.</summary>
     private Vec PostableTokens(int i, Vec price, Vec collateralPrice, Vec spareFunds)
     {
-        var purchasable = Vec.Max(Vec.Min(LoanProceeds[i], spareFunds), 0) / price;
+        var purchasable = Vec.Max(spareFunds, 0) / price;
         return Vec.Min(Pledge[i] + purchasable, LenderPorts.MaxUsefulCollateral(i, collateralPrice));
     }
 
@@ -802,7 +815,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var posted = Vec.Where(abandons, tokens);
         var ownTokens = Vec.Min(posted, Pledge[i]);
         var bought = posted - ownTokens;
-        SpotManipulation.Pay(i, bought * price);
+        SpotManipulation.PayFromSpareCash(i, bought * price);
         SpotManipulation.Trader.Bought[i] += bought;
         Pledge[i] -= ownTokens;
         OwnCollateral[i] += ownTokens * price;
@@ -815,7 +828,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var granted = Vec.Where(
             isGranted & (RoundCollateral[i] > 0), LenderPorts.GetGrantedAmount(i, LoanRequested[i]));
         SpotManipulation.Earn(i, granted);
-        LoanProceeds[i] += granted - bought * price;
         Gain[i] += Vec.Where(isGranted, granted - RoundCollateral[i] * price);
     }
 
@@ -825,7 +837,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     private (Vec Loan, Vec Posted) LoanNow(int i, Vec price)
     {
-        var cash = SpotManipulation.AvailableCash(i);
+        var cash = SpotManipulation.SpareCash(i);
         if (p.Bundled)
         {
             return LoanAt(i, price, ManipulationRounds.RoundMultiple[i], cash);

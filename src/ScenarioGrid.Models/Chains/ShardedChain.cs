@@ -176,6 +176,9 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Ports that protocols on the chain read.</summary>
     public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
 
+    /// <summary>Gas limit of a block, which no transaction can exceed.</summary>
+    public Lane<Gas> BlockGasLimit { get; } = Lane.Output<Gas>(p.GasLimit);
+
     /// <summary>Demand for block space.</summary>
     public GasMarket GasMarket { get; } = new(p.Gas);
 

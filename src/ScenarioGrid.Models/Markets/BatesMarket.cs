@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Markets.Parts;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -35,7 +36,7 @@ namespace ScenarioGrid.Models.Markets;
     "spot", "varianceMean", "jumpIntensity", "initialVariance", "meanReversion", "volatilityOfVariance", "leverage",
     "jumpMean", "jumpVolatility", "drift")]
 [MainMeasures("price", "drawdown", "volatility")]
-public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market, factors: 2))
+public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market, factors: 2)), IHasPriceProcess
 {
     public sealed record Parameters
     {
@@ -61,6 +62,8 @@ public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market,
     /// <summary>The stochastic variance process, which drives the price.</summary>
     public StochasticVariance StochasticVariance { get; } =
         new(p.Variance, p.JumpIntensity, new(p.JumpMean, p.JumpVolatility));
+
+    PriceProcess IHasPriceProcess.Process => StochasticVariance.Process;
 
     protected override void Start(in Tick tick, int i) => StochasticVariance.Start(i, MarketPrice);
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
@@ -29,7 +30,7 @@ namespace ScenarioGrid.Models.Markets;
 [Component("gbm-market", Family.Markets)]
 [MainParameters("spot", "volatility", "drift", "assetClass", "impactDepth", "feedback", "systemicIntensity")]
 [MainMeasures("price", "drawdown", "volatility")]
-public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
+public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market)), IHasPriceProcess
 {
     private readonly ProcessRisk _risk = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);
 
@@ -46,6 +47,8 @@ public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
         [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.93);
     }
+
+    PriceProcess IHasPriceProcess.Process => PriceProcess.WithConstantVolatility(p.Volatility);
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 

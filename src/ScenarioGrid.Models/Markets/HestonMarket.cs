@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Markets.Parts;
 using ScenarioGrid.Models.Parts.Prices;
@@ -36,7 +37,7 @@ namespace ScenarioGrid.Models.Markets;
     "spot", "initialVariance", "varianceMean", "meanReversion", "volatilityOfVariance", "leverage", "drift",
     "assetClass", "impactDepth", "feedback")]
 [MainMeasures("price", "drawdown", "volatility")]
-public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2))
+public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2)), IHasPriceProcess
 {
     public sealed record Parameters
     {
@@ -49,6 +50,8 @@ public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Marke
 
     /// <summary>The stochastic variance process, which drives the price.</summary>
     public StochasticVariance StochasticVariance { get; } = new(p.Variance);
+
+    PriceProcess IHasPriceProcess.Process => StochasticVariance.Process;
 
     protected override void Start(in Tick tick, int i) => StochasticVariance.Start(i, MarketPrice);
 

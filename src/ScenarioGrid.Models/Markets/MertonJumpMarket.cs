@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -37,7 +38,7 @@ namespace ScenarioGrid.Models.Markets;
     "spot", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility", "drift", "systemicIntensity", "assetClass",
     "impactDepth", "feedback")]
 [MainMeasures("price", "drawdown", "volatility")]
-public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market))
+public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market)), IHasPriceProcess
 {
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly ProcessRisk _risk = ComputeRisk(p, new(p.JumpMean, p.JumpVolatility));
@@ -80,6 +81,9 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
         [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.0975);
     }
+
+    PriceProcess IHasPriceProcess.Process =>
+        PriceProcess.WithConstantVolatility(p.Volatility, p.JumpIntensity, _jumps);
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 

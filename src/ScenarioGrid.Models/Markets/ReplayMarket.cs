@@ -97,6 +97,9 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p)
     protected override void Start(in Tick tick, int i)
     {
         MarketPrice.Start(i, RecordedBars.Risk);
+
+        // A series is usually replayed for its crisis, whose volatility must not count as calm.
+        MarketPrice.NormalVolatility[i] = Vec.Min(MarketPrice.NormalVolatility[i], CalmVolatility.Ether);
         var needed = Math.Ceiling(Math.Max(0, tick.Horizon - p.Begin) / Series.BarSeconds);
         var startCount = p.StartAt == StartPosition.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
 

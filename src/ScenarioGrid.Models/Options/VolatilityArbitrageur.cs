@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Options;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
@@ -22,9 +22,12 @@ namespace ScenarioGrid.Models.Options;
 /// <para>
 /// The venue quotes puts below the price and calls above it, out to two standard deviations of a calm market, for two
 /// constant times to expiry. Profit is recorded at the time of the trade as an expected value, which does not depend on
-/// hedging. The arbitrageur's valuation is correct if its parameters match the market's. It expects variance added by a
-/// shock to fade at the same rate as the market makers do. Hedging and market makers that learn from the order flow are
-/// not modelled.
+/// hedging. The arbitrageur expects variance added by a shock to fade at the same rate as the market makers do. Hedging
+/// and market makers that learn from the order flow are not modelled.
+/// </para>
+/// <para>
+/// The price process is that of the market, which must be a <c>gbm-market</c>, a <c>merton-jump-market</c>, a
+/// <c>heston-market</c> or a <c>bates-market</c>, without systemic jumps.
 /// </para>
 /// <para>
 /// Sources: D. Bates, "Jumps and stochastic volatility" (1996). The trading rule is derived for this model.
@@ -43,23 +46,26 @@ namespace ScenarioGrid.Models.Options;
 [Slot("market", "Market of the options' underlying asset.")]
 [Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
 [Slot("surface", "Published volatilities against which the arbitrageur trades.")]
-[MainParameters(
-    "depth", "fee", "interval", "tenor", "varianceMean", "meanReversion", "volatilityOfVariance", "jumpIntensity",
-    "jumpMean", "maxPriceAge")]
+[SameInstance("surface/market", "market")]
+[MainParameters("depth", "fee", "interval", "tenor", "tradeGas", "maxPriceAge")]
 [MainMeasures("profit", "makersLoss", "mispricing", "trades")]
-public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : Component
+public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : Component, IModelReader
 {
     private const int Expiries = 2;
     private const int Strikes = 5;
 
-    /// <summary>Lower bound of the annual diffusion variance used for valuation.</summary>
-    private const double MinVariance = 0.01;
+    /// <summary>Lower bound of the annual diffusion variance used for valuation, which keeps its cost finite.</summary>
+    private const double MinVariance = 1e-6;
+
+    /// <summary>Lower bound of a stochastic variance for valuation, as a share of its long-run level.</summary>
+    private const double MinVarianceShare = 0.01;
 
     /// <summary>Upper bound of the reported volatility error.</summary>
     private const double MaxVolatilityError = 100;
 
-    private readonly Expiry[] _expiries = [new(p, p.Tenor), new(p, 4 * p.Tenor)];
-
+    // A component that is not wired to a market values options as in the default gbm-market.
+    private Expiry[] _expiries = CreateExpiries(p, PriceProcess.WithConstantVolatility(CalmVolatility.Ether));
+    private string? _marketError;
     private double _checks;
 
     public sealed record Parameters
@@ -86,33 +92,6 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
 
         /// <summary>Gas used per trade (assumed, not calibrated).</summary>
         [Bounds(0, 10e6)] public Quantity<Gas> TradeGas { get; init; } = new(300_000);
-
-        /// <summary>Long-run annual variance of the market, excluding jumps.</summary>
-        [DisplayName("long-run variance")]
-        [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
-
-        /// <summary>Speed at which the variance reverts to its long-run level.</summary>
-        [Bounds(0.01, 1000)] public Quantity<PerYear> MeanReversion { get; init; } = new(3);
-
-        /// <summary>Volatility of the variance process.</summary>
-        [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
-
-        /// <summary>Correlation of variance and price, known as the leverage effect.</summary>
-        [Bounds(-0.99, 0.99)] public Quantity<Number> Leverage { get; init; } = new(-0.3);
-
-        /// <summary>Expected number of jumps per year, or 0 for a market without jumps.</summary>
-        [DisplayName("jump frequency")]
-        [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(6);
-
-        /// <summary>Mean of the log of a jump.</summary>
-        [DisplayName("mean jump size")]
-        [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
-
-        /// <summary>Standard deviation of the log of a jump.</summary>
-        [DisplayName("spread of jump sizes")]
-        [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
-
-        internal NormalJumps Jumps => new(JumpMean, JumpVolatility);
     }
 
     /// <summary>Implied volatility smile that the venue quotes.</summary>
@@ -163,6 +142,24 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     /// <summary>Number of quotes traded.</summary>
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
+    Lane IModelReader.ModelSource => MarketVariance;
+
+    void IModelReader.ReadModel(Component source)
+    {
+        _expiries = source is IHasPriceProcess market ? CreateExpiries(p, market.Process) : _expiries;
+        _marketError = source switch
+        {
+            not IHasPriceProcess => "options cannot be valued under the price process of its market; use a "
+                + "gbm-market, a merton-jump-market, a heston-market or a bates-market",
+            Market { MarketPrice.SystemicVariance: > 0 } => "options cannot be valued with systemic jumps; remove "
+                + "the market's systemicIntensity, and give it jumps of its own with jumpIntensity",
+            _ => null,
+        };
+    }
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => _marketError is null ? [] : [_marketError];
+
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => p.Depth * horizon;
 
@@ -205,6 +202,9 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         }
     }
 
+    private static Expiry[] CreateExpiries(Parameters p, PriceProcess process) =>
+        [new(process, p.Tenor), new(process, 4 * p.Tenor)];
+
     /// <summary>Returns the difference between a quote and the option's fair value, as a share of the price.</summary>
     private Vec ComputeMispricing(int i, Expiry expiry, int strikeIndex, SmileSlice slice, Vec variance)
     {
@@ -234,23 +234,30 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         var shockVariance = totalVariance * (stress * stress - 1);
         var added = Ssvi.AtTheMoney(
             currentVariance: 0, longRunVariance: 0, reversionSpeed: 1, shockVariance, Smile.Fading[i], expiry.Years);
-        return Vec.Max(totalVariance - p.JumpIntensity * p.Jumps.Variance + added / expiry.EffectiveYears, MinVariance);
+        return Vec.Max(totalVariance - expiry.JumpVariance + added / expiry.EffectiveYears, expiry.LowestVariance);
     }
 
     /// <summary>Time-independent data for the quotes of one time to expiry.</summary>
     private sealed class Expiry
     {
-        public Expiry(Parameters p, double seconds)
+        public Expiry(PriceProcess process, double seconds)
         {
+            var diffusion = process.Variance with { Mean = Math.Max(process.Variance.Mean, MinVariance) };
             Years = seconds / Tick.SecondsPerYear;
             SqrtYears = Math.Sqrt(Years);
-            EffectiveYears = -LaneMath.Expm1(-p.MeanReversion * Years) / p.MeanReversion;
-            var stdDev = Math.Sqrt((p.VarianceMean + p.JumpIntensity * p.Jumps.Variance) * Years);
+            EffectiveYears = -LaneMath.Expm1(-diffusion.Speed * Years) / diffusion.Speed;
+            JumpVariance = process.JumpVariance;
+            LowestVariance = Math.Max(MinVarianceShare * diffusion.Mean, MinVariance);
+            var stdDev = Math.Sqrt((diffusion.Mean + JumpVariance) * Years);
             Strike = [.. Enumerable.Range(0, Strikes).Select(k => LaneMath.Exp((k - Strikes / 2) * stdDev))];
-            Option = new HestonOption(
-                Years, new(p.MeanReversion, p.VarianceMean, p.VolatilityOfVariance, p.Leverage), p.JumpIntensity,
-                p.Jumps, MinVariance);
+            Option = new HestonOption(Years, diffusion, process.JumpIntensity, process.Jumps, LowestVariance);
         }
+
+        /// <summary>Annual variance that is due to jumps.</summary>
+        public double JumpVariance { get; }
+
+        /// <summary>Lowest annual diffusion variance at which options are valued.</summary>
+        public double LowestVariance { get; }
 
         public double Years { get; }
 

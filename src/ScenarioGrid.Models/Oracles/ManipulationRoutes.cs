@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// There is a route for each staged attack, and for each other lender or exchange that the attack can exploit, directly
 /// or through a composite oracle. The amount is unknown for any other reader, but at most the funds that it exposes.
-/// One more route stands for all readers without such funds.
+/// One more route stands for all readers without such funds. A lender that lends the priced asset against another one
+/// has a further route, in which the attacker pushes the price down and borrows that asset.
 /// </remarks>
 internal static class ManipulationRoutes
 {
@@ -19,6 +20,7 @@ internal static class ManipulationRoutes
     private const string LenderSlot = "lending";
     private const string VenueSlot = "venue";
     private const string Defaults = "Priced with the defaults of twap-manipulation.";
+    private const string NotStaged = "No attack simulates this loan, so only a higher cost or less cash closes it.";
 
     private static readonly string[] VictimSlots = [LenderSlot, "perpetuals"];
 
@@ -41,6 +43,7 @@ internal static class ManipulationRoutes
             }
         }
 
+        routes.AddRange(ListUnderpricedLoans(self));
         if (otherReaders.Count > 0 || routes.Count == 0)
         {
             var route = Describe(Name, ManipulationQuote.FindWithoutVictim(CreateAttack(self)));
@@ -73,6 +76,31 @@ internal static class ManipulationRoutes
             }
         }
     }
+
+    /// <summary>Returns the routes on which the asset is borrowed at a low price, also through a composite.</summary>
+    private static IEnumerable<AttackRoute> ListUnderpricedLoans(IWiredInstance self)
+    {
+        var composites = FindVictims(self).Select(reader => (Oracle: reader, Share: GetPassThrough(self, reader)));
+        foreach (var (oracle, passThrough) in composites.Where(composite => composite.Share > 0).Prepend((self, 1)))
+        {
+            foreach (var lender in FindVictims(oracle))
+            {
+                if (FindBook(lender) is { } book
+                    && UnderpricedLoan.Find(book, asset => Prices(oracle, lender, asset), passThrough) is { } loan
+                    && ManipulationQuote.Find(CreateAttack(self), loan) is { } quote)
+                {
+                    var route = Describe($"low price of a loan at {lender.Name}", quote).WithNote(NotStaged);
+                    yield return (route with { Harms = [.. ListHarms(lender, route.Takes)] }).WithInsurers(lender);
+                }
+            }
+        }
+    }
+
+    private static PositionBook? FindBook(IWiredInstance reader) =>
+        (reader.Parameters as IDataDependentParameters)?.GetBook();
+
+    private static bool Prices(IWiredInstance oracle, IWiredInstance lender, BookAsset asset) =>
+        EconomicRoutes.Names(lender, $"{FactorPricing.OraclesKey}.{asset.Factor}", oracle);
 
     /// <summary>Returns the share of a push that a composite oracle follows, or 0 for any other reader.</summary>
     private static double GetPassThrough(IWiredInstance self, IWiredInstance reader)
@@ -139,10 +167,8 @@ internal static class ManipulationRoutes
     /// <summary>Returns the largest loss if a collateral that an oracle prices fails, or else all exposure.</summary>
     private static double? FindExposure(IWiredInstance reader, IWiredInstance oracle)
     {
-        bool IsPriced(BookAsset asset) =>
-            EconomicRoutes.Names(reader, $"{FactorPricing.OraclesKey}.{asset.Factor}", oracle);
-        var assets = (reader.Parameters as IDataDependentParameters)?.GetBook()?.Assets ?? [];
-        var priced = assets.Where(IsPriced).Select(asset => asset.Name).ToHashSet();
+        var assets = FindBook(reader)?.Assets ?? [];
+        var priced = assets.Where(asset => Prices(oracle, reader, asset)).Select(asset => asset.Name).ToHashSet();
         var figures = (reader.Parameters as IExactFigures)?.GetFigures(reader) ?? [];
         var failures = figures.Where(figure => figure.FailedAsset is { } asset && priced.Contains(asset));
         return failures.Max(figure => figure.Compute()) ?? reader.Start()?.GetExposure(loss: null, horizon: 0);

@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Formulas.Risk;
-
 namespace ScenarioGrid.Models.Portfolios;
 
 /// <summary>
@@ -14,7 +11,6 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </para>
 /// <code>
 /// reserve       = position * (1 - exp(-(s * phi(z) / tailProbability + s^2 / 2)))
-/// tailMultiple  = expected shortfall of the log return with jumps / that of a normal log return
 /// uncovered     = max(loss in a period - reserve, 0)
 /// </code>
 /// <para>The position has the same value at the start of every period. Source: the expected shortfall of a lognormal
@@ -28,14 +24,10 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("tail-reserve", Family.Portfolios)]
 [Slot("market", "Market of the position that the reserve covers.")]
-[MainParameters("position", "tailProbability", "period", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility")]
-[MainMeasures("reserve", "uncovered", "breaches", "tailMultiple")]
+[MainParameters("position", "tailProbability", "period")]
+[MainMeasures("reserve", "uncovered", "breaches")]
 public sealed class TailReserve(TailReserve.Parameters p) : Component
 {
-    private readonly double _tailMultiple = new JumpTail(
-        p.Period / Tick.SecondsPerYear, p.Volatility, p.JumpIntensity, new NormalJumps(p.JumpMean, p.JumpVolatility))
-        .ShortfallRatio(p.TailProbability);
-
     /// <summary>Expected shortfall of a standard normal variable.</summary>
     private readonly double _normalShortfall =
         Gaussian.Density(Gaussian.Inverse(p.TailProbability))[0] / p.TailProbability;
@@ -56,24 +48,6 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         /// </summary>
         [RiskTerm(Looser.Higher)]
         [Bounds(1e-4, 0.2)] public Quantity<Fraction> TailProbability { get; init; } = new(0.01);
-
-        /// <summary>
-        /// Volatility excluding jumps. This and the jump parameters affect only tailMultiple. The reserve is sized from
-        /// the market's variance.
-        /// </summary>
-        [Bounds(0.01, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
-
-        /// <summary>Expected jumps per year.</summary>
-        [DisplayName("jump frequency")]
-        [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(46.4);
-
-        /// <summary>Mean of the log of a jump.</summary>
-        [DisplayName("mean jump size")]
-        [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.00556);
-
-        /// <summary>Standard deviation of the log of a jump.</summary>
-        [DisplayName("spread of jump sizes")]
-        [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.0975);
     }
 
     /// <summary>Price of the position.</summary>
@@ -87,10 +61,6 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
 
     /// <summary>Money set aside.</summary>
     [Bounds(0)] public Lane<Usd> Reserve { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
-
-    /// <summary>Expected shortfall with jumps, divided by the expected shortfall of a lognormal price.</summary>
-    [DisplayName("expected shortfall relative to lognormal")]
-    [Bounds(0)] public Lane<Number> TailMultiple { get; } = Lane.Output<Number>(1, Aggregation.Final);
 
     /// <summary>Number of periods in which the loss exceeded the reserve.</summary>
     [Bounds(0)] public Lane<Count> Breaches { get; } = Lane.Output<Count>(0, Aggregation.Total);
@@ -128,6 +98,5 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         var variance = MarketVariance[i] * (p.Period / Tick.SecondsPerYear);
         OpeningPrice[i] = MarketPrice[i];
         Reserve[i] = -p.Position * LaneMath.Expm1(-(Vec.Sqrt(variance) * _normalShortfall + 0.5 * variance));
-        TailMultiple[i] = _tailMultiple;
     }
 }

@@ -9,12 +9,12 @@ namespace ScenarioGrid.Models.Services;
 /// </summary>
 /// <remarks>
 /// <para>
-/// An account holds n positions, one option price costs g gas, and L is the gas limit of a transaction. G is the gas
-/// needed to liquidate the account. A keeper reacts between two blocks with probability r, and a block includes a small
-/// transaction with probability q.
+/// An account holds n positions, and G is the gas needed to liquidate it. L is the gas limit of a transaction, or that
+/// of the chain's blocks if it is lower. A keeper reacts between two blocks with probability r, and a block includes a
+/// small transaction with probability q.
 /// </para>
 /// <code>
-/// G                 = liquidationGas + n * (positionGas + scenarios * g)
+/// G                 = liquidationGas + n * positionGas
 /// included share    = r * (1 - (1 - q)^(1 - G / L))                per block; 0 if G is at least L
 /// cost share        = (G * gas price + total pricing error) / notional value of the account
 /// margin multiplier = max(1, sqrt(makerPositions / n))
@@ -25,28 +25,32 @@ namespace ScenarioGrid.Models.Services;
 /// model, and assumes that the risks of the accounts are independent.
 /// </para>
 /// <para>
-/// Sources: <see cref="OnChainBlack76"/> for gas costs and pricing errors, and EIP-7825 for the transaction gas limit.
+/// Gas depends on the contract, so measure yours, for example with Foundry's gas report at two sizes of an account. The
+/// defaults fit a liquidator's bid on Derive's contracts (v2-core, PMRM and DutchAuction) within 1 %, for 20 to 96
+/// positions. That gas does not depend on the number of margin scenarios, because the liquidator names one.
+/// </para>
+/// <para>
+/// Sources: lyra-utils for the default pricing error (see <see cref="OnChainBlack76"/>), and EIP-7825 for the
+/// transaction gas limit.
 /// </para>
 /// </remarks>
 /// <example><code>
 /// instances:
 ///   ethereum: {kind: proof-of-stake-chain}
 ///   pricer: {kind: on-chain-pricer, chain: ethereum, positions: 40,
-///     scenarios: 33}
+///     positionGas: 230k gas}
 /// </code></example>
 [Component("on-chain-pricer", Family.Services)]
 [Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
 [Slot("chain", "Chain whose gas the pricing of portfolios uses.")]
 [Slot("exchange", "Exchange whose liquidations must be priced.", IsClient = true)]
 [MainParameters(
-    "positions", "scenarios", "library", "gasLimit", "makerPositions", "positionGas", "liquidationGas",
-    "positionValue", "keeperLatency")]
+    "positions", "positionGas", "liquidationGas", "gasLimit", "pricingError", "makerPositions", "positionValue",
+    "keeperLatency")]
 [MainMeasures("accountGas", "fitsGasLimit", "liquidationCost", "priceError")]
 public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
 {
-    private readonly double _accountGas =
-        p.Keepers.LiquidationGas + p.Positions * (p.PositionGas + p.Scenarios * OnChainBlack76.Gas(p.Library));
-
+    private readonly double _accountGas = p.Keepers.LiquidationGas + p.Positions * p.PositionGas;
     private readonly double _accountValue = p.Positions * p.PositionValue;
 
     private double _pricingError;
@@ -54,23 +58,22 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Parameters of the keepers that liquidate accounts.</summary>
-        public Keepers.Parameters Keepers { get; init; } = new();
-
-        /// <summary>Mathematics library that the contract uses to price options.</summary>
-        public OnChainLibrary Library { get; init; } = OnChainLibrary.LyraUtils;
+        public Keepers.Parameters Keepers { get; init; } = new() { LiquidationGas = new(620_000) };
 
         /// <summary>Maximum number of option positions in one account.</summary>
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Positions { get; init; } = new(40);
 
-        /// <summary>
-        /// Number of price and volatility moves under which the margin calculation revalues each option. The default is
-        /// that of Derive.
-        /// </summary>
-        [Sourced("Derive")]
-        [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Scenarios { get; init; } = new(33);
+        /// <summary>Gas that each position adds to a liquidation, as measured on the contract.</summary>
+        [Sourced("Derive's contracts", IsEstimate = true)]
+        [Bounds(0, 1e7)] public Quantity<Gas> PositionGas { get; init; } = new(230_700);
 
-        /// <summary>Gas to read and transfer one position. The default assumes four storage slots.</summary>
-        [Bounds(0, 1e7)] public Quantity<Gas> PositionGas { get; init; } = new(20_000);
+        /// <summary>
+        /// Largest error of an option's price, as a share of its notional value. With none, it is that of Derive's
+        /// fixed-point Black-76 pricer, which is below 1e-14. A cheaper approximation of the normal distribution, as in
+        /// Premia v2, errs by about 3 bps.
+        /// </summary>
+        [Sourced("lyra-utils")] [RiskTerm(Looser.Neither)]
+        [Bounds(0, 1, AllowsNone = true)] public Quantity<Fraction> PricingError { get; init; } = new(Quantity.None);
 
         /// <summary>Maximum gas per transaction, which is 2^24 on Ethereum.</summary>
         [Sourced("Ethereum")] [RiskTerm(Looser.Neither)]
@@ -89,6 +92,9 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     /// <summary>Notional value that the exchange liquidated in the previous tick.</summary>
     public Lane<Usd> Liquidated { get; } = Lane.Input<Usd>("exchange.liquidated", fallback: 0);
 
+    /// <summary>Gas limit of the chain's blocks, or 0 if it is not known.</summary>
+    public Lane<Gas> BlockGasLimit { get; } = Lane.Input<Gas>("chain.blockGasLimit?", fallback: 0);
+
     /// <summary>Gas needed to liquidate one account.</summary>
     [Bounds(0)] public Lane<Gas> AccountGas { get; } = Lane.Output<Gas>(0, Aggregation.Final);
 
@@ -98,7 +104,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     /// <summary>Gas cost of one liquidation.</summary>
     [Bounds(0)] public Lane<Usd> LiquidationCost { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>True if the liquidation of an account fits within the transaction gas limit.</summary>
+    /// <summary>True if the liquidation of an account fits the gas limits of a transaction and a block.</summary>
     public FlagLane FitsGasLimit { get; } = FlagLane.Output(true, Aggregation.Final);
 
     /// <summary>Share of liquidations that are included on chain within one block.</summary>
@@ -121,16 +127,17 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Aggregation.Final);
 
     protected override void BeginTick(in Tick tick) =>
-        _pricingError = OnChainBlack76.MaxError(p.Library) * _accountValue;
+        _pricingError = (p.PricingError.IsNone ? OnChainBlack76.MaxError : p.PricingError) * _accountValue;
 
     protected override void Step(in Tick tick, int i)
     {
-        var headroom = 1 - _accountGas / p.GasLimit;
+        var gasLimit = Vec.Select(BlockGasLimit[i] > 0, Vec.Min(BlockGasLimit[i], p.GasLimit), p.GasLimit);
+        var headroom = 1 - _accountGas / gasLimit;
         AccountGas[i] = _accountGas;
         PriceError[i] = _pricingError;
         FitsGasLimit[i] = headroom > 0;
         var canLiquidate = Keepers.IsOpen(i) & (headroom > 0);
-        var inclusion = Vec.Where(canLiquidate, Keepers.InclusionProbability(Math.Max(headroom, 0), i));
+        var inclusion = Vec.Where(canLiquidate, Keepers.InclusionProbability(Vec.Max(headroom, 0), i));
         InclusionShare[i] = inclusion * Keepers.ReactionProbability(BlockInterval[i], i);
         IncludedInTick[i] = Keepers.GetAttempts(tick, Keepers.GetLatency(i), inclusion, i).Probability;
         LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);

@@ -3,8 +3,8 @@ using ScenarioGrid.Models.Parts.Time;
 namespace ScenarioGrid.Models.Services;
 
 /// <summary>
-/// A cloud region, node provider or data source on which several systems depend. An outage affects all of them at once,
-/// and an attacker who compromises the host can feed them false data.
+/// A cloud provider, node provider or data source on which several systems depend. An outage affects all of them at
+/// once, and an attacker who compromises the host can feed them false data.
 /// </summary>
 /// <remarks>
 /// <code>
@@ -19,6 +19,11 @@ namespace ScenarioGrid.Models.Services;
 /// Oracles, bridges and sequencers name the host in their <c>host</c> slot, and may also name a <c>secondHost</c>. They
 /// keep running while either host is up, and stop if the two disagree. Naming the same host twice is the same as naming
 /// it once. A compromised host deceives them while the other host is down or compromised too.
+/// </para>
+/// <para>
+/// Hosts fail independently, so all regions of one provider are one host. Two regions of Google Cloud shared 0.9
+/// incidents a year from 2022 to 2026, where independence gives 0.002. To test a joint outage of two providers, pause
+/// both at the same time.
 /// </para>
 /// <para>
 /// Sources: the outages of us-east-1 in December 2021 and October 2025, which lasted seven and fifteen hours. The

@@ -1,6 +1,7 @@
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
@@ -18,7 +19,7 @@ namespace ScenarioGrid.Models.Venues;
 /// arbitrageurs as a share of the pool's value.
 /// </para>
 /// <code>
-/// L(k)           = M * (a * shape(k) + b)            for |k| &lt; 14
+/// L(k)           = M * (a * shape(k) + b)            for |k| &lt; 88.7, as in Uniswap
 /// uniform shape  = 1                                 for |k| &lt; range, else 0
 /// bell shape     = exp(-k^2 / (2 * range^2))         for |k| &lt; 3 * range, else 0
 /// base paid out  = L / anchor * (1/s - 1/s')
@@ -37,9 +38,9 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// <para>
 /// Fees are paid out to the providers immediately. At either end of the liquidity, the venue is exhausted. It fills as
-/// much of an order as it can (reported in <c>soldBase</c> and <c>spentQuote</c>), its price stays at that end, and
-/// noise traders stop trading. Impermanent loss is measured at the market price against holding the initial assets, and
-/// includes the cost of recentring.
+/// much of an order as it can (reported in <c>soldBase</c> and <c>spentQuote</c>), and noise traders stop trading. A
+/// manipulator's swap takes the price on to its limit at no cost. Impermanent loss is measured at the market price
+/// against holding the initial assets, and includes the cost of recentring.
 /// </para>
 /// <para>
 /// Source: Uniswap v3-core @d8b1c635. The recentring model is specific to ScenarioGrid. The default shape is fitted to
@@ -64,11 +65,6 @@ namespace ScenarioGrid.Models.Venues;
 [MainMeasures("slippage", "fees", "impermanentLoss", "lossVersusRebalancing", "inRange")]
 public sealed class ConcentratedLiquidityVenue : Venue
 {
-    /// <summary>
-    /// Log price at which the full-range liquidity ends, about a million times above and below the anchor.
-    /// </summary>
-    private const double TailEnd = 14;
-
     /// <summary>Number of standard deviations at which the bell shape is truncated.</summary>
     private const double BellEnd = 3;
 
@@ -89,6 +85,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _p = p;
         _grid = p.Ticks is { } ticks ? CreateGrid(ticks) : CreateGrid(p);
+        Shape = new GridShape(_grid);
         _recentreRatio = LaneMath.Exp(p.RecentreAt);
         _baseAtAnchor = _grid.BaseAt(1)[0];
         _quoteAtAnchor = _grid.QuoteAt(1)[0];
@@ -162,7 +159,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
             changes.SetDefault("liquidity", Ticks!.Value);
 
             // As for the default shape, providers break even at the default fee and calm volatility.
-            var lossRate = 0.25 * Users.CalmVolatility * Users.CalmVolatility * Ticks.CurrentLiquidity / Ticks.Value;
+            var volatility = Users.CalmVolatility.IsNone ? CalmVolatility.Ether : Users.CalmVolatility.Value;
+            var lossRate = 0.25 * volatility * volatility * Ticks.CurrentLiquidity / Ticks.Value;
             changes.SetDefault("turnover", Math.Min(Math.Round((lossRate + Providers.Hurdle) / Fee), MaxTurnover));
         }
     }
@@ -257,7 +255,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         // The price overshoots the threshold by 0.58 standard deviations of a tick, which makes recentring rarer by
         // twice the relative overshoot. At a tenth of the threshold, that is about 10 %.
-        var stdDevs = 0.1 * _p.RecentreAt / _p.Users.CalmVolatility;
+        var stdDevs = 0.1 * _p.RecentreAt / LiquidityPool.NoiseTraders.CalmVolatility.GetScale(0)[0];
         var longest = Math.Max(stdDevs * stdDevs * Tick.SecondsPerYear, blockSeconds);
         var limit = new TickLimit(longest, "providers check once per tick whether the price has passed recentreAt");
         return [.. LiquidityPool.GetTickLimits(blockSeconds), limit];
@@ -349,8 +347,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
         var edges = new double[bins + 3];
         var shape = new double[bins + 2];
         var fullRange = new double[bins + 2];
-        edges[0] = LaneMath.Exp(-0.5 * TailEnd);
-        edges[^1] = LaneMath.Exp(0.5 * TailEnd);
+        edges[0] = LaneMath.Exp(-0.5 * PoolShape.MaxLogPrice);
+        edges[^1] = LaneMath.Exp(0.5 * PoolShape.MaxLogPrice);
         Array.Fill(fullRange, 1);
         var width = 2 * end / bins;
         for (var j = 0; j <= bins; j++)
@@ -386,6 +384,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
         public static bool KeepsFees => false;
 
         public static bool IsBounded => true;
+
+        public static bool HasGaps => true;
 
         public Vec Gamma { get; set; }
 
@@ -504,6 +504,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
         /// </summary>
         public readonly void PublishLadder(int i)
         {
+            venue.PoolReport.CurveAnchor[i] = _anchor;
+            venue.PoolReport.CurveScale[i] = _scale;
             var baseAmount = _grid.BaseAt(_sqrtRatio);
             var quote = _grid.QuoteAt(_sqrtRatio);
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)

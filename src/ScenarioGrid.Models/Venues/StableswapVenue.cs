@@ -75,6 +75,9 @@ public sealed class StableswapVenue : Venue
         _coins = (int)p.Coins;
         _initialValue = p.Liquidity;
         _scaledAmplification = _coins * p.Amplification;
+        Shape = _coins == 2
+            ? new StableShape<StablePair>(_scaledAmplification, _coins)
+            : new StableShape<StableBasket>(_scaledAmplification, _coins);
         _peg = p.Peg;
         _emaLogDecayPerSecond = -LaneMath.Log(2) / p.EmaHalfLife;
         var depthShare = BalancesAt(1 + ConstantProduct.DepthMove).Others[0] - (_coins - 1.0) / _coins;
@@ -262,6 +265,8 @@ public sealed class StableswapVenue : Venue
         private readonly Vec _par = venue.PegRatio[i] * venue.QuotePrice[i];
         private Vec _invariant = venue.Invariant[i];
 
+        public static int SwapsPerPush => 4;
+
         public Vec Gamma { get; set; }
 
         public Vec Base { get; private set; } = venue.VenuePorts.ReserveBase[i];
@@ -370,6 +375,8 @@ public sealed class StableswapVenue : Venue
 
         public readonly void PublishLadder(int i)
         {
+            venue.PoolReport.CurveAnchor[i] = _par;
+            venue.PoolReport.CurveScale[i] = _invariant;
             var x = Base * _par / _invariant;
             var y = Quote / _invariant;
             var price = _curve.Price(x, y, 1);

@@ -54,6 +54,7 @@ public sealed class WeightedVenue : Venue
     {
         LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _weight = p.WeightBase;
+        Shape = new WeightedShape(_weight);
         _initialValue = p.Liquidity;
         _weightRatio = _weight / (1 - _weight);
         _sellDepths = RelativeDepths(_weight - 1, LiquidityLadder.SellPrices);
@@ -182,6 +183,8 @@ public sealed class WeightedVenue : Venue
 
         public readonly void PublishLadder(int i)
         {
+            venue.PoolReport.CurveAnchor[i] = Spot;
+            venue.PoolReport.CurveScale[i] = Quote / (1 - venue._weight);
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
                 venue.VenuePorts.SellDepths[point, i] = Base * venue._sellDepths[point];

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Inputs.Positions;
-using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
 
@@ -16,21 +15,5 @@ public sealed record StarterFiles(string Positions, string Assets, string? Marke
     public ImportedLender? Imported { get; init; }
 
     /// <summary>Returns the keys of <c>positions</c> that describe the layout of the files.</summary>
-    internal IEnumerable<string> FormatLayout()
-    {
-        static string FormatMap(IReadOnlyDictionary<string, string> headers) =>
-            FlowMap(headers.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"));
-
-        var ignored = string.Join(", ", Options.IgnoreColumns.Select(Quote));
-        string?[] lines =
-        [
-            Options.Columns.Count > 0 ? $"columns: {FormatMap(Options.Columns)}" : null,
-            Options.AssetColumns.Count > 0 ? $"assetColumns: {FormatMap(Options.AssetColumns)}" : null,
-            Options.IgnoreColumns.Count > 0 ? $"ignoreColumns: [{ignored}]" : null,
-            Options.Units == AmountUnits.Base ? "units: base" : null,
-            Options.Units == AmountUnits.Tokens ? "units: tokens" : null,
-            Options.AcceptUnderwater ? "acceptUnderwater: true" : null,
-        ];
-        return lines.OfType<string>();
-    }
+    internal IEnumerable<string> FormatLayout() => StarterYaml.FormatLayout(Options);
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Options;
 using static ScenarioGrid.Starters.StarterYaml;
 
@@ -20,9 +21,11 @@ public static class DeskStarter
     /// <param name="computeValue">Returns the value of positions in dollars.</param>
     /// <param name="positionsName">The name of the file of positions, relative to the campaign.</param>
     /// <param name="quotesName">The name of the file of quotes, relative to the campaign.</param>
+    /// <param name="options">The user's names for the columns of both files, or null.</param>
     /// <exception cref="ArgumentException">The desk has several underlyings, or no quotes.</exception>
     public static string Create(
-        DeskBook book, Func<DeskHoldings, double> computeValue, string positionsName, string quotesName)
+        DeskBook book, Func<DeskHoldings, double> computeValue, string positionsName, string quotesName,
+        PositionFileOptions? options = null)
     {
         ArgumentNullException.ThrowIfNull(book);
         if (book.Markets is not [{ MonthVolatility: { } volatility } market])
@@ -31,7 +34,8 @@ public static class DeskStarter
         }
 
         var asset = book.QuotesNameAssets ? $", asset: {Quote(market.Name)}" : "";
-        var quotes = $"{{file: {Quote(quotesName)}{asset}}}";
+        var quotes = $"{{file: {Quote(quotesName)}{asset}{FormatLayout(options, DeskReader.QuoteColumnNames)}}}";
+        var layout = FormatLayout(options, DeskReader.ColumnNames);
         var isMajor = market.Name is "BTC" or "ETH";
         var assetClass = isMajor ? "major" : "long-tail";
         var liquidity = isMajor ? "20B USD" : "1B USD";
@@ -68,12 +72,20 @@ public static class DeskStarter
                   kind: option-vault
                   oracle: feed
                   surface: surface
-                  positions: {file: {{Quote(positionsName)}}, quotes: {{quotes}}}
+                  positions: {file: {{Quote(positionsName)}}{{layout}}, quotes: {{quotes}}}
                 hedger: {kind: delta-hedger, book: desk, router: venue}
 
             """;
         var moves = new DeskMoves(book.Combine(0), computeValue).Choose();
         return (scenario + FormatQuestion(FormatCases(moves, volatility))).ReplaceLineEndings("\n");
+    }
+
+    /// <summary>Returns the keys that describe the layout of the file with the given columns.</summary>
+    private static string FormatLayout(PositionFileOptions? options, IReadOnlyList<string> columns)
+    {
+        options ??= new();
+        var own = options with { Columns = options.Columns.Where(pair => columns.Contains(pair.Key)).ToDictionary() };
+        return string.Concat(StarterYaml.FormatLayout(own).Select(entry => $", {entry}"));
     }
 
     /// <summary>Returns a line that prevents a pass if the valuation shows a loss that no case simulates.</summary>

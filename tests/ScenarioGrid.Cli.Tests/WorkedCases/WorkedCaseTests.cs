@@ -15,8 +15,7 @@ public class WorkedCaseTests
         .ToDictionary(path => Path.GetRelativePath(Folder, path), path => new Lazy<WorkedCase>(() => new(path)));
 
     /// <summary>The deciding measures without worked cases. docs/validation.md lists them too.</summary>
-    private static readonly string[] Exceptions =
-        ["on-chain-pricer.priceError", "outflow-guard.falsePauses", "volatility-arbitrageur.makersLoss"];
+    private static readonly string[] Exceptions = ["outflow-guard.falsePauses"];
 
     public static TheoryData<string> Names => [.. Cases.Keys];
 

@@ -101,7 +101,10 @@ public partial class TwapManipulationTests
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(cash: 1e8, limit: 0.8, lenderPrice: 1.3 * Price);
         scene.Step(11);
-        Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.LenderPorts.AttackDebt), 1);
+
+        // The attacker buys as much collateral as it needs to borrow all cash at that price.
+        Assert.Equal(1e8, Value(scene.Attack.LenderPorts.AttackDebt), 1);
+        Assert.Equal(1e8 / (0.8 * 1.3 * Price), Value(scene.Attack.LenderPorts.AttackCollateral), 1e-6);
     }
 
     [Fact]
@@ -110,9 +113,9 @@ public partial class TwapManipulationTests
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
             TwapOracle.Average.Geometric);
-        scene.Lend(cash: 1e8, limit: 0.8);
+        scene.Lend(cash: 4.8e6, limit: 0.8);
         scene.Step(10);
-        Assert.Equal((2000, 1e8),
+        Assert.Equal((2000, 4.8e6),
             (Value(scene.Attack.LenderPorts.AttackCollateral), Value(scene.Attack.LenderPorts.AttackDebt)));
         scene.Step(1);
         Assert.Equal(
@@ -131,9 +134,9 @@ public partial class TwapManipulationTests
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
             TwapOracle.Average.Geometric);
-        scene.Lend(cash: 1e8, limit: 0.8);
+        scene.Lend(cash: 4.8e6, limit: 0.8);
         scene.Step(11);
-        scene.Grant(18e6, askedByOthers: 3e8);
+        scene.Grant(18e6, askedByOthers: 3 * 4.8e6);
         scene.Step(1);
         Assert.Equal(0.5e6, Value(scene.Attack.Gain), 1e-3);
     }

@@ -102,7 +102,7 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
-        scene.Lend(cash: 1e8, limit: 0.8);
+        scene.Lend(cash: 4.8e6, limit: 0.8);
         scene.Step(11);
         Assert.Equal(2000, Value(scene.Attack.LenderPorts.AttackCollateral), 1e-9);
         Assert.Equal(0.8 * 2000 * 1.5 * Price, Value(scene.Attack.LenderPorts.AttackDebt), 1);
@@ -170,9 +170,9 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(Unconditional, TwapOracle.Average.Geometric, onset: 600);
         scene.Step(50);
-        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) + Value(scene.Attack.Attempted));
+        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Purchases.Open) + Value(scene.Attack.Attempted));
         scene.Step(1);
-        Assert.True(Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) > 0);
+        Assert.True(Value(scene.Attack.SpotManipulation.Trader.Purchases.Open) > 0);
     }
 
     [Fact]
@@ -196,7 +196,7 @@ public partial class TwapManipulationTests
             TwapOracle.Average.Arithmetic, 0.003);
         scene.Step(30);
         Assert.Equal(
-            [1128162.7624076323, 998567888.25695014],
+            [1130280.7386861856, 998565629.42609227],
             new[] { Value(scene.Attack.Cost), Value(scene.Attack.SpotManipulation.Trader.Cash) });
     }
 

@@ -9,10 +9,9 @@ public class VolatilityArbitrageurTests
     private const double Week = 7 * 86_400;
     private const double Years = 7 / 365.0;
 
-    /// <summary>A Black-Scholes market with a constant volatility of 80 %.</summary>
+    /// <summary>A trader without costs in a Black-Scholes market with a constant volatility of 80 %.</summary>
     private static readonly VolatilityArbitrageur.Parameters BlackScholes = new()
     {
-        JumpIntensity = new(0), VarianceMean = new(0.64), VolatilityOfVariance = new(0.001), Leverage = new(0),
         Fee = new(0), TradeGas = new(0), Depth = new(1e6 / 3600),
     };
 
@@ -68,16 +67,19 @@ public class VolatilityArbitrageurTests
     }
 
     [Fact]
-    public void The_default_parameters_match_those_of_the_Bates_market()
+    public void A_market_whose_options_cannot_be_valued_is_rejected()
     {
-        var trader = new VolatilityArbitrageur.Parameters();
-        var market = new BatesMarket.Parameters();
-        Assert.Equal(
-            (market.Variance.VarianceMean, market.Variance.MeanReversion, market.Variance.VolatilityOfVariance,
-                market.Variance.Leverage),
-            (trader.VarianceMean, trader.MeanReversion, trader.VolatilityOfVariance, trader.Leverage));
-        Assert.Equal((market.JumpIntensity, market.JumpMean, market.JumpVolatility),
-            (trader.JumpIntensity, trader.JumpMean, trader.JumpVolatility));
+        static int CountErrors(Market market)
+        {
+            var trader = new VolatilityArbitrageur(new());
+            ((IModelReader)trader).ReadModel(market);
+            return trader.CheckStart().Count();
+        }
+
+        Assert.Equal(1, CountErrors(new KouJumpMarket(new())));
+        Assert.Equal(1, CountErrors(new GbmMarket(new() { Market = new() { SystemicIntensity = new(2) } })));
+        Assert.Equal(0, CountErrors(new HestonMarket(new())));
+        Assert.Equal(0, CountErrors(new BatesMarket(new())));
     }
 
     private static double Value(Lane lane) => lane.Span[0];
@@ -86,6 +88,7 @@ public class VolatilityArbitrageurTests
         VolatilityArbitrageur.Parameters p, double volatility, double gasPrice = 0)
     {
         var trader = new VolatilityArbitrageur(p with { Tenor = new(Week) });
+        ((IModelReader)trader).ReadModel(new GbmMarket(new() { Volatility = new(0.8) }));
         var variance = volatility * volatility;
         var smile = trader.Smile;
         var harness = new Harness(trader, seconds: 3600).Set(trader.OraclePrice, 2000).Set(trader.MarketPrice, 2000);

@@ -13,29 +13,15 @@ public class TailReserveTests
     /// <summary>Log fall in one day that the reserve covers.</summary>
     private const double CoveredLogFall = 0.1054152135559;
 
-    private static readonly TailReserve.Parameters Jumpy = new()
-    {
-        Position = new(1e6), Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
-        JumpVolatility = new(0.12),
-    };
-
-    /// <summary>
-    /// The one-day expected shortfall at 99 % is 10.5 % for a normal return and 19.3 % for a jump-diffusion with the
-    /// same variance (computed independently to 36 digits).
-    /// </summary>
+    /// <summary>The one-day expected shortfall at 99 % of a normal return is 10.5 %.</summary>
     [Fact]
-    public void The_lognormal_reserve_is_about_half_of_the_expected_shortfall_with_jumps()
-    {
-        var (model, _) = Run(Jumpy);
-        Assert.Equal(1.8275915, model.TailMultiple.Span[0], 1e-7);
-        Assert.Equal(1e6 * (1 - Math.Exp(-CoveredLogFall)), model.Reserve.Span[0], 15.0);
-        Assert.Equal(1, Run(Jumpy with { JumpIntensity = new(0) }).Model.TailMultiple.Span[0], 1e-12);
-    }
+    public void The_reserve_is_the_expected_shortfall_of_a_lognormal_price() =>
+        Assert.Equal(1e6 * (1 - Math.Exp(-CoveredLogFall)), Run().Model.Reserve.Span[0], 15.0);
 
     [Fact]
     public void A_daily_loss_beyond_the_reserve_is_uncovered()
     {
-        var (model, harness) = Run(Jumpy);
+        var (model, harness) = Run();
         var reserve = model.Reserve.Span[0];
         harness.Set(model.MarketPrice, 80).Step(23);
         Assert.Equal(0, model.Breaches.Span[0]);
@@ -72,9 +58,9 @@ public class TailReserveTests
         Assert.InRange(withJumps, 2.5 * lognormal, 4 * lognormal);
     }
 
-    private static (TailReserve Model, Harness Harness) Run(TailReserve.Parameters p)
+    private static (TailReserve Model, Harness Harness) Run()
     {
-        var model = new TailReserve(p);
+        var model = new TailReserve(new() { Position = new(1e6) });
         var harness = new Harness(model, seconds: 3600).Set(model.MarketPrice, 100).Set(model.MarketVariance, Variance);
         return (model, harness.Start());
     }

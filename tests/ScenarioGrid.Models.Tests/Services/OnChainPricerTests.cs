@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Services;
 using Parameters = ScenarioGrid.Models.Services.OnChainPricer.Parameters;
 
@@ -6,28 +5,31 @@ namespace ScenarioGrid.Models.Tests.Services;
 
 public class OnChainPricerTests
 {
-    // At 4,800 gas per price, 33 scenarios cost 3.2M gas for 20 options and 9.5M gas for 60.
+    /// <summary>The gas of a liquidator's bid on Derive's contracts. See tests/cases/options/derive-gas.csv.</summary>
     [Theory]
-    [InlineData(20, 3.2e6)]
-    [InlineData(60, 9.5e6)]
-    public void A_margin_check_costs_the_gas_of_all_its_prices(int positions, double expected)
+    [InlineData(20, 5_253_391)]
+    [InlineData(40, 9_841_846)]
+    [InlineData(60, 14_450_594)]
+    [InlineData(64, 15_374_798)]
+    [InlineData(80, 19_076_859)]
+    [InlineData(80, 19_226_801)]
+    [InlineData(96, 22_793_981)]
+    public void The_default_gas_is_within_one_percent_of_the_measured_gas(int positions, double measured) =>
+        Assert.Equal(measured, Create(new() { Positions = new(positions) }).Pricer.AccountGas.Span[0], 0.01 * measured);
+
+    [Theory]
+    [InlineData(60e6, 70)]
+    [InlineData(10e6, 40)]
+    public void The_largest_account_fits_both_a_transaction_and_a_block(double blockGasLimit, int expected)
     {
-        var (pricer, _) = Create(new()
+        bool Fits(int positions)
         {
-            Positions = new(positions), PositionGas = new(0), Keepers = new() { LiquidationGas = new(0) },
-        });
+            var (pricer, harness) = Create(new() { Positions = new(positions) });
+            harness.Set(pricer.BlockGasLimit, blockGasLimit).Step();
+            return pricer.FitsGasLimit.Span[0] > 0;
+        }
 
-        Assert.Equal(expected, pricer.AccountGas.Span[0], 0.03 * expected);
-    }
-
-    [Fact]
-    public void The_largest_account_depends_on_the_library()
-    {
-        int Largest(OnChainLibrary library) => Enumerable.Range(1, 300).Last(n =>
-            Create(new() { Library = library, Positions = new(n) }).Pricer.FitsGasLimit.Span[0] > 0);
-
-        Assert.Equal((93, 128, 23), (Largest(OnChainLibrary.LyraUtils), Largest(OnChainLibrary.Solady),
-            Largest(OnChainLibrary.Premia)));
+        Assert.Equal(expected, Enumerable.Range(1, 100).Last(Fits));
     }
 
     [Fact]
@@ -35,29 +37,26 @@ public class OnChainPricerTests
     {
         double IncludedShare(int positions, double blocks)
         {
-            var (pricer, harness) = Create(
-                new() { Positions = new(positions), Keepers = new() { KeeperLatency = new(0) } });
+            var keepers = new Parameters().Keepers with { KeeperLatency = new(0) };
+            var (pricer, harness) = Create(new() { Positions = new(positions), Keepers = keepers });
             harness.Set(pricer.Keepers.Inclusion, 0.5).Set(pricer.Keepers.Blocks, blocks).Step();
             return pricer.IncludedInTick.Span[0];
         }
 
-        Assert.Equal(0, IncludedShare(positions: 94, blocks: 300));
+        Assert.Equal(0, IncludedShare(positions: 71, blocks: 300));
         Assert.Equal(1, IncludedShare(positions: 40, blocks: 300), 1e-12);
-        Assert.InRange(IncludedShare(positions: 40, blocks: 1), 0.3, 0.4);
-        Assert.True(IncludedShare(positions: 80, blocks: 1) < IncludedShare(positions: 40, blocks: 1));
+        Assert.InRange(IncludedShare(positions: 40, blocks: 1), 0.2, 0.3);
+        Assert.True(IncludedShare(positions: 60, blocks: 1) < IncludedShare(positions: 40, blocks: 1));
     }
 
     [Fact]
     public void The_liquidation_cost_share_includes_gas_and_pricing_error()
     {
-        var (pricer, harness) = Create(new() { Library = OnChainLibrary.Premia, Positions = new(20) });
+        var (pricer, harness) = Create(new() { PricingError = new(0.0003), Positions = new(20) });
         harness.Set(pricer.Keepers.GasCost.GasPrice, 10).Set(pricer.Keepers.GasCost.NativePrice, 3000).Step();
 
-        // The base gas of a liquidation, plus 20 positions that are each read and then priced in 33 scenarios.
-        var gas = 350_000 + 20 * (20_000 + 33 * 20_400);
-
-        Assert.Equal(gas * 10e-9 * 3000, pricer.LiquidationCost.Span[0], 1e-9);
-        Assert.Equal(0.571 / 2000 * 500_000, pricer.PriceError.Span[0], 5.0);
+        Assert.Equal(157.02, pricer.LiquidationCost.Span[0], 1e-9);
+        Assert.Equal(150, pricer.PriceError.Span[0], 1e-9);
         Assert.Equal((pricer.LiquidationCost.Span[0] + pricer.PriceError.Span[0]) / 500_000,
             pricer.CostShare.Span[0], 1e-15);
     }

@@ -158,10 +158,10 @@ public class ConcentratedLiquidityVenueTests
                 Value(venue.VenuePorts.Fees) });
     }
 
-    private const double PinnedBase = 21033.731377935692;
-    private const double PinnedQuote = 81623333.164177492;
+    private const double PinnedBase = 21034.059313471615;
+    private const double PinnedQuote = 81622854.58019954;
 
-    private const double PinnedFees = 2655.1661191882145;
+    private const double PinnedFees = 2655.1472788716233;
 
     private static (ConcentratedLiquidityVenue Venue, Harness Harness) Make(
         Parameters parameters, double seconds = 12) =>

@@ -197,7 +197,7 @@ public partial class HybridVenueTests
     public void Prices_do_not_depend_on_the_size_of_the_venue()
     {
         var (small, first) = Make(Quiet);
-        var (large, second) = Make(Quiet with { Liquidity = new(500e6), TrackedSize = new(1000) });
+        var (large, second) = Make(Quiet with { Liquidity = new(500e6) });
         first.Set(small.VenuePorts.Sell, 300).Step(5);
         second.Set(large.VenuePorts.Sell, 3000).Step(5);
         Assert.Equal(Value(small.VenuePorts.AverageSellPrice), Value(large.VenuePorts.AverageSellPrice), 1e-9 * Price);

@@ -53,7 +53,7 @@ public class OrderBookVenueTests
         var plain = new Parameters();
         var twice = plain with
         {
-            Liquidity = new(100e6), TrackedSize = new(200), SizeSmall = new(20_000), SizeLarge = new(500_000),
+            Liquidity = new(100e6),
             Users = new() { TradeSize = new(2000), Excitation = new(0.6) },
         };
         var (original, first) = Make(plain);
@@ -80,8 +80,8 @@ public class OrderBookVenueTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        Assert.Equal([12436.824257785051, 24291995.219598286, 0.00055136154432298295], After(new()));
-        Assert.Equal([12440.049960288619, 24257613.389189374, 0.00099021467267993292],
+        Assert.Equal([12436.824257785051, 24291995.219598286], After(new()));
+        Assert.Equal([12440.049960288619, 24257613.389189374],
             After(new() { Mode = BookMode.Shape, DepthPower = new(1.7) }));
 
         static double[] After(Parameters p)
@@ -89,8 +89,7 @@ public class OrderBookVenueTests
             var (venue, harness) = Make(p);
             harness.Step(100, tick =>
                 harness.Set(venue.VenuePorts.MarketPrice, Price + tick % 7).Set(venue.VenuePorts.Sell, tick));
-            return [Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote),
-                Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium)];
+            return [Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote)];
         }
     }
 

@@ -116,6 +116,7 @@ public sealed class ConformanceTests
         yield return new("Uniswap v2", "Swaps", 1e-14, UniswapComparisons.CompareV2Swaps);
         yield return new("Uniswap v2", "TWAP", 1e-14, UniswapComparisons.CompareV2Twap);
         yield return new("Uniswap v3", "Swaps", 2e-8, UniswapComparisons.CompareV3Swaps);
+        yield return new("Uniswap v3", "Emptying a pool, and its TWAP", 1e-5, UniswapComparisons.CompareEmptyingSwaps);
         yield return new("Uniswap v3", "TWAP", 1e-10, UniswapComparisons.CompareV3Twap);
         yield return new("Uniswap v3", "TWAP with the defaults", 3e-2, UniswapComparisons.CompareV3TwapWithDefaults);
     }

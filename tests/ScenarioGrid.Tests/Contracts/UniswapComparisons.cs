@@ -44,6 +44,35 @@ internal static class UniswapComparisons
         }
     }
 
+    /// <summary>Compares a manipulator's swap without a price limit, and the 10-minute mean a block later.</summary>
+    public static void CompareEmptyingSwaps(Comparison comparison)
+    {
+        var logTick = Math.Log(1.0001);
+        foreach (var swap in V3.EmptyingSwaps)
+        {
+            using var folder = new MarketDataFolder { Spot = 1 };
+            folder.Write(
+                "tick,liquidity_net", $"-{swap.EdgeTick},{swap.Liquidity}", $"{swap.EdgeTick},-{swap.Liquidity}");
+            var campaign = folder.Bind($"kind: concentrated-liquidity-venue, {NoOtherTraders}, fee: 5 bps, "
+                + "ticks: {file: data.csv, base: token0, decimals0: 6, decimals1: 6, tick: 0, quotePrice: 1 USD}");
+            var venue = MarketDataFolder.Create<ConcentratedLiquidityVenue>(campaign);
+            var ports = venue.VenuePorts;
+            var closing = venue.LiquidityPool.ClosingSwap;
+            var pool = new Harness(venue).Set(ports.MarketPrice, 1).Start();
+            pool.Set(swap.SellsBase ? closing.ClosingSell : closing.ClosingBuy, 5e6);
+            pool.Set(closing.ClosingMove, swap.SellsBase ? -1000 : 1000).Step();
+
+            var oracle = new TwapOracle(new() { Window = new(600), Cadence = new(12) });
+            var spot = oracle.PoolObservations.VenueSpot;
+            new Harness(oracle).Set(spot, 1).Start().Set(spot, ports.Spot.Span[0]).Step();
+
+            comparison.Add(swap, "input", swap.AmountIn, ports.SoldBase.Span[0] + ports.SpentQuote.Span[0]);
+            comparison.Add(swap, "output", swap.AmountOut, ports.Proceeds.Span[0] + ports.BoughtBase.Span[0]);
+            comparison.Add(swap, "closing tick", swap.ClosingTick, Math.Log(ports.Spot.Span[0]) / logTick);
+            comparison.Add(swap, "mean tick", swap.MeanTick, Math.Log(oracle.OracleAnswer.Price.Span[0]) / logTick);
+        }
+    }
+
     public static void CompareV2Twap(Comparison comparison) => CompareTwap(
         comparison, V2.Twap, new() { Mean = TwapOracle.Average.Arithmetic, Cadence = new(V2.Twap.BlockSeconds) });
 
@@ -88,7 +117,11 @@ internal static class UniswapComparisons
 
     private sealed record V2Recording(double Fee, double BaseReserve, double QuoteReserve, Swap[] Swaps, Twap Twap);
 
-    private sealed record V3Recording(V3Pool[] Pools, Twap Twap);
+    private sealed record V3Recording(V3Pool[] Pools, Twap Twap, EmptyingSwap[] EmptyingSwaps);
+
+    private sealed record EmptyingSwap(
+        bool SellsBase, int EdgeTick, string Liquidity, double AmountIn, double AmountOut, int ClosingTick,
+        double MeanTick);
 
     private sealed record V3Pool(
         string Base, int Decimals0, int Decimals1, int Price, double Fee, string SqrtPriceX96, V3Tick[] Ticks,

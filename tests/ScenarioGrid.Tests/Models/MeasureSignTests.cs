@@ -9,8 +9,7 @@ public class MeasureSignTests
     /// <summary>Losses and costs net of gains, which are negative for a gain.</summary>
     private static readonly string[] NetLosses =
     [
-        "ammLvr", "bonusPaid", "cost", "effectiveHalfSpreadLarge", "effectiveHalfSpreadMedium",
-        "effectiveHalfSpreadSmall", "expectedCost", "lossVersusRebalancing", "lost", "makersLoss", "netLoss",
+        "ammLvr", "bonusPaid", "cost", "expectedCost", "lossVersusRebalancing", "lost", "makersLoss", "netLoss",
         "providerLoss", "saleCost", "shortfall", "tradingCost",
     ];
 

@@ -79,7 +79,36 @@ export async function recordUniswapV3(chain) {
       return roundToDigits(Math.exp(meanTick * Math.log1p(0.0001)), 13);
     },
   });
-  return { pools, twap };
+  const emptyingSwaps = [];
+  for (const sellsBase of [false, true]) {
+    emptyingSwaps.push(await chain.withSnapshot(() => recordEmptyingSwap(chain, sellsBase)));
+  }
+  return { pools, twap, emptyingSwaps };
+}
+
+/** Empties a pool whose only range ends 9 % from the price, and records the mean tick one block later. */
+async function recordEmptyingSwap(chain, sellsBase) {
+  const [base, quote] = await deployOrderedTokens(chain, 6, 6);
+  const market = await deployUniswapV3(chain, base, quote, { price: 1, fee: 500 });
+  const position = { lowerTick: -900, upperTick: 900, liquidity: 53n * 10n ** 11n };
+  await market.addLiquidity([position]);
+  await market.pool.send('increaseObservationCardinalityNext', 2);
+  await chain.advanceTime(WINDOW_SECONDS);
+
+  const [tokenIn, tokenOut] = sellsBase ? [base, quote] : [quote, base];
+  const event = await market.sell(tokenIn, 5_000_000);
+  const change = token => token.fromUnits(token === market.token0 ? event.amount0 : event.amount1);
+  await chain.advanceTime(BLOCK_SECONDS);
+  const [ticks] = await market.pool.call('observe', [WINDOW_SECONDS, 0]);
+  return {
+    sellsBase,
+    edgeTick: position.upperTick,
+    liquidity: String(position.liquidity),
+    amountIn: change(tokenIn),
+    amountOut: -change(tokenOut),
+    closingTick: Number(event.tick),
+    meanTick: Number(ticks[1] - ticks[0]) / WINDOW_SECONDS,
+  };
 }
 
 /** Deploys two tokens of which the first has the lower address, and so becomes token0. */

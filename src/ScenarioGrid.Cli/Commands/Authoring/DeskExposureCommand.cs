@@ -41,14 +41,15 @@ internal sealed class DeskExposureCommand
 
     /// <summary>Reads the files and computes the figures.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="path">The path of the file of positions, or null if none is given.</param>
+    /// <param name="positions">The arguments that name and describe the file of positions.</param>
     /// <param name="shocks">The values of <c>--shock</c>.</param>
     /// <exception cref="CommandException">An option or a file is invalid.</exception>
-    public DeskExposure Compute(ParseResult parsed, string? path, string[] shocks)
+    public DeskExposure Compute(ParseResult parsed, PositionInput positions, string[] shocks)
     {
         _input.AllowOnly(parsed, _margin.Name, "--shock", "--json", "--output", "--no-color");
         var problems = new DiagnosticBag();
-        var book = _input.Read(parsed, path, hasOneUnderlying: false, problems);
+        var options = positions.GetOptions(parsed);
+        var book = _input.Read(parsed, positions.GetPath(parsed), options, hasOneUnderlying: false, problems);
         return new DeskExposure(book, problems.Warnings)
         {
             Shock = shocks.Length > 0 ? ParseShock(book, shocks) : null,

@@ -76,7 +76,7 @@ internal sealed class ExposureCommand
         CommonOptions.Require(parsed.GetValue(_html) is not ("" or "-"), "--html needs the name of a file");
         if (_desk.IsGiven(parsed))
         {
-            var desk = _desk.Compute(parsed, _input.GetPath(parsed), parsed.GetValue(_shocks) ?? []);
+            var desk = _desk.Compute(parsed, _input, parsed.GetValue(_shocks) ?? []);
             Print(parsed, () => DeskJson.Serialise(desk), to => DeskPrinter.Print(desk, to));
         }
         else if (_input.GetPath(parsed) is { } path && IsCampaign(path))

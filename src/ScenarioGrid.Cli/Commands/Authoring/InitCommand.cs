@@ -307,10 +307,11 @@ internal sealed class InitCommand
         CommonOptions.Require(template == "options", "--quotes needs the template options: init options --quotes FILE");
         _desk.AllowOnly(parsed, "--positions", _folder.Name);
         var folder = parsed.GetValue(_folder)!;
-        var book = _desk.Read(parsed, _book.GetPath(parsed), hasOneUnderlying: true, new DiagnosticBag());
+        var options = _book.GetOptions(parsed);
+        var book = _desk.Read(parsed, _book.GetPath(parsed), options, hasOneUnderlying: true, new DiagnosticBag());
         List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes)];
         var names = GetLocalNames(paths, folder);
-        var text = DeskStarter.Create(book, DeskValuation.ComputeValue, names[0], names[1]);
+        var text = DeskStarter.Create(book, DeskValuation.ComputeValue, names[0], names[1], options);
         await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         return WriteStarter(parsed, text, advice: null, paths);
     }

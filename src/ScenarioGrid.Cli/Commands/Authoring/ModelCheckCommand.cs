@@ -126,6 +126,19 @@ internal static class ModelCheckCommand
         }
 
         File.WriteAllText(replayFile, campaign.Text);
+        if (model.Constants.Count > 0)
+        {
+            var constants = model.Constants.Select(constant => $"{constant.Key}={constant.Value}");
+            terminal.WriteMessage($"{replayFile} ignores the constants {string.Join(", ", constants)}; "
+                + "set the matching parameters under replay.campaign");
+        }
+
+        if (Replay.ListIgnoredActions(model, violated.Trace) is { Count: > 0 } ignored)
+        {
+            terminal.WriteMessage($"{replayFile} ignores the actions {string.Join(", ", ignored)}, "
+                + "which replay.actions does not list");
+        }
+
         terminal.WriteMessage($"simulate the counterexample to {violated.Name} with: scenariogrid run {replayFile}");
     }
 

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "f57e620a577df5470a63aebe7e95f9f69ed074f85419a4bdaea91f460b6a490d";
+    public const string Hash = "78437e2357db08eebefd3675c4e60bf156ddf548802b6ea54a7635ce8b38ad8a";
 
     private const string Text = """
         version: 1

@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Engine.Inputs.Positions;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -18,12 +19,13 @@ internal sealed class DeskInput
     /// <summary>Returns true if the option is given.</summary>
     public bool IsGiven(ParseResult parsed) => parsed.GetValue(Quotes) is not null;
 
-    /// <summary>Rejects every option of the command other than <see cref="Quotes"/> and the named ones.</summary>
+    /// <summary>Rejects every option of the command but those on the files and the named ones.</summary>
     /// <exception cref="CommandException">Another option is given.</exception>
     public void AllowOnly(ParseResult parsed, params string[] names)
     {
         var others = parsed.CommandResult.Command.Options
-            .Where(option => option != Quotes && !names.Contains(option.Name));
+            .Where(option => option != Quotes && option.Name is not ("--column" or "--ignore-column"))
+            .Where(option => !names.Contains(option.Name));
         var given = others.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false });
         CommonOptions.Require(given is null, $"{given?.Name} does not apply to an options desk (--quotes); remove it");
     }
@@ -31,10 +33,12 @@ internal sealed class DeskInput
     /// <summary>Reads the desk, and prints the warnings.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="path">The path of the file of positions, or null if none is given.</param>
+    /// <param name="options">The names of the columns of both files.</param>
     /// <param name="hasOneUnderlying">Whether a second underlying is an error.</param>
     /// <param name="problems">Receives the warnings.</param>
     /// <exception cref="CommandException">A file is missing or invalid.</exception>
-    public DeskBook Read(ParseResult parsed, string? path, bool hasOneUnderlying, DiagnosticBag problems)
+    public DeskBook Read(
+        ParseResult parsed, string? path, PositionFileOptions options, bool hasOneUnderlying, DiagnosticBag problems)
     {
         var positions = path ?? throw new CommandException(ExitCode.Usage, "--quotes needs a file of positions");
         var quotes = parsed.GetRequiredValue(Quotes);
@@ -43,7 +47,11 @@ internal sealed class DeskInput
             CommonOptions.Require(File.Exists(file), $"there is no file {Diagnostic.Quote(file)}");
         }
 
-        var book = DeskReader.Read(positions, quotes, hasOneUnderlying, problems);
+        string[] known = [.. DeskReader.ColumnNames, .. DeskReader.QuoteColumnNames];
+        var unknown = options.Columns.Keys.Except(known).FirstOrDefault();
+        CommonOptions.Require(
+            unknown is null, $"--column: there is no column '{unknown}'; the columns are {string.Join(", ", known)}");
+        var book = DeskReader.Read(positions, quotes, hasOneUnderlying, problems, options);
         Terminal.WriteWarnings(problems.Warnings);
         return book ?? throw new CommandException(problems);
     }

@@ -47,7 +47,7 @@ internal sealed class PositionInput
 
     private readonly Option<string[]> _columns = new("--column")
     {
-        Description = "Header of a column of the positions, such as account=wallet_address; repeatable",
+        Description = "Header of a column of the positions or quotes, such as account=wallet_address; repeatable",
         HelpName = "name=header",
     };
 

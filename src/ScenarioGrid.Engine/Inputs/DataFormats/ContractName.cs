@@ -4,7 +4,9 @@ using System.Text.RegularExpressions;
 namespace ScenarioGrid.Engine.Inputs.DataFormats;
 
 /// <summary>A contract under Deribit's name, such as BTC-27MAR26-60000-P, BTC-27MAR26, BTC-PERPETUAL or BTC.</summary>
-/// <remarks>A settlement coin, as in SOL_USDC, is not part of the underlying. In a strike, d is the decimal point.
+/// <remarks>
+/// A settlement coin, as in SOL_USDC, is not part of the underlying. In a strike, d is the decimal point. The symbols
+/// of ccxt, such as BTC/USD:BTC-260327-60000-P, are accepted too.
 /// </remarks>
 /// <param name="Underlying">The underlying, in capitals.</param>
 internal sealed partial record ContractName(string Underlying)
@@ -30,7 +32,7 @@ internal sealed partial record ContractName(string Underlying)
     /// <summary>Parses a name, ignoring case. Returns null if it is invalid.</summary>
     public static ContractName? Parse(string text)
     {
-        if (Pattern().Match(text.ToUpperInvariant()) is not { Success: true, Groups: var parts })
+        if (Pattern().Match(ToDeribitName(text.ToUpperInvariant())) is not { Success: true, Groups: var parts })
         {
             return null;
         }
@@ -59,6 +61,31 @@ internal sealed partial record ContractName(string Underlying)
             Strike = parts["strike"].Success ? double.Parse(parts["strike"].Value.Replace('D', '.'), culture) : null,
         };
     }
+
+    /// <summary>Converts a symbol of ccxt, and returns any other text as it is.</summary>
+    private static string ToDeribitName(string text)
+    {
+        if (UnifiedPattern().Match(text) is not { Success: true, Groups: var parts })
+        {
+            return text;
+        }
+
+        var settlement = parts["settlement"].Value;
+        var underlying = parts["underlying"].Value + (settlement is "USDC" or "USDT" ? $"_{settlement}" : "");
+        if (!parts["day"].Success)
+        {
+            return $"{underlying}-PERPETUAL";
+        }
+
+        var culture = CultureInfo.InvariantCulture;
+        return DateTime.TryParseExact($"20{parts["day"].Value}", "yyyyMMdd", culture, DateTimeStyles.None, out var day)
+            ? $"{underlying}-{day.ToString("dMMMyy", culture).ToUpperInvariant()}{parts["option"].Value}"
+            : text;
+    }
+
+    [GeneratedRegex("^(?<underlying>[A-Z0-9]{1,20})/USD[CT]?:(?<settlement>[A-Z0-9]{1,20})"
+        + @"(-(?<day>[0-9]{6})(?<option>-[0-9.]{1,25}-[CP])?)?\z")]
+    private static partial Regex UnifiedPattern();
 
     [GeneratedRegex("^(?<underlying>[A-Z0-9]{1,20})(_(?<settlement>USD[CT]))?(-(?<perpetual>PERPETUAL)"
         + "|-(?<day>[0-9]{1,2})(?<month>[A-Z]{3})(?<year>[0-9]{2})"

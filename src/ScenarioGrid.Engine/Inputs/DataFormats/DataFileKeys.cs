@@ -38,9 +38,11 @@ internal sealed class DataFileKeys
     /// <summary>The collector of errors and warnings.</summary>
     public DiagnosticBag Problems => _keys.Problems;
 
-    /// <summary>The sentence that ends messages about the header of the file.</summary>
-    public string ColumnAdvice { get; init; } =
-        $"Name a column with '{ColumnsKey}: {{NAME: HEADER}}', or skip it with '{IgnoreKey}: [HEADER]'";
+    /// <summary>The names of the columns if the value has none, and the advice in messages about the header.</summary>
+    public ColumnNames Names { get; init; } = new()
+    {
+        Advice = $"Name a column with '{ColumnsKey}: {{NAME: HEADER}}', or skip it with '{IgnoreKey}: [HEADER]'",
+    };
 
     /// <summary>Whether an error has been reported for the value or its file.</summary>
     public bool HasErrors => Problems.Count > _errorsBefore;
@@ -148,17 +150,13 @@ internal sealed class DataFileKeys
     {
         var map = _node as SpecMap;
         var name = map is null ? _keys.As<SpecScalar>(_node, File.Name, "a file name") : _keys.Text(map, File.Name);
-        var names = map is null ? new ColumnNames() : ReadColumnNames(map, columns);
+        var names = map is null ? Names : ReadColumnNames(map, columns);
         if (name is null || folders.Resolve(name, Problems) is not { } path || HasErrors)
         {
             return null;
         }
 
-        names = names with
-        {
-            Ignored = [.. names.Ignored, .. redundant],
-            Advice = ColumnAdvice,
-        };
+        names = names with { Ignored = [.. names.Ignored, .. redundant] };
         return ColumnFile.Open(path, name.Text, columns, Problems, names, MaxRows);
     }
 
@@ -169,7 +167,7 @@ internal sealed class DataFileKeys
         var headers = _keys.OptionalMap(map, ColumnsKey);
         _keys.CheckKnown(headers, [.. columns.Select(column => column.Name)]);
         var ignored = _keys.OptionalList(map, IgnoreKey)?.Items ?? [];
-        return new ColumnNames
+        return Names with
         {
             Headers = (headers?.Entries ?? []).ToDictionary(
                 entry => entry.Key, entry => _keys.Text(headers!, entry.Key)?.Text ?? "", StringComparer.Ordinal),

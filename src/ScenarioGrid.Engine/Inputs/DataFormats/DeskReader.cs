@@ -1,6 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.MarketData;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Options;
@@ -25,13 +27,20 @@ public sealed class DeskReader
     /// <summary>The increase of <see cref="MaxBasis"/> per year to the forward's expiry.</summary>
     private const double MaxBasisPerYear = 0.3;
 
-    private static readonly FileColumn Account = new("account");
-    private static readonly FileColumn Market = new("market", "instrument_name", "instrument");
-    private static readonly FileColumn Size = new("size");
+    private static readonly FileColumn Market = new("market", "instrument_name", "instrument", "symbol");
     private static readonly FileColumn MarkPrice = new("markPrice") { IsOptional = true };
-    private static readonly FileColumn AccountValue = new("accountValue");
+    private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true };
+    private static readonly FileColumn[] Columns = [.. PositionCells.Columns, Market, MarkPrice, AccountValue];
+
+    /// <summary>The headers of well-known columns that the quotes and the account's value replace.</summary>
+    private static readonly string[] Redundant =
+    [
+        .. PositionCells.Redundant, "entryPrice", "averagePrice", "collateral", "unrealizedPnl", "liquidationPrice",
+        "marginMode",
+    ];
 
     private readonly ColumnFile _file;
+    private readonly PositionCells _cells;
     private readonly OptionChain _chain;
     private readonly bool _hasOneUnderlying;
     private readonly List<Row> _rows = [];
@@ -40,37 +49,62 @@ public sealed class DeskReader
     private DeskReader(ColumnFile file, OptionChain chain, bool hasOneUnderlying)
     {
         _file = file;
+        _cells = new PositionCells(file);
         _chain = chain;
         _hasOneUnderlying = hasOneUnderlying;
     }
+
+    /// <summary>The standard names of the columns of the positions.</summary>
+    public static IReadOnlyList<string> ColumnNames { get; } = [.. Columns.Select(column => column.Name)];
+
+    /// <summary>The standard names of the columns of the quotes. None is also a column of the positions.</summary>
+    public static IReadOnlyList<string> QuoteColumnNames => OptionQuoteFile.ColumnNames;
 
     /// <summary>Reads two files that a command names. Returns null after reporting an error.</summary>
     /// <param name="positionsPath">The path of the file of positions.</param>
     /// <param name="quotesPath">The path of the file of option quotes.</param>
     /// <param name="hasOneUnderlying">Whether a second underlying is an error, as it is for a simulation.</param>
     /// <param name="problems">The collector of errors and warnings.</param>
-    public static DeskBook? Read(string positionsPath, string quotesPath, bool hasOneUnderlying, DiagnosticBag problems)
+    /// <param name="options">The user's names for the columns of both files, or null.</param>
+    public static DeskBook? Read(
+        string positionsPath, string quotesPath, bool hasOneUnderlying, DiagnosticBag problems,
+        PositionFileOptions? options = null)
     {
-        DataFileKeys CreateKeys(string path) =>
+        var names = (options ?? new PositionFileOptions { IsFromCommandLine = true }).PositionHeaders;
+        DataFileKeys CreateKeys(string path, IReadOnlyList<string> known) =>
             new(new SpecScalar(null, "", path, 1, 1, path, isPlain: true, textColumn: 0), [], problems)
             {
-                ColumnAdvice = "Rename or remove the column in the file",
+                Names = names with { Headers = names.Headers.Where(pair => known.Contains(pair.Key)).ToDictionary() },
             };
 
         // A command may read any file that its user names.
         static InputFolders Allow(string path) =>
             new(Directory.GetCurrentDirectory(), Path.GetDirectoryName(RealPath.Resolve(path)));
 
-        var quotes = OptionQuoteFile.ReadChain(CreateKeys(quotesPath), Allow(quotesPath));
-        return quotes is null ? null : Read(CreateKeys(positionsPath), Allow(positionsPath), quotes, hasOneUnderlying);
+        return OptionQuoteFile.ReadChain(CreateKeys(quotesPath, QuoteColumnNames), Allow(quotesPath)) is { } quotes
+            ? Read(CreateKeys(positionsPath, ColumnNames), Allow(positionsPath), quotes, hasOneUnderlying)
+            : null;
     }
 
     /// <summary>Reads the file that a campaign's keys name. Returns null after reporting an error.</summary>
     internal static DeskBook? Read(
         DataFileKeys keys, InputFolders folders, List<OptionQuoteRow> quotes, bool hasOneUnderlying)
     {
-        using var file = keys.Open(folders, [Account, Market, Size, MarkPrice, AccountValue]);
-        return file is null ? null : new DeskReader(file, new(quotes), hasOneUnderlying).ReadBook(keys.Problems);
+        using var file = keys.Open(folders, Columns, Redundant);
+        if (file is null)
+        {
+            return null;
+        }
+
+        var reader = new DeskReader(file, new(quotes), hasOneUnderlying);
+        reader._cells.CheckHeader(keys.Names.Advice);
+        if (!file.Has(AccountValue))
+        {
+            file.Error(null, "MISSING_COLUMN", "the header lacks 'accountValue', which exchanges report separately; "
+                + $"add the account's equity in dollars to every row. {keys.Names.Advice}");
+        }
+
+        return file.HasErrors ? null : reader.ReadBook(keys.Problems);
     }
 
     private static string Format(double amount) => amount.ToString("G9", CultureInfo.InvariantCulture);
@@ -107,10 +141,11 @@ public sealed class DeskReader
                 + "name options as Deribit does, such as BTC-27MAR26-60000-P");
         }
 
+        _cells.WarnOfClosedPositions(problems);
         if (_firstMarkedOptionLine is { } line)
         {
             problems.Warn(_file.Name, line, 1, "UNUSED_COLUMN",
-                $"the markPrice of options is not used, because {_chain.File} gives their value; leave it empty");
+                $"the markPrice of options is not used, because {_chain.File} gives their value");
         }
 
         return _file.HasErrors ? null : CreateBook();
@@ -137,9 +172,14 @@ public sealed class DeskReader
 
     private Row? ReadRow()
     {
-        var account = _file.RequiredText(Account);
+        var size = Bound(PositionCells.Size, _cells.ReadSize(_file.Text(Market), MarkPrice));
+        if (size == 0)
+        {
+            return null;
+        }
+
+        var account = _cells.ReadAccount();
         var contract = ReadContract();
-        var size = Bound(Size, _file.Number(Size));
         var value = Bound(AccountValue, _file.Positive(AccountValue));
         var hasMark = !_file.IsEmpty(MarkPrice);
         var isOption = contract?.Strike is not null;
@@ -271,12 +311,18 @@ public sealed class DeskReader
     }
 
     /// <summary>Rejects a size that must be in dollars, which is how Deribit reports inverse futures.</summary>
+    /// <remarks>Exchanges define the notional of an option in different ways, so it is not compared.</remarks>
     private bool IsInCoins(Row row)
     {
         var price = row.Option?.Forward ?? row.Price ?? _chain.FindFirstExpiry(row.Contract.Underlying)?.Forward;
+        if (row.Option is null && price is { } mark && !_cells.AgreesWithNotional(row.Size, mark))
+        {
+            return false;
+        }
+
         return Math.Abs(row.Size) * price <= MaxLeverage * row.AccountValue
-            || Reject(Size, "OUT_OF_RANGE", $"that is over {MaxLeverage} times the account's value. Write sizes in "
-                + "coins and accountValue in dollars");
+            || Reject(PositionCells.Size, "OUT_OF_RANGE", $"that is over {MaxLeverage} times the account's value. "
+                + "Write sizes in coins, or add Deribit's size_currency, and write accountValue in dollars");
     }
 
     /// <summary>Reports an error that quotes a cell of the current row, and returns false.</summary>

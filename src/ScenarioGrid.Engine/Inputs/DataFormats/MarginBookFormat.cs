@@ -161,7 +161,7 @@ internal sealed class MarginBookFormat : IDataFormat
         }
 
         var price = new ValueReader(keys.Problems).ReadQuantity(text, "markPrice", UsdPerToken.Info, out _);
-        if (price < PerpetualReader.MinAmount)
+        if (price < PositionCells.MinAmount)
         {
             keys.Problems.Add(text, "RANGE", "markPrice must be above 0");
         }

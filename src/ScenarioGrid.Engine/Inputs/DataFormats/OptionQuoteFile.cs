@@ -20,6 +20,11 @@ internal sealed class OptionQuoteFile
     private static readonly QuoteColumns Volatilities = new("iv", "iv_bid", "iv_ask");
     private static readonly QuoteColumns Prices = new("price", "bid", "ask");
 
+    private static readonly FileColumn[] Columns =
+    [
+        RowSelection.TimeColumn, AssetColumn, Expiry, Forward, Strike, OptionType, .. Volatilities.All, .. Prices.All,
+    ];
+
     private readonly ColumnFile _file;
     private readonly RowSelection _selection;
 
@@ -36,6 +41,9 @@ internal sealed class OptionQuoteFile
     /// <summary>The options for reading the file.</summary>
     public static IReadOnlyList<DataKey> Keys { get; } = [Asset, RowSelection.TimeKey, PriceUnit];
 
+    /// <summary>The standard names of the columns.</summary>
+    public static IReadOnlyList<string> ColumnNames { get; } = [.. Columns.Select(column => column.Name)];
+
     /// <summary>Reads the quotes of one asset for a fit. Returns null after reporting an error.</summary>
     public static List<VolatilityQuote>? Read(DataFileKeys keys, InputFolders folders)
     {
@@ -44,8 +52,9 @@ internal sealed class OptionQuoteFile
             return null;
         }
 
-        WarnOfUnusedAndRepeatedQuotes(rows, keys.Problems);
-        return [.. rows.Select(row => row.Quote).OfType<VolatilityQuote>()];
+        var preferred = PreferOutOfTheMoney(rows);
+        WarnOfUnusedAndRepeatedQuotes(preferred, keys.Problems);
+        return [.. preferred.Select(row => row.Quote).OfType<VolatilityQuote>()];
     }
 
     /// <summary>Reads the rows of all assets, unless the keys select one. Returns null after reporting an error.
@@ -55,8 +64,7 @@ internal sealed class OptionQuoteFile
 
     private static List<OptionQuoteRow>? ReadRows(DataFileKeys keys, InputFolders folders, bool hasOneAsset)
     {
-        FileColumn[] contract = [RowSelection.TimeColumn, AssetColumn, Expiry, Forward, Strike, OptionType];
-        using var file = keys.Open(folders, [.. contract, .. Volatilities.All, .. Prices.All], "open_interest");
+        using var file = keys.Open(folders, Columns, "open_interest");
         if (file is null)
         {
             return null;
@@ -76,7 +84,24 @@ internal sealed class OptionQuoteFile
 
         (hasVolatilities ? Volatilities : Prices).WarnIfRedundant(file, keys);
         var reader = new OptionQuoteFile(keys, file, hasOneAsset);
-        return keys.HasErrors ? null : reader.ReadLatestDay();
+        var rows = keys.HasErrors ? null : reader.ReadLatestDay();
+        if (rows is not null)
+        {
+            QuoteArbitrage.Warn(PreferOutOfTheMoney(rows), keys.Problems);
+        }
+
+        return rows;
+    }
+
+    /// <summary>Removes the options in the money where the other type is quoted, because their spreads are wide.
+    /// </summary>
+    private static List<OptionQuoteRow> PreferOutOfTheMoney(List<OptionQuoteRow> rows)
+    {
+        static (string Asset, (double, double) Contract) GetKey(OptionQuoteRow row) =>
+            (row.Asset, (row.Expiry, row.Strike));
+
+        var quoted = rows.Where(row => row is { IsInTheMoney: false, IsQuoted: true }).Select(GetKey).ToHashSet();
+        return rows.FindAll(row => !row.IsInTheMoney || !quoted.Contains(GetKey(row)));
     }
 
     private static void WarnOfUnusedAndRepeatedQuotes(List<OptionQuoteRow> rows, DiagnosticBag problems)
@@ -121,40 +146,50 @@ internal sealed class OptionQuoteFile
 
         var forward = _file.Positive(Forward);
         var strike = _file.Positive(Strike);
+        var (quote, spread) = ReadQuote(years, forward, strike / forward);
         return new OptionQuoteRow(_file.Name, _file.Line, _selection.Time, _file.Text(AssetColumn))
         {
             Type = _file.Text(OptionType),
             Expiry = expiry ?? 0,
             Forward = forward ?? 0,
             Strike = strike ?? 0,
-            Quote = ReadQuote(years, forward, strike / forward),
+            Quote = quote,
+            Spread = spread,
+            IsQuoted = !Array.TrueForAll((_priceUnit is null ? Volatilities : Prices).All, _file.IsEmpty),
         };
     }
 
-    /// <summary>Returns the quote in the current row, or null if it is invalid or has no implied volatility.</summary>
+    /// <summary>Returns the quote in the current row and the volatilities of its two sides.</summary>
+    /// <remarks>The quote is null if it is invalid or has no implied volatility.</remarks>
     /// <param name="years">The time to expiry.</param>
     /// <param name="forward">The forward in dollars.</param>
     /// <param name="strike">The strike divided by the forward.</param>
-    private VolatilityQuote? ReadQuote(double? years, double? forward, double? strike)
+    private (VolatilityQuote? Quote, (double, double) Spread) ReadQuote(double? years, double? forward, double? strike)
     {
         if (strike is < 1e-4 or > 1e4)
         {
             strike = _file.Invalid(Strike, "OUT_OF_RANGE", "write it in the same unit as the forward");
         }
 
-        var mid = (_priceUnit is null ? Volatilities : Prices).ReadMid(_file);
-        if (years is not { } time || strike is not { } ratio || mid is not > 0)
+        var sides = (_priceUnit is null ? Volatilities : Prices).ReadSides(_file);
+        if (years is not { } time || strike is not { } ratio || sides is not (var bid, var ask))
         {
-            return null;
+            return default;
         }
 
-        var volatility = _priceUnit switch
+        var unit = _priceUnit == "usd" ? forward!.Value : 1;
+        var mid = (bid + ask) / 2 / unit;
+        if ((_priceUnit is null ? CheckVolatility(mid) : ImplyVolatility(mid, ratio, time)) is not { } volatility)
         {
-            null => CheckVolatility(mid.Value),
-            "usd" => ImplyVolatility(mid.Value / forward!.Value, ratio, time),
-            _ => ImplyVolatility(mid.Value, ratio, time),
-        };
-        return volatility is { } value ? new VolatilityQuote(time, LaneMath.Log(ratio), value) : null;
+            return default;
+        }
+
+        var isCall = _file.Text(OptionType) is ['c' or 'C', ..];
+        double? Imply(double side) =>
+            _priceUnit is null ? side : SurfaceFit.ImplyVolatility(side / unit, ratio, time, isCall);
+
+        var spread = bid == ask ? (volatility, volatility) : (Imply(bid) ?? 0, Imply(ask) ?? SurfaceFit.MaxVolatility);
+        return (new VolatilityQuote(time, LaneMath.Log(ratio), volatility), spread);
     }
 
     private double? CheckVolatility(double volatility) =>
@@ -199,22 +234,23 @@ internal sealed class OptionQuoteFile
 
         public FileColumn LastIn(ColumnFile file) => file.Has(_single) ? _single : _ask;
 
-        /// <summary>Returns the mid value, 0 if a side is not quoted, or null after reporting an error.</summary>
-        public double? ReadMid(ColumnFile file)
+        /// <summary>Returns the bid and the ask, or null if a side is not quoted or an error is reported.</summary>
+        public (double Bid, double Ask)? ReadSides(ColumnFile file)
         {
-            if (file.Has(_single))
+            var low = file.NonNegative(file.Has(_single) ? _single : _bid, ifEmpty: 0);
+            var high = file.Has(_single) ? low : file.NonNegative(_ask, ifEmpty: 0);
+            if (low is not > 0 || high is not > 0)
             {
-                return file.NonNegative(_single, ifEmpty: 0);
+                return null;
             }
 
-            var low = file.NonNegative(_bid, ifEmpty: 0);
-            var high = file.NonNegative(_ask, ifEmpty: 0);
-            if (low == 0 || high == 0)
+            if (low > high)
             {
-                return 0;
+                file.Invalid(_bid, "CROSSED_QUOTE", "it must not be above the ask");
+                return null;
             }
 
-            return low > high ? file.Invalid(_bid, "CROSSED_QUOTE", "it must not be above the ask") : (low + high) / 2;
+            return (low.Value, high.Value);
         }
     }
 }

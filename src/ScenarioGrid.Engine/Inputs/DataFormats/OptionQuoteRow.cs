@@ -23,4 +23,13 @@ internal sealed record OptionQuoteRow(string File, int Line, double Time, string
 
     /// <summary>The implied volatility, or null if the row has none.</summary>
     public required VolatilityQuote? Quote { get; init; }
+
+    /// <summary>The implied volatilities of the bid and the ask. The first is 0 if the bid has no time value.</summary>
+    public (double Bid, double Ask) Spread { get; init; }
+
+    /// <summary>True if the row has a bid, an ask or a mark. One side alone gives no implied volatility.</summary>
+    public bool IsQuoted { get; init; }
+
+    /// <summary>True for a call below the forward and for a put above it.</summary>
+    public bool IsInTheMoney => Type is [var initial, ..] && (initial is 'c' or 'C') == (Strike < Forward);
 }

@@ -11,4 +11,11 @@ public sealed record ColumnNames
 
     /// <summary>A sentence on how to name or ignore a column, which messages about the header end with.</summary>
     public string Advice { get; init; } = "";
+
+    /// <summary>Whether the names come from the command line instead of a campaign file.</summary>
+    public bool IsFromCommandLine { get; init; }
+
+    /// <summary>Returns the option with which the user names the header of a column of the positions.</summary>
+    internal string Format(string name, string header) =>
+        IsFromCommandLine ? $"--column {name}={header}" : $"'columns: {{{name}: {header}}}'";
 }

@@ -92,21 +92,22 @@ internal static class SurfaceFit
     public static double? ImplyVolatility(double price, double strike, double years, bool isCall)
     {
         var timeValue = price - Math.Max(isCall ? 1 - strike : strike - 1, 0);
-        var logStrike = LaneMath.Log(strike);
-
-        // The time value equals the price of the option that is out of the money.
-        double sign = strike >= 1 ? 1 : -1;
-        double Excess(double volatility)
-        {
-            var stdDev = volatility * Math.Sqrt(years);
-            var d1 = 0.5 * stdDev - logStrike / stdDev;
-            return sign * (Gaussian.Cdf(sign * d1) - strike * Gaussian.Cdf(sign * (d1 - stdDev))) - timeValue;
-        }
+        double Excess(double volatility) => GetTimeValue(strike, volatility * Math.Sqrt(years)) - timeValue;
 
         var isBracketed = Excess(MinVolatility) < 0 && Excess(MaxVolatility) > 0;
         return isBracketed && Brent.TryFindRoot(Excess, MinVolatility, MaxVolatility, 1e-10, 200, out var root)
             ? root
             : null;
+    }
+
+    /// <summary>Returns the Black-76 price of the option that is out of the money, divided by the forward.</summary>
+    /// <param name="strike">The strike divided by the forward.</param>
+    /// <param name="stdDev">The standard deviation of the log price at expiry, which is positive.</param>
+    public static double GetTimeValue(double strike, double stdDev)
+    {
+        double sign = strike >= 1 ? 1 : -1;
+        var d1 = 0.5 * stdDev - LaneMath.Log(strike) / stdDev;
+        return sign * (Gaussian.Cdf(sign * d1) - strike * Gaussian.Cdf(sign * (d1 - stdDev)));
     }
 
     private static FittedSurface ToSurface(Vector<double> point, double minSpeed)

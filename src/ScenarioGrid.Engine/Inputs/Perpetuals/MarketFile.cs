@@ -16,12 +16,18 @@ public sealed class MarketFile
 
     private static readonly FileColumn Market = new("market", "coin", "symbol");
     private static readonly FileColumn TierStart =
-        new("tierStart", "lowerBound", "notionalFloor") { IsOptional = true };
-    private static readonly FileColumn InitialMargin = new("initialMargin");
-    private static readonly FileColumn MaintenanceMargin = new("maintenanceMargin", "maintMarginRatio");
+        new("tierStart", "lowerBound", "notionalFloor", "minNotional") { IsOptional = true };
+    private static readonly FileColumn InitialMargin = new("initialMargin") { IsOptional = true };
+    private static readonly FileColumn MaxLeverage = new("maxLeverage") { IsOptional = true };
+    private static readonly FileColumn MaintenanceMargin =
+        new("maintenanceMargin", "maintMarginRatio", "maintenanceMarginRate");
     private static readonly FileColumn Follows = new("follows") { IsOptional = true };
     private static readonly FileColumn Cap = new("openInterestCap") { IsOptional = true };
-    private static readonly FileColumn[] Columns = [Market, TierStart, InitialMargin, MaintenanceMargin, Follows, Cap];
+    private static readonly FileColumn[] Columns =
+        [Market, TierStart, InitialMargin, MaxLeverage, MaintenanceMargin, Follows, Cap];
+
+    /// <summary>The headers in the tiers of ccxt that add nothing. The first is a row index.</summary>
+    private static readonly string[] Redundant = ["", "tier", "currency", "maxNotional", "info"];
 
     private readonly ColumnFile _file;
     private readonly OrderedDictionary<string, MarginMarket> _markets = [];
@@ -50,7 +56,13 @@ public sealed class MarketFile
     /// <summary>Returns the markets with a mark price of 1, or null after reporting at least one error.</summary>
     internal static List<MarginMarket>? Read(string path, string name, ColumnNames names, DiagnosticBag problems)
     {
+        names = names with { Ignored = [.. names.Ignored, .. Redundant] };
         using var file = ColumnFile.Open(path, name, Columns, problems, names);
+        if (file is not null && !file.Has(InitialMargin) && !file.Has(MaxLeverage))
+        {
+            file.Error(null, "MISSING_COLUMN", $"the header lacks 'initialMargin' or 'maxLeverage'. {names.Advice}");
+        }
+
         if (file is null || file.HasErrors)
         {
             return null;
@@ -87,7 +99,7 @@ public sealed class MarketFile
     private MarginTier? ReadTier()
     {
         var start = _file.Has(TierStart) ? _file.NonNegative(TierStart, ifEmpty: 0) : 0;
-        var initial = ReadRate(InitialMargin);
+        var initial = ReadInitialMargin();
         var maintenance = ReadRate(MaintenanceMargin);
         if (start > MarketSetting.MaxAmount)
         {
@@ -97,6 +109,26 @@ public sealed class MarketFile
         return start is null || initial is null || maintenance is null
             ? null
             : new MarginTier(start.Value, initial.Value, maintenance.Value);
+    }
+
+    private double? ReadInitialMargin()
+    {
+        if (_file.IsEmpty(MaxLeverage))
+        {
+            return ReadRate(_file.Has(InitialMargin) ? InitialMargin : MaxLeverage);
+        }
+
+        var implied = 1 / _file.Positive(MaxLeverage);
+        if (implied is > 1 or < MarketSetting.MinRate)
+        {
+            return _file.Invalid(MaxLeverage, "OUT_OF_RANGE", "write a leverage from 1 to 10000, such as 50");
+        }
+
+        // Exchanges round the margin that a leverage implies.
+        var stated = _file.IsEmpty(InitialMargin) ? implied : ReadRate(InitialMargin);
+        return stated / implied is < 0.9 or > 1.1
+            ? _file.Invalid(MaxLeverage, "INCONSISTENT_COLUMNS", "it must be 1 / initialMargin; keep one of the two")
+            : stated;
     }
 
     private double? ReadRate(FileColumn column)
@@ -110,7 +142,8 @@ public sealed class MarketFile
     private MarginMarket? AddTier(string name, MarginTier tier)
     {
         var first = _markets.GetValueOrDefault(name);
-        var factor = _file.IsEmpty(Follows) ? first?.Factor ?? DefaultFactor : _file.Text(Follows);
+        var implied = first?.Factor ?? PositionCells.FindBaseCoin(name) ?? DefaultFactor;
+        var factor = _file.IsEmpty(Follows) ? implied : _file.Text(Follows);
         if (ReadCap(first?.OpenInterestCap ?? Quantity.None) is not { } cap)
         {
             return null;

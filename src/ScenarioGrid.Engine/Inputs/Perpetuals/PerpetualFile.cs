@@ -76,6 +76,9 @@ public sealed class PerpetualFile
         return new MarginAccount(rows[0].Account, equity, positions);
     }
 
+    private static PerpetualFileRow AsEquity(PerpetualFileRow row) =>
+        row.MayIncludeProfit ? row with { Backing = Backing.Equity } : row;
+
     private static string GetSortKey(MarginAccount account) => FormattableString.Invariant(
         $"{account.Owner.ToUpperInvariant()} {account.Positions[0].Market} {account.Positions[0].IsLong}");
 
@@ -88,7 +91,8 @@ public sealed class PerpetualFile
         }
 
         var markets = PriceMarkets(rows, listed);
-        var accounts = GroupAccounts(all).FindAll(CheckAccount);
+        var backed = IncludesProfit(rows, markets) ? all.ConvertAll(AsEquity) : all;
+        var accounts = GroupAccounts(backed).FindAll(CheckAccount);
         if (_problems.Count > errorsBefore)
         {
             return null;
@@ -204,6 +208,31 @@ public sealed class PerpetualFile
         }
 
         return unknown.Count == 0;
+    }
+
+    /// <summary>
+    /// Returns true if the exchange's liquidation prices show that the collateral includes the unrealised profit.
+    /// Without such prices, it reports that the file is ambiguous.
+    /// </summary>
+    private bool IncludesProfit(List<PerpetualFileRow> rows, List<MarginMarket> markets)
+    {
+        var ambiguous = rows.FindAll(row => row.MayIncludeProfit);
+        if (ambiguous.Count == 0)
+        {
+            return false;
+        }
+
+        if (_options.Markets is null || !ambiguous.Exists(row => row.LiquidationPrice is not null))
+        {
+            Error(ambiguous[0], "MARGIN", "the collateral may include unrealizedPnl, and no liquidation price shows "
+                + $"it. If it does, as in ccxt, use {_options.Columns.Format("equity", "collateral")}. "
+                + $"If not, use {_options.Columns.Format("collateral", "collateral")}");
+            return false;
+        }
+
+        var byName = markets.ToDictionary(market => market.Name);
+        return Reconciliation.SumDifferences(ambiguous.Select(AsEquity), byName)
+            < Reconciliation.SumDifferences(ambiguous, byName);
     }
 
     /// <summary>Returns the markets with their mark prices, sorted by name.</summary>

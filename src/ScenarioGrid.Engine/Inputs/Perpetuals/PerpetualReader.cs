@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.MarketData;
 
@@ -6,37 +7,33 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 /// <summary>The reader of the rows of a file of perpetual positions. It checks each row on its own.</summary>
 internal sealed class PerpetualReader
 {
-    /// <summary>The smallest size or price, which keeps all ratios finite.</summary>
-    public const double MinAmount = 1e-30;
-
-    private static readonly FileColumn Account = new("account", "user", "trader", "address", "wallet");
-    private static readonly FileColumn Market = new("market", "coin", "symbol") { IsOptional = true };
-    private static readonly FileColumn Size = new("size", "szi", "sizeInTokens");
-    private static readonly FileColumn Side = new("side", "isLong") { IsOptional = true };
-    private static readonly FileColumn EntryPrice = new("entryPrice", "entryPx");
+    private static readonly FileColumn Market =
+        new("market", "coin", "symbol", "instrumentName") { IsOptional = true };
+    private static readonly FileColumn EntryPrice = new("entryPrice", "entryPx", "averagePrice");
     private static readonly FileColumn MarkPrice = new("markPrice", "markPx") { IsOptional = true };
     private static readonly FileColumn Collateral = new("collateral", "collateralUsd", "margin") { IsOptional = true };
     private static readonly FileColumn Equity = new("equity", "marginUsed") { IsOptional = true };
     private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true };
     private static readonly FileColumn MarginMode = new("marginMode", "leverageType") { IsOptional = true };
-    private static readonly FileColumn Notional = new("notional", "positionValue") { IsOptional = true };
+    private static readonly FileColumn Profit = new("unrealizedPnl", "unrealisedPnl") { IsOptional = true };
     private static readonly FileColumn Liquidation = new("liquidationPrice", "liquidationPx") { IsOptional = true };
 
     private static readonly FileColumn[] Columns =
     [
-        Account, Market, Size, Side, EntryPrice, MarkPrice, Notional, Collateral, Equity, AccountValue, MarginMode,
+        .. PositionCells.Columns, Market, EntryPrice, MarkPrice, Collateral, Equity, AccountValue, MarginMode, Profit,
         Liquidation,
     ];
 
     private readonly ColumnFile _file;
     private readonly PerpetualFileOptions _options;
     private readonly Dictionary<PositionKey, int> _lines = [];
-    private readonly List<int> _closedLines = [];
+    private readonly PositionCells _cells;
 
     private PerpetualReader(ColumnFile file, PerpetualFileOptions options)
     {
         _file = file;
         _options = options;
+        _cells = new PositionCells(file);
     }
 
     /// <summary>The standard names of the columns.</summary>
@@ -49,7 +46,8 @@ internal sealed class PerpetualReader
     public static List<PerpetualFileRow>? Read(
         string path, string name, PerpetualFileOptions options, DiagnosticBag problems)
     {
-        using var file = ColumnFile.Open(path, name, Columns, problems, options.Columns);
+        var names = options.Columns with { Ignored = [.. options.Columns.Ignored, .. PositionCells.Redundant] };
+        using var file = ColumnFile.Open(path, name, Columns, problems, names);
         if (file is null)
         {
             return null;
@@ -71,24 +69,20 @@ internal sealed class PerpetualReader
             }
         }
 
-        if (reader._closedLines is [var first, ..])
-        {
-            problems.Warn(name, first, 1, "CLOSED_POSITIONS", FormattableString.Invariant(
-                $"rows with the size 0 are closed positions and are not simulated ({reader._closedLines.Count:N0})"));
-        }
-
+        reader._cells.WarnOfClosedPositions(problems);
         return file.HasErrors ? null : rows;
     }
 
     private void CheckHeader()
     {
+        _cells.CheckHeader(_options.Columns.Advice);
         if (!_file.Has(Collateral) && !_file.Has(Equity) && !_file.Has(AccountValue) && !DerivesEquity)
         {
             _file.Error(null, "MISSING_COLUMN", "the header lacks 'collateral' (before unrealised profit), 'equity' "
                 + "(after it) or 'accountValue' (cross margin). " + _options.Columns.Advice);
         }
 
-        if (!_file.Has(MarkPrice) && !_file.Has(Notional) && _options.MarkPrice is null)
+        if (!_file.Has(MarkPrice) && !_file.Has(PositionCells.Notional) && _options.MarkPrice is null)
         {
             _file.Error(null, "MISSING_PRICE", "the header lacks 'markPrice' or 'notional'; add one, or give the price "
                 + "at the time of the file under positions, as in markPrice: 2000 USD");
@@ -113,12 +107,11 @@ internal sealed class PerpetualReader
 
     private PerpetualFileRow? ReadRow()
     {
-        var account = _file.RequiredText(Account);
+        var account = _cells.ReadAccount();
         var market = _file.Has(Market) ? _file.RequiredText(Market) : "";
-        var size = ReadSize();
+        var size = _cells.ReadSize(market ?? "");
         if (size == 0)
         {
-            _closedLines.Add(_file.Line);
             return null;
         }
 
@@ -129,7 +122,8 @@ internal sealed class PerpetualReader
         var liquidationPrice = _file.IsEmpty(Liquidation) ? 0 : _file.Number(Liquidation);
         var (backing, amount) = ReadBacking(hasLiquidationPrice: liquidationPrice > 0);
         if (account is null || market is null || size is null || entryPrice is null || markPrice is null
-            || amount is null)
+            || amount is null || !_cells.AgreesWithNotional(size.Value, markPrice.Value, entryPrice)
+            || ReadProfit(size.Value, entryPrice.Value, markPrice.Value) is not { } profit)
         {
             return null;
         }
@@ -137,7 +131,7 @@ internal sealed class PerpetualReader
         var key = new PositionKey(account.ToUpperInvariant(), market, size > 0);
         if (!_lines.TryAdd(key, _file.Line))
         {
-            _file.Error(Account, "DUPLICATE_ROW", FormattableString.Invariant(
+            _file.Error(PositionCells.Account, "DUPLICATE_ROW", FormattableString.Invariant(
                 $"{Diagnostic.Quote(account)} already has a position on this side and market in line {_lines[key]}; ")
                 + "keep one row, or use two account names if the positions have separate margin");
         }
@@ -149,59 +143,55 @@ internal sealed class PerpetualReader
             MarkPrice = markPrice.Value,
             Backing = backing,
             Amount = amount.Value,
+            MayIncludeProfit = backing == Backing.Collateral && profit != 0 && !IsNamed(Collateral),
             LiquidationPrice = liquidationPrice > 0 ? liquidationPrice : null,
         };
     }
 
+    private bool IsNamed(FileColumn column) => _options.Columns.Headers.ContainsKey(column.Name);
+
     private double? ReadMarkPrice(double? size)
     {
-        if (!_file.IsEmpty(MarkPrice) || !_file.Has(Notional))
+        if (!_file.IsEmpty(MarkPrice) || !_file.Has(PositionCells.Notional))
         {
             return ReadPrice(MarkPrice);
         }
 
-        var price = _file.Number(Notional) / size is { } signed ? Math.Abs(signed) : (double?)null;
-        return price < MinAmount ? _file.Invalid(Notional, "OUT_OF_RANGE", "give the position's value in USD") : price;
+        var price = _file.Number(PositionCells.Notional) / size is { } signed ? Math.Abs(signed) : (double?)null;
+        return price < PositionCells.MinAmount
+            ? _file.Invalid(PositionCells.Notional, "OUT_OF_RANGE", "give the position's value in USD")
+            : price;
     }
 
     private double? ReadPrice(FileColumn column)
     {
         var price = _file.Positive(column);
-        return price < MinAmount ? _file.Invalid(column, "OUT_OF_RANGE", "that is too small for a price") : price;
+        return price < PositionCells.MinAmount
+            ? _file.Invalid(column, "OUT_OF_RANGE", "that is too small for a price")
+            : price;
     }
 
-    private double? ReadSize()
+    /// <summary>Returns the unrealised profit, or null after reporting that the other columns contradict it.</summary>
+    private double? ReadProfit(double size, double entryPrice, double markPrice)
     {
-        if (_file.Number(Size) is not { } size)
+        if (_file.IsEmpty(Profit))
         {
-            return null;
+            return 0;
         }
 
-        if (size != 0 && Math.Abs(size) < MinAmount)
-        {
-            return _file.Invalid(Size, "OUT_OF_RANGE", "that is too small for a size; write 0 for a closed position");
-        }
-
-        if (size == 0 || !_file.Has(Side))
-        {
-            return size;
-        }
-
-        return _file.Text(Side).ToUpperInvariant() switch
-        {
-            "LONG" or "BUY" or "TRUE" or "1" when size < 0 =>
-                _file.Invalid(Size, "NEGATIVE_VALUE", "the size of a long position must not be negative"),
-            "LONG" or "BUY" or "TRUE" or "1" => size,
-            "SHORT" or "SELL" or "FALSE" or "0" => -Math.Abs(size),
-            _ => _file.Invalid(Side, "CHOICE", "write long or short, or true or false for isLong"),
-        };
+        var stated = _file.Number(Profit);
+        var computed = size * (markPrice - entryPrice);
+        return stated is { } known && Math.Abs(known - computed) > PositionCells.Tolerance * Math.Abs(size) * markPrice
+            ? _cells.Contradict(Profit, $"the size and the two prices give {QuantityFormat.Number(computed)}. "
+                + "Check that the size is in tokens, and that a short has a negative size or a 'side'")
+            : stated;
     }
 
     /// <summary>Reads the amount that backs the position. Without a margin mode, exactly one must be given.</summary>
     private (Backing Backing, double? Amount) ReadBacking(bool hasLiquidationPrice)
     {
         var mode = _file.Text(MarginMode).ToUpperInvariant();
-        if (_file.Has(MarginMode) && mode is not ("CROSS" or "ISOLATED"))
+        if (!_file.IsEmpty(MarginMode) && mode is not ("CROSS" or "ISOLATED"))
         {
             return (default, _file.Invalid(MarginMode, "CHOICE", "write cross or isolated"));
         }
@@ -219,6 +209,9 @@ internal sealed class PerpetualReader
                 return (Backing.AccountValue, _file.Number(AccountValue));
             case (false, false, false) when mode == "ISOLATED" && DerivesEquity && hasLiquidationPrice:
                 return (Backing.LiquidationPrice, 0);
+            case (false, false, false) when mode == "CROSS" && !_file.Has(AccountValue):
+                return (default, _cells.Contradict(MarginMode, "a cross position needs the column accountValue. Add "
+                    + "the equity of the whole account to each of its rows"));
             default:
                 _file.Error(null, "MARGIN", "a position needs exactly one of collateral or equity (isolated margin) "
                     + "and accountValue (cross margin); if every row has several, add a column marginMode");

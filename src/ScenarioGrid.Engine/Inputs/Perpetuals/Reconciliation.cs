@@ -29,6 +29,11 @@ public readonly record struct Reconciliation(int Compared, int Agreeing, double 
         return (totals, differing.MaxBy(price => price.Row.Value));
     }
 
+    /// <summary>Returns the sum of the relative differences between the prices of some isolated positions.</summary>
+    internal static double SumDifferences(
+        IEnumerable<PerpetualFileRow> rows, IReadOnlyDictionary<string, MarginMarket> markets) =>
+        rows.SelectMany(row => Compare([row], markets)).Sum(price => price.Difference);
+
     private static IEnumerable<ComparedPrice> Compare(
         PerpetualFileRow[] account, IReadOnlyDictionary<string, MarginMarket> markets)
     {
@@ -44,6 +49,8 @@ public readonly record struct Reconciliation(int Compared, int Agreeing, double 
     /// <summary>A position with its computed liquidation price, which is null if no price liquidates it.</summary>
     internal sealed record ComparedPrice(PerpetualFileRow Row, double? Computed)
     {
-        public bool Agrees => Math.Abs((Computed ?? 0) / Row.LiquidationPrice!.Value - 1) <= Tolerance;
+        public double Difference => Math.Abs((Computed ?? 0) / Row.LiquidationPrice!.Value - 1);
+
+        public bool Agrees => Difference <= Tolerance;
     }
 }

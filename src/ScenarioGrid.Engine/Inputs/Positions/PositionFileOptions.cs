@@ -56,6 +56,7 @@ public sealed record PositionFileOptions
     {
         Headers = headers,
         Ignored = IgnoreColumns,
+        IsFromCommandLine = IsFromCommandLine,
         Advice = IsFromCommandLine
             ? $"Name a column with {flag} NAME=HEADER, or skip it with --ignore-column HEADER"
             : $"Name a column with '{key}: {{NAME: HEADER}}', or skip it with 'ignoreColumns: [HEADER]'",

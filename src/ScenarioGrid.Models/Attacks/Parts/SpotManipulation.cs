@@ -89,6 +89,10 @@ public sealed record SpotManipulationParameters : PartParameters
 /// blocks trades 1 + (m - 1) * s times as much as the first push.
 /// </para>
 /// <para>
+/// At a pool, the push is the last swap of its block and has a price limit (see <see cref="ClosingSwap"/>). The
+/// attacker offers one whole push more than it expects to need, in case others trade against it first.
+/// </para>
+/// <para>
 /// Only one push per tick is sent to the venue. Each further push, together with the arbitrage that reverses it, leaves
 /// the venue unchanged and costs the attacker the cost of one block.
 /// </para>
@@ -120,6 +124,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// <summary>The venue, if it is an order book.</summary>
     public TargetBook TargetBook { get; } = new(slot);
 
+    /// <summary>The venue, if it is a pool.</summary>
+    [ClosingValue] public TargetPool TargetPool { get; } = new(slot);
+
     /// <summary>Gas cost of the attacker's transactions.</summary>
     public GasCost GasCost { get; } = new();
 
@@ -143,6 +150,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// <summary>Part of the budget that the trades tie up.</summary>
     public Lane<Usd> TradingCapital { get; } = Lane.State<Usd>();
 
+    /// <summary>Value of the part of this tick's push that the attacker expects to get back unused.</summary>
+    public Lane<Usd> SpareInput { get; } = Lane.State<Usd>();
+
     /// <summary>The regime under which the attacker trades.</summary>
     public ArbitrageRegime Regime => p.UsesRegime ? p.Regime : ArbitrageRegime.OpenMarket;
 
@@ -163,7 +173,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
     /// <summary>Returns the venue's current depth.</summary>
     public VenueDepth GetVenueDepth(int i, Span<Vec> memory) =>
-        new(Trader.Sales, Trader.Purchases, HasNoArbitrage(i), i, memory);
+        new(Trader.Sales, Trader.Purchases, HasNoArbitrage(i), i, memory) { Curve = TargetPool.GetCurve(i) };
 
     /// <summary>
     /// Settles earlier orders. If the arbitrage regime allows it, the attacker then reverses the last block's push
@@ -171,7 +181,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// </summary>
     public void Settle(in Tick tick, int i, Vec price, Mask reverses, in VenueDepth venue)
     {
-        Trader.Settle(i);
+        TargetPool.Settle(i, Trader);
         TradingLoss[i] = Trader.Paid[i] - Trader.Bought[i] * price + (Trader.Sold[i] * price - Trader.Received[i]);
         if (Regime != ArbitrageRegime.OpenMarket && reverses.Any)
         {
@@ -185,6 +195,20 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
     /// <summary>Returns the attacker's available quote.</summary>
     public Vec AvailableCash(int i) => VenueScale[i] * Trader.Cash[i];
+
+    /// <summary>Returns the quote that this tick's push is not expected to need, even if it has been offered.</summary>
+    public Vec SpareCash(int i) => AvailableCash(i) + (isUpward ? VenueScale[i] * SpareInput[i] : 0);
+
+    /// <summary>Pays for collateral with spare cash. If necessary, the offer of this tick's push is reduced.</summary>
+    public void PayFromSpareCash(int i, Vec amount)
+    {
+        var reclaimed = isUpward ? Vec.Clamp(amount / VenueScale[i] - Trader.Cash[i], 0, SpareInput[i]) : 0;
+        SpareInput[i] -= reclaimed;
+        TargetPool.ClosingBuy[i] -= reclaimed;
+        Trader.Purchases.Open[i] -= reclaimed;
+        Trader.Cash[i] += reclaimed;
+        Pay(i, amount);
+    }
 
     /// <summary>Receives a payment from outside the venue.</summary>
     public void Earn(int i, Vec amount) => Trader.Earn(i, amount / VenueScale[i]);
@@ -221,10 +245,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// </summary>
     public Vec Close(in Tick tick, int i, Vec price, Mask attempted)
     {
-        var capital = isUpward
-            ? Vec.Max(p.Budget - AvailableCash(i), 0)
-            : VenueScale[i] * TokenShortfall(i) * price;
-        TradingCapital[i] = Vec.Where(attempted, capital);
+        var committed = isUpward ? p.Budget - AvailableCash(i) : VenueScale[i] * TokenShortfall(i) * price;
+        TradingCapital[i] = Vec.Where(attempted, Vec.Max(committed - VenueScale[i] * SpareInput[i], 0));
         var interest = Vec.Min(TradingCapital[i] * (p.Financing * tick.Years), AvailableCash(i));
         Pay(i, interest);
         Trader.Close(i);
@@ -338,6 +360,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         Vec spent = 0;
         Vec sold = 0;
         var pushesBook = acts & hold.IsActive & TargetBook.IsBook(i);
+        var pushesPool = acts & hold.IsActive & TargetPool.IsPool[i];
+        SpareInput[i] = 0;
         if ((acts & hold.IsActive).Any)
         {
             // The push that is sent stands for the blocks whose arbitrage it undoes.
@@ -348,8 +372,12 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
             var earlierBlocks = Vec.Where(!HasNoArbitrage(i), hold.Seconds / BlockSeconds(i) - blocksSent);
             AccountForEarlierBlocks(i, price, acts & hold.IsActive, earlierBlocks, bookOrder, venue);
             var required = Vec.Select(pushesBook, bookOrder, GetPoolOrder(i, price, venue));
-            spent = Vec.Where(acts & hold.IsActive & isUpward, Vec.Min(required, CashAfterGas(i)));
-            sold = Vec.Where(acts & hold.IsActive & !isUpward, Vec.Min(required, Trader.Inventory[i]));
+            var unitValue = isUpward ? 1 : price;
+            var spare = Vec.Where(pushesPool, venue.ComputePush(price, SpotMultiple[i]).In / unitValue);
+            var offered = Vec.Min(required + spare, isUpward ? CashAfterGas(i) : Trader.Inventory[i]);
+            SpareInput[i] = Vec.Where(pushesPool, Vec.Max(offered - required, 0) * unitValue);
+            spent = Vec.Where(acts & hold.IsActive & isUpward, offered);
+            sold = Vec.Where(acts & hold.IsActive & !isUpward, offered);
         }
 
         TargetBook.WashTradeMove[i] = pushesBook.Any ? Vec.Where(pushesBook, LaneMath.Log(SpotMultiple[i])) : 0;
@@ -363,6 +391,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         var gas = Vec.Min(trades * GasCost.Compute(i, p.TradeGas), Trader.Cash[i] - spent);
         gas = Vec.Where(spent + sold > 0, gas);
         Trader.Send(i, spent, sold, gas);
+        TargetPool.SendLast(i, Trader, pushesPool, SpotMultiple[i]);
         TradingLoss[i] += gas;
         if (isUpward)
         {
@@ -489,8 +518,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
             return venue.QuoteToRaise(target, SpotMultiple[i] * (price / target));
         }
 
-        var fall = 1 - SpotMultiple[i] * price / venue.AfterArbitrage(target);
-        return venue.BaseToLower(target, Vec.Max(fall, 0));
+        return venue.BaseToLower(target, Vec.Min(SpotMultiple[i] * price / venue.AfterArbitrage(target), 1));
     }
 
     /// <summary>Returns the quote (upwards) or the tokens (downwards) that move an order book to the target.</summary>
@@ -527,8 +555,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         {
             var lowest = venue.AfterArbitrage(price) * (1 - p.UnwindImpact);
             lowest = Vec.Select(HasNoArbitrage(i), Vec.Min(lowest, price), lowest);
-            var first = venue.BaseToLower(target, Vec.Max(1 - lowest / venue.AfterArbitrage(target), 0));
-            return new TickDepth(first, laterRefills * venue.BaseToLower(price, p.UnwindImpact.Value));
+            var first = venue.BaseToLower(target, Vec.Min(lowest / venue.AfterArbitrage(target), 1));
+            return new TickDepth(first, laterRefills * venue.BaseToLower(price, 1 - p.UnwindImpact));
         }
 
         var highest = HighestUnwindPrice(i, price, venue);

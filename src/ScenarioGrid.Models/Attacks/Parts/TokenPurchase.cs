@@ -9,8 +9,12 @@ public sealed record TokenPurchaseParameters : PartParameters
     /// <summary>Maximum price impact accepted per block of buying or selling (assumed, not calibrated).</summary>
     [Bounds(0.0001, 0.5), Tactic] public Quantity<Fraction> BuyImpact { get; init; } = new(0.005);
 
-    /// <summary>Daily trading volume of the whole market, in tokens (assumed, not calibrated).</summary>
-    [Bounds(1, 1e15), AttackFact] public Quantity<Token> DailyVolume { get; init; } = new(1e6);
+    /// <summary>
+    /// Daily trading volume of the whole market, in tokens. With none, it is the market's dailyVolume, or a million
+    /// tokens if the market states none (assumed, not calibrated).
+    /// </summary>
+    [Bounds(1, 1e15, AllowsNone = true), AttackFact] [RiskTerm(Looser.Neither)]
+    public Quantity<Token> DailyVolume { get; init; } = new(Quantity.None);
 
     /// <summary>
     /// Share of the daily volume that the attacker can buy without being noticed (assumed, not calibrated).
@@ -59,6 +63,9 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <summary>Factor by which the wait exceeds the purchase, so that rounding does not rule it out.</summary>
     private const double SlowPurchaseMargin = 1.01;
 
+    /// <summary>Tokens traded per day if neither the attack nor the market states a volume (assumed).</summary>
+    private const double DefaultDailyVolume = 1e6;
+
     /// <summary>Funds in USD below which the budget counts as spent.</summary>
     private const double MinFunds = 1;
 
@@ -74,6 +81,9 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <summary>Volatility of the token.</summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>(market + ".volatility");
 
+    /// <summary>Daily volume that the market states, or 0.</summary>
+    public Lane<Token> MarketVolume { get; } = Lane.Input<Token>(market + ".dailyTokens?", fallback: 0);
+
     /// <summary>Attacker's balances and orders at the venue.</summary>
     public Trader Trader { get; } = new("venue", isVenueOptional);
 
@@ -87,6 +97,13 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     public Lane<Number> Deviation { get; } = Lane.State<Number>();
 
     private bool HasVenue => !isVenueOptional || Trader.Sales.Latency[0][0] > 0;
+
+    private double DailyVolume => (p.DailyVolume.IsNone, MarketVolume[0][0]) switch
+    {
+        (false, _) => p.DailyVolume,
+        (true, > 0 and var stated) => stated,
+        _ => DefaultDailyVolume,
+    };
 
     /// <summary>Returns the ranges of the tactics of the purchase, for a scenario of the given length.</summary>
     public IEnumerable<TacticRange> GetTacticRanges(double horizon)
@@ -104,7 +121,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <param name="source">The value of the attack's parameter <c>source</c> that selects a purchase.</param>
     public IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics(double tokens, double horizon, int source)
     {
-        var seconds = SlowPurchaseMargin * tokens / (p.VolumeShare * p.DailyVolume) * SecondsPerDay;
+        var seconds = SlowPurchaseMargin * tokens / (p.VolumeShare * DailyVolume) * SecondsPerDay;
         var isCheaper = UnhurriedCost(0, tokens)[0] <= SingleOrderCost(0, tokens)[0];
         if (isCheaper && seconds > horizon && seconds <= LongestSlowPurchase)
         {
@@ -115,7 +132,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <summary>Returns the time that a gradual purchase takes, or 0 if it would exceed maxWait.</summary>
     public double GetBuyingTime(double tokens)
     {
-        var seconds = tokens / (p.VolumeShare * p.DailyVolume) * SecondsPerDay;
+        var seconds = tokens / (p.VolumeShare * DailyVolume) * SecondsPerDay;
         return seconds <= p.MaxWait ? seconds : 0;
     }
 
@@ -165,7 +182,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     public Vec LogPriceImpact(int i, Mask isBuying)
     {
         var isBuyingGradually = isBuying & !IsSingleOrder[i] & (Trader.Inventory[i] > 0);
-        var days = Vec.Where(isBuyingGradually, Trader.Inventory[i] / p.DailyVolume);
+        var days = Vec.Where(isBuyingGradually, Trader.Inventory[i] / DailyVolume);
         return isBuyingGradually.None ? 0 : LogPriceImpact(days, Deviation[i]);
     }
 
@@ -176,7 +193,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     public void Trade(in Tick tick, int i, Vec needed, Mask isBuying, Mask isSelling)
     {
         var missing = Vec.Where(isBuying, Vec.Max(needed - Trader.Inventory[i], 0));
-        var gradualTokens = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / SecondsPerDay);
+        var gradualTokens = Vec.Min(missing, p.VolumeShare * DailyVolume * tick.Seconds / SecondsPerDay);
         if (HasVenue)
         {
             var isUp = Trader.Sales.IsUp[i];
@@ -225,7 +242,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
 
     private Vec GradualCost(int i, Vec tokens)
     {
-        var isTooSlow = tokens / p.DailyVolume * SecondsPerDay > p.MaxWait * p.VolumeShare;
+        var isTooSlow = tokens / DailyVolume * SecondsPerDay > p.MaxWait * p.VolumeShare;
         return Vec.Select(isTooSlow, Unaffordable, UnhurriedCost(i, tokens));
     }
 
@@ -233,7 +250,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     private Vec UnhurriedCost(int i, Vec tokens)
     {
         var price = HasVenue ? Trader.Sales.Spot[i] : MarketPrice[i];
-        var cost = GradualCost(tokens, price, tokens / p.DailyVolume, DailyDeviation(i), 1 - Trader.Sales.Fee[i]);
+        var cost = GradualCost(tokens, price, tokens / DailyVolume, DailyDeviation(i), 1 - Trader.Sales.Fee[i]);
         return HasVenue ? cost * (1 + p.BuyImpact) : cost;
     }
 

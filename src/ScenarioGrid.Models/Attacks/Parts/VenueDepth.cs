@@ -7,9 +7,9 @@ namespace ScenarioGrid.Models.Attacks.Parts;
 
 /// <summary>
 /// The amounts needed to move a venue's spot price against arbitrageurs, for one vector of paths. For a
-/// constant-product pool, they are computed from the reserves. Any other venue publishes depth ladders, which list the
-/// input that moves its price by each of a fixed set of distances. The fair price, which the public methods receive as
-/// <c>price</c>, is the price without manipulation.
+/// constant-product pool, they are computed from the reserves, and for a concentrated, stableswap or weighted pool from
+/// its curve. Any other venue publishes depth ladders, which list the input that moves its price by each of a fixed set
+/// of distances. The fair price, which the public methods receive as <c>price</c>, is the price without manipulation.
 /// </summary>
 public readonly ref struct VenueDepth
 {
@@ -45,6 +45,9 @@ public readonly ref struct VenueDepth
             _buyLadder = new(buyMemory, isSell: false, _spot, purchases.Depths, i);
         }
     }
+
+    /// <summary>The exact curve of a pool, which takes the place of its ladders.</summary>
+    internal PoolCurve? Curve { get; init; }
 
     /// <summary>
     /// Returns the amounts needed to move the spot price from the fair price to a multiple of it, excluding fees.
@@ -82,6 +85,11 @@ public readonly ref struct VenueDepth
             return inPool;
         }
 
+        if (Curve is { } curve)
+        {
+            return curve.GetPriceAfter(price, isUp, share * ComputePush(price, multiple).In) / price;
+        }
+
         // The input is quote on the way up and base on the way down. Both are counted from the spot price.
         var start = FromSpot(price);
         var end = FromSpot(price * multiple);
@@ -112,20 +120,20 @@ public readonly ref struct VenueDepth
     }
 
     /// <summary>
-    /// Returns the base, including the fee, that lowers the post-arbitrage spot price by the given fraction.
+    /// Returns the base, including the fee, that lowers the post-arbitrage spot price to the given multiple of itself.
     /// </summary>
-    public Vec BaseToLower(Vec price, Vec fall)
+    public Vec BaseToLower(Vec price, Vec multiple)
     {
         var trade = ConstantProduct.ArbitrageTo(_baseReserve, _quoteReserve, _gamma, ArbitrageTarget(price));
         var baseAfter = _baseReserve + (trade.BaseIn - trade.BaseOut);
-        var baseIn = ConstantProduct.InputToMultiple(baseAfter, 1 / (1 - fall), _gamma);
+        var baseIn = ConstantProduct.InputToMultiple(baseAfter, 1 / multiple, _gamma);
         if (_isLadder.None)
         {
             return baseIn;
         }
 
         var spot = AfterArbitrage(price);
-        return Vec.Select(_isLadder, Between(spot * (1 - fall), spot).Base / _gamma, baseIn);
+        return Vec.Select(_isLadder, Between(spot * multiple, spot).Base / _gamma, baseIn);
     }
 
     /// <summary>Returns the arbitrage trade that brings a raised spot price back to the fair price.</summary>
@@ -137,9 +145,8 @@ public readonly ref struct VenueDepth
             return (trade.BaseIn, trade.QuoteOut);
         }
 
-        var net = _sellLadder.InputUntilPrice(price / _gamma);
-        return (Vec.Select(_isLadder, net / _gamma, trade.BaseIn),
-            Vec.Select(_isLadder, _sellLadder.AmountOut(net), trade.QuoteOut));
+        var (quote, tokens) = Between(price / _gamma, _spot);
+        return (Vec.Select(_isLadder, tokens / _gamma, trade.BaseIn), Vec.Select(_isLadder, quote, trade.QuoteOut));
     }
 
     /// <summary>Returns the arbitrage trade that brings a lowered spot price back to the fair price.</summary>
@@ -151,9 +158,8 @@ public readonly ref struct VenueDepth
             return (trade.QuoteIn, trade.BaseOut);
         }
 
-        var net = _buyLadder.InputUntilPrice(price * _gamma);
-        return (Vec.Select(_isLadder, net / _gamma, trade.QuoteIn),
-            Vec.Select(_isLadder, _buyLadder.AmountOut(net), trade.BaseOut));
+        var (quote, tokens) = Between(_spot, price * _gamma);
+        return (Vec.Select(_isLadder, quote / _gamma, trade.QuoteIn), Vec.Select(_isLadder, tokens, trade.BaseOut));
     }
 
     /// <summary>
@@ -173,6 +179,11 @@ public readonly ref struct VenueDepth
     /// </summary>
     private (Vec Quote, Vec Base) Between(Vec from, Vec to)
     {
+        if (Curve is { } curve)
+        {
+            return curve.Between(from, Vec.Max(from, to));
+        }
+
         var (lowQuote, lowBase) = FromSpot(from);
         var (highQuote, highBase) = FromSpot(to);
         return (Vec.Max(highQuote - lowQuote, 0), Vec.Max(highBase - lowBase, 0));

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Fees;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Chains.Parts;
 
@@ -48,9 +49,13 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     /// </summary>
     [Bounds(0, 10)] public Quantity<Number> VolatilityCoupling { get; init; } = new(0.3);
 
-    /// <summary>Volatility at or below which demand is normal. Default: ETH 2020-2023, hourly.</summary>
-    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
-    [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
+    /// <summary>
+    /// Volatility at or below which demand is normal. The default describes Ethereum in 2020-2023, as do the other
+    /// defaults of the demand. With none, it is the long-run volatility of the chain's market.
+    /// </summary>
+    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)] [RiskTerm(Looser.Neither)]
+    [Bounds(0.01, 10, AllowsNone = true)]
+    public Quantity<Volatility> CalmVolatility { get; init; } = new(Models.Parts.Prices.CalmVolatility.Ether);
 
     /// <summary>
     /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest
@@ -125,6 +130,9 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Realised volatility of the gas token. Without a market, volatility does not affect demand.</summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", fallback: 0);
 
+    /// <summary>Volatility at or below which demand is normal.</summary>
+    public CalmVolatility CalmVolatility { get; } = new(p.CalmVolatility);
+
     /// <summary>Demand multiplier of the current market regime.</summary>
     public Lane<Number> MarketDemand { get; } = Lane.Input<Number>("market.demandScale", fallback: 1);
 
@@ -164,7 +172,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public Vec SurgeMultiplier(int i)
     {
         var external = DemandMultiple[i] * MarketDemand[i];
-        var excess = Vec.Max(MarketVolatility[i] * (1 / p.CalmVolatility) - 1, 0);
+        var excess = Vec.Max(CalmVolatility.GetRelative(i, MarketVolatility[i]) - 1, 0);
         var byVolatility = Vec.Min(1 + p.VolatilityCoupling * excess, p.MaxVolatilityDemand);
         return Vec.Max(byVolatility, external) * Vec.Min(external, 1);
     }

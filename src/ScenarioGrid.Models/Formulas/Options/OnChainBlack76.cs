@@ -2,26 +2,7 @@ using System.Numerics;
 
 namespace ScenarioGrid.Models.Formulas.Options;
 
-/// <summary>The fixed-point maths library with which a contract prices options.</summary>
-public enum OnChainLibrary
-{
-    /// <summary>The lyra-utils library, which Derive uses.</summary>
-    LyraUtils,
-
-    /// <summary>
-    /// The Solady library, combined for this project with a cheap approximation of the normal distribution.
-    /// </summary>
-    Solady,
-
-    /// <summary>
-    /// The library of Premia v2, with binary fixed-point numbers and an approximate normal distribution.
-    /// </summary>
-    Premia,
-}
-
-/// <summary>
-/// Black-76 pricing in the integer arithmetic of a smart contract, with its gas cost and its numerical error.
-/// </summary>
+/// <summary>Black-76 pricing in the integer arithmetic of a smart contract, with its numerical error.</summary>
 /// <remarks>
 /// <para>F is the forward, K the strike, D the discount factor and N the standard normal distribution function.</para>
 /// <code>
@@ -31,11 +12,7 @@ public enum OnChainLibrary
 /// put  = call + D * (K - F)
 /// </code>
 /// <para>The call is clamped to [0, D * F], and the put to [0, D * K].</para>
-/// <para>
-/// Prices match Black76.sol of lyra-utils to the last digit. Gas is for one call and one put, as the median over 432
-/// options. It was measured on the bytecode for lyra-utils (4746) and Premia v2 (20,400). For Solady it is the sum of
-/// the functions used (exp 403, ln 520, sqrt 381) plus 800 for the rest (assumed, not calibrated).
-/// </para>
+/// <para>Prices match Black76.sol of lyra-utils, which Derive uses, to the last digit.</para>
 /// <para>Source: F. Black, "The pricing of commodity contracts", Journal of Financial Economics 3 (1976); lyra-utils,
 /// Black76.sol.</para>
 /// </remarks>
@@ -45,37 +22,25 @@ internal static class OnChainBlack76
 
     private static readonly BigInteger Unit = OnChainMath.Unit;
 
-    private static readonly Dictionary<OnChainLibrary, Lazy<double>> Errors =
-        Enum.GetValues<OnChainLibrary>().ToDictionary(l => l, l => new Lazy<double>(() => MeasureMaxError(l)));
-
-    /// <summary>Returns the gas needed to price one call and one put.</summary>
-    public static double Gas(OnChainLibrary library) => library switch
-    {
-        OnChainLibrary.LyraUtils => 4746,
-        // Each of two normal probabilities needs one exp and one sqrt. Then come one ln, one sqrt and the rest.
-        OnChainLibrary.Solady => (2 * (403 + 381)) + 520 + 381 + 800,
-        _ => 20_400,
-    };
+    private static readonly Lazy<double> Error = new(MeasureMaxError);
 
     /// <summary>
-    /// Returns the largest pricing error, as a share of the forward, over 432 options. They have expiries from an hour
-    /// to a year, volatilities from 20 to 200 % and strikes from half to twice the forward. An error below 1e-15 is not
-    /// measurable and is returned as 0.
+    /// The largest pricing error, as a share of the forward, over 432 options. They have expiries from an hour to a
+    /// year, volatilities from 20 to 200 % and strikes from half to twice the forward.
     /// </summary>
-    public static double MaxError(OnChainLibrary library) => Errors[library].Value;
+    public static double MaxError => Error.Value;
 
     /// <summary>
     /// Computes the prices of a call and a put, and the delta of the call. Apart from the time, all numbers have 18
     /// decimals.
     /// </summary>
-    /// <param name="library">Maths library to use.</param>
     /// <param name="seconds">Time to expiry.</param>
     /// <param name="discount">Discount factor to expiry.</param>
     /// <param name="volatility">Annualised volatility.</param>
     /// <param name="forward">Forward, positive.</param>
     /// <param name="strike">Strike, positive.</param>
-    public static OnChainOptionPrices Price(OnChainLibrary library, long seconds,
-        BigInteger discount, BigInteger volatility, BigInteger forward, BigInteger strike)
+    public static OnChainOptionPrices Price(
+        long seconds, BigInteger discount, BigInteger volatility, BigInteger forward, BigInteger strike)
     {
         var deviation = volatility * OnChainMath.Sqrt(seconds * Unit / YearSeconds) / Unit;
         deviation = BigInteger.Max(deviation, 1);
@@ -87,8 +52,8 @@ internal static class OnChainBlack76
         if (deviation < 24 * Unit)
         {
             var d = ((((deviation >> 1) * deviation / Unit) - OnChainMath.Log(ratio)) * Unit) / deviation;
-            delta = Normal(library, d);
-            call = BigInteger.Max(delta - (ratio * Normal(library, d - deviation) / Unit), 0);
+            delta = OnChainMath.Normal(d);
+            call = BigInteger.Max(delta - (ratio * OnChainMath.Normal(d - deviation) / Unit), 0);
         }
 
         var put = BigInteger.Max(call + ratio - Unit, 0);
@@ -96,10 +61,7 @@ internal static class OnChainBlack76
             BigInteger.Min(call * maxCall / Unit, maxCall), BigInteger.Min(put * maxCall / Unit, maxPut), delta);
     }
 
-    private static BigInteger Normal(OnChainLibrary library, BigInteger x) =>
-        library == OnChainLibrary.LyraUtils ? OnChainMath.Normal(x) : OnChainMath.NormalApproximate(x);
-
-    private static double MeasureMaxError(OnChainLibrary library)
+    private static double MeasureMaxError()
     {
         long[] times = [3600, 86_400, 604_800, 2_592_000, 7_776_000, YearSeconds];
         double[] strikes = [0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.3, 1.5, 1.75, 2];
@@ -112,14 +74,13 @@ internal static class OnChainBlack76
                 foreach (var strike in strikes)
                 {
                     var exact = Black76.Price(1, strike, -LaneMath.Log(strike), deviation, 1, out _)[0];
-                    var (call, _, _) = Price(
-                        library, seconds, Unit, percent * Unit / 100, Unit, (BigInteger)(strike * 1e18));
+                    var (call, _, _) = Price(seconds, Unit, percent * Unit / 100, Unit, (BigInteger)(strike * 1e18));
                     worst = Math.Max(worst, Math.Abs(((double)call * 1e-18) - exact));
                 }
             }
         }
 
-        return worst < 1e-15 ? 0 : worst;
+        return worst;
     }
 }
 

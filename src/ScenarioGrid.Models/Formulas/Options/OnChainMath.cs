@@ -12,14 +12,12 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <item>ln splits x into 2^k * m. It approximates ln(m) by a rational function and adds k * ln(2).</item>
 /// <item>The normal distribution function is the density times a rational function up to |x| = 7.07, and uses a
 /// continued fraction beyond that.</item>
-/// <item>Its cheaper approximation is density(x) / (0.226 + 0.64 * |x| + 0.33 * sqrt(x^2 + 3)) for x below 0.</item>
 /// </list>
 /// <para>The long integer constants are copied from the contracts.</para>
 /// <para>These functions are exact but slow. Use them to precompute tables, never within a tick.</para>
 /// <para>Sources: R. Bloemen, "2π.com: Numbers in fixed point" (exp, ln of Solady @ab96a830 and lyra-utils); J. F.
 /// Hart, "Computer Approximations" (1968), in the form of G. West, "Better approximations to cumulative normal
-/// functions", Wilmott (2005), for the normal distribution of lyra-utils; A. K. Choudhury, "A simple approximation to
-/// the area under standard normal curve", Mathematics and Statistics 2 (2014), for that of Premia v2.</para>
+/// functions", Wilmott (2005), for the normal distribution of lyra-utils.</para>
 /// </remarks>
 internal static class OnChainMath
 {
@@ -43,12 +41,7 @@ internal static class OnChainMath
         "401686690394027663651624208769553", "204048457590392012362485061816622", "31853899698501571402653359427138",
         "909429971244387300277376558375");
 
-    private static readonly BigInteger[] ExpDenominator = ParseAll(
-        "-2855989394907223263936484059900", "50020603652535783019961831881945", "-533845033583426703283633433725380",
-        "3604857256930695427073651918689429", "-14423608567350463180887372962807573",
-        "26449188498355588339934803723976023");
-
-    private static readonly BigInteger[] LyraExpNumerator = ParseAll(
+    private static readonly BigInteger[] ExpNumerator = ParseAll(
         "2772001395605857295435445496992", "44335888930127919016834873520032", "398888492587501845352592340339721",
         "1993839819670624470859228494792842");
 
@@ -64,30 +57,9 @@ internal static class OnChainMath
     /// <summary>One, in 18 decimals.</summary>
     public static BigInteger Unit { get; } = BigInteger.Pow(10, 18);
 
-    /// <summary>Computes exp(x) as Solady does.</summary>
+    /// <summary>Computes exp(x) as lyra-utils does.</summary>
     /// <param name="x">Below 135.3, in 18 decimals.</param>
     public static BigInteger Exp(BigInteger x)
-    {
-        if (x <= Parse("-41446531673892822313"))
-        {
-            return 0;
-        }
-
-        var (r, k) = Reduce(x);
-        var y = r + Parse("1346386616545796478920950773328");
-        y = ((y * r) >> Bits) + Parse("57155421227552351082224309758442");
-        var p = y + r - Parse("94201549194550492254356042504812");
-        p = ((p * y) >> Bits) + Parse("28719021644029726153956944680412240");
-        p = (p * r) + (Parse("4385272521454847904659076985693276") << Bits);
-        return Scale(p / Horner(ExpDenominator, r), k);
-    }
-
-    /// <summary>
-    /// Computes exp(x) as lyra-utils does. It evaluates Solady's approximation differently, and its result at 0 is
-    /// lower by one in the last digit.
-    /// </summary>
-    /// <inheritdoc cref="Exp(BigInteger)"/>
-    public static BigInteger LyraExp(BigInteger x)
     {
         if (x <= Parse("-42139678854452767551"))
         {
@@ -95,7 +67,7 @@ internal static class OnChainMath
         }
 
         var (r, k) = Reduce(x);
-        var p = (Horner(LyraExpNumerator, r) * r) + (Parse("4385272521454847904632057985693276") << Bits);
+        var p = (Horner(ExpNumerator, r) * r) + (Parse("4385272521454847904632057985693276") << Bits);
         var z = r + Parse("750530180792738023273180420736");
         z = ((z * r) >> Bits) + Parse("32788456221302202726307501949080");
         var w = r - Parse("2218138959503481824038194425854");
@@ -138,7 +110,7 @@ internal static class OnChainMath
     }
 
     /// <summary>Computes the standard normal density as lyra-utils does.</summary>
-    public static BigInteger Density(BigInteger x) => LyraExp(-HalfSquare(x)) * Unit / 2506628274631000502;
+    public static BigInteger Density(BigInteger x) => Exp(-HalfSquare(x)) * Unit / 2506628274631000502;
 
     /// <summary>Computes the standard normal distribution function as lyra-utils does.</summary>
     public static BigInteger Normal(BigInteger x)
@@ -149,7 +121,7 @@ internal static class OnChainMath
             return x <= 0 ? 0 : Unit;
         }
 
-        var e = (LyraExp(-HalfSquare(size)) << 46) / FiveTo18;
+        var e = (Exp(-HalfSquare(size)) << 46) / FiveTo18;
         var z = (size << 46) / FiveTo18;
         BigInteger tail;
         if (z < (7071067811865470000 * (BigInteger.One << 46)) / FiveTo18)
@@ -168,18 +140,6 @@ internal static class OnChainMath
         }
 
         tail = (tail * FiveTo18) >> 46;
-        return x <= 0 ? tail : Unit - tail;
-    }
-
-    /// <summary>
-    /// Computes Premia v2's approximation of the normal distribution function, whose error is up to 0.00014. Premia
-    /// uses binary fixed point and this method uses 18 decimals, which affects fewer than the last ten digits.
-    /// </summary>
-    public static BigInteger NormalApproximate(BigInteger x)
-    {
-        var size = BigInteger.Abs(x);
-        var denominator = (2260 * Unit) + (6400 * size) + (3300 * Sqrt((size * size / Unit) + (3 * Unit)));
-        var tail = 3989 * Unit * Exp(-HalfSquare(size)) / denominator;
         return x <= 0 ? tail : Unit - tail;
     }
 

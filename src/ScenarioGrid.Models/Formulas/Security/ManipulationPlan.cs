@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Formulas.Security;
@@ -30,9 +31,9 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// <para>The exponential average of the price sums exp(k * L) - 1 with the same weights, as a geometric series.</para>
 /// <para>
 /// A target below 1 needs a spot multiple below 1, and uses the same sums with -L in place of L. For an average of
-/// prices, a target is unreachable if it needs a q that is not positive. With a move limit, 60 bisection steps on [0,
-/// 41] find the smallest |ln q|, and the target is unreachable if the sum falls short at the upper end. Multiples refer
-/// to the end of the holding time. After that, a truncated oracle returns to the fair price slowly.
+/// prices, a target is unreachable if it needs a q that is not positive. So is any target that needs |ln q| above 88.7,
+/// the range of Uniswap v3. With a move limit, 60 bisection steps find the smallest |ln q|. Multiples refer to the end
+/// of the holding time. After that, a truncated oracle returns to the fair price slowly.
 /// </para>
 /// <para>
 /// Source: Bentley (Euler, 2021) for the arithmetic and geometric means. The rest was derived for this project.
@@ -40,10 +41,9 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// </remarks>
 internal static class ManipulationPlan
 {
-    /// <summary>Maximum log of a spot multiple, which corresponds to a multiple of 6e17.</summary>
-    private const double MaxLog = 41;
+    private const double MaxLog = PoolShape.MaxLogPrice;
 
-    private const double MaxSpot = 1e18;
+    private static readonly double MaxSpot = LaneMath.Exp(MaxLog);
 
     /// <summary>Returns the spot multiple that the attacker must hold.</summary>
     /// <param name="averaging">Numeric value of an <see cref="Averaging"/>.</param>
@@ -57,14 +57,14 @@ internal static class ManipulationPlan
     {
         var blocks = Vec.Min(held, window);
         var logTarget = LaneMath.Log(target);
-        var geometric = LaneMath.Exp(Vec.Clamp(logTarget * window / blocks, -MaxLog, MaxLog));
+        var geometric = LaneMath.Exp(Vec.Clamp(logTarget * window / blocks, -2 * MaxLog, 2 * MaxLog));
         var arithmetic = (window * target - (window - blocks)) / blocks;
         var unlimited = Vec.Select(Is(averaging, Averaging.Geometric), geometric, arithmetic);
         var isExponential = averaging >= (double)Averaging.ExponentialGeometric;
         if (isExponential.Any)
         {
             var heldWeight = -LaneMath.Expm1(-held / window);
-            var logAverageSpot = LaneMath.Exp(Vec.Clamp(logTarget / heldWeight, -MaxLog, MaxLog));
+            var logAverageSpot = LaneMath.Exp(Vec.Clamp(logTarget / heldWeight, -2 * MaxLog, 2 * MaxLog));
             var priceAverageSpot = 1 + (target - 1) / heldWeight;
             var averagesLogs = Is(averaging, Averaging.ExponentialGeometric);
             var exponential = Vec.Select(averagesLogs, logAverageSpot, priceAverageSpot);

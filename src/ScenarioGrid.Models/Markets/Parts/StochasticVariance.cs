@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -57,6 +58,10 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
     /// Annualised diffusion variance at the end of the tick, before the volatility multiplier is applied.
     /// </summary>
     [Bounds(0)] public Lane<PerYear> SpotVariance { get; } = Lane.State<PerYear>(p.InitialVariance);
+
+    /// <summary>The process, for the valuation of options.</summary>
+    internal PriceProcess Process =>
+        new(new(p.MeanReversion, p.VarianceMean, p.VolatilityOfVariance, p.Leverage), intensity, jumps);
 
     public void Start(int i, MarketPrice price) => price.Start(i, _risk);
 

@@ -33,7 +33,10 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
         [DelaysLosses(Multiple = 4)]
         public Quantity<Second> KeeperLatency { get; init; } = new(12);
 
-        /// <summary>Gas used by one liquidation (350k for a loan; assumed for a margin position).</summary>
+        /// <summary>
+        /// Gas used by one liquidation (350k for a loan; assumed for a margin position). For an account of options, it
+        /// is the part that does not depend on the number of positions (620k on Derive).
+        /// </summary>
         [Bounds(0, 10e6)] public Quantity<Gas> LiquidationGas { get; init; } = new(350_000);
     }
 

@@ -303,6 +303,12 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Long-run annualised variance.</summary>
     [Bounds(0)] public Lane<PerYear> LongRunVariance { get; } = Lane.Output<PerYear>();
 
+    /// <summary>Long-run volatility, which counts as calm for the instances that state no calmVolatility.</summary>
+    [Bounds(0)] public Lane<Volatility> NormalVolatility { get; } = Lane.Output<Volatility>();
+
+    /// <summary>The parameter dailyVolume in tokens at the initial price, or 0 if it is not stated.</summary>
+    [Bounds(0)] public Lane<Token> DailyTokens { get; } = Lane.Output<Token>(p.DailyVolume / p.Spot);
+
     /// <summary>
     /// Annual volatility from systemic jumps. It is negative for a market whose systemicLoading is negative.
     /// </summary>
@@ -336,6 +342,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         CurrentVariance[i] = Variance[i];
         Volatility[i] = Vec.Sqrt(Variance[i]);
         LongRunVariance[i] = risk.Variance + SystemicVariance;
+        NormalVolatility[i] = Vec.Sqrt(LongRunVariance[i]);
         SystemicRisk[i] = Math.CopySign(Math.Sqrt(SystemicVariance), p.SystemicLoading);
 
         // If the process has no mean-reversion speed, use the decay rate of the realised variance.

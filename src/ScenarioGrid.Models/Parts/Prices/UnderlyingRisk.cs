@@ -14,6 +14,7 @@ public sealed class UnderlyingRisk : Part
     {
         market.CurrentVariance[i] += InheritedVariance[i];
         market.LongRunVariance[i] += InheritedVariance[i];
+        market.NormalVolatility[i] = Vec.Sqrt(market.LongRunVariance[i]);
         market.SystemicRisk[i] += InheritedSystemicRisk[i];
     }
 }

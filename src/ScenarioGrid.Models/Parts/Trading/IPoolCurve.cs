@@ -17,6 +17,15 @@ public interface IPoolCurve
     /// <summary>True if one of the reserves can be exhausted.</summary>
     static virtual bool IsBounded => false;
 
+    /// <summary>True if a swap moves the price through ranges without liquidity, at no cost.</summary>
+    static virtual bool HasGaps => false;
+
+    /// <summary>
+    /// Number of swaps into which a manipulator divides its push. If the fee stays in the coin that is paid out, one
+    /// large swap would refill the reserve that it is meant to drain.
+    /// </summary>
+    static virtual int SwapsPerPush => 1;
+
     /// <summary>One minus the fee. It must be set before the first trade.</summary>
     Vec Gamma { get; set; }
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -62,7 +63,7 @@ public abstract record PoolParameters : PartParameters
     [Bounds(0.001, 1)] public Quantity<Fraction> OutflowLimitPerBlock { get; init; } = new(1);
 
     /// <summary>Noise traders who trade at the pool.</summary>
-    public NoiseTraderParameters Users { get; init; } = new();
+    public NoiseTraderParameters Users { get; init; } = new() { CalmVolatility = new(CalmVolatility.Ether) };
 
     /// <summary>Liquidity providers who own the pool.</summary>
     public ProviderParameters Providers { get; init; } = new();
@@ -107,7 +108,8 @@ public enum ArbitrageTiming
 /// Then sell orders and buy orders execute block by block (see <see cref="OrderSchedule"/>). In each block, a side
 /// withdraws at most outflowLimitPerBlock of the reserve. The noise traders' buys and sells are netted at the spot
 /// price, and only the remainder moves the price. Their trades shrink in proportion when the depth falls below its
-/// initial value. Finally, the circuit breaker checks the new spot price.
+/// initial value. A manipulator trades last (see <see cref="ClosingSwap"/>). Finally, the circuit breaker checks the
+/// new spot price.
 /// </para>
 /// <para>
 /// Arbitrageurs remove the orders' price impact over refillTime (see <see cref="PoolImpact"/>). By default, they start
@@ -152,6 +154,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
 
     /// <summary>Noise traders who trade only at this pool.</summary>
     public NoiseTraders NoiseTraders { get; } = new(p.Users);
+
+    /// <summary>Swap with which a manipulator sets the closing price.</summary>
+    public ClosingSwap ClosingSwap { get; } = new();
 
     /// <summary>Liquidity providers who own the reserves.</summary>
     public LiquidityProviders LiquidityProviders { get; } = new(p.Providers);
@@ -275,15 +280,25 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         var baseAmount = curve.Base;
         var quote = curve.Quote;
         var net = ExecuteOrders(tick, i, ref curve, canTrade);
-        ports.NetFlow[i] = net + ExecuteNoiseTrades(tick, i, ref curve, canTrade);
+        net += ExecuteNoiseTrades(tick, i, ref curve, canTrade);
+        var (sold, bought, priceInGap) = ExecuteClosingSwap(tick, i, ref curve, canTrade);
+        ports.NetFlow[i] = net + (bought.In - sold.Out);
+        PoolImpact.Recover(tick, i, canTrade);
         if (p.ArbitrageLag == 0)
         {
             Arbitrage(i, ref curve, canTrade & hasLeftQueue);
         }
 
         Publish(i, ref curve);
-        ports.MeasureOrderFlow(tick, i);
         report?.Publish(ports, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees - openingFees);
+        ports.AddTrades(i, sold, bought);
+        ports.MeasureOrderFlow(tick, i);
+        if ((priceInGap > 0).Any && p.ArbitrageLag != 0)
+        {
+            ports.Spot[i] = Vec.Select(priceInGap > 0, priceInGap, ports.Spot[i]);
+            MeasureMispricing(i);
+        }
+
         LiquidityProviders.RecordFees(i, _flows.Fees, Tvl[i]);
         CircuitBreaker.Observe(tick, i, ports.Spot[i], ports.MarketPrice[i], isOpen);
     }
@@ -330,8 +345,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
             var recovery = PoolImpact.GetRecovery(tick, i);
             var sales = ports.GetSchedule(i, isSell: true, canTrade, recovery);
             var purchases = ports.GetSchedule(i, isSell: false, canTrade, recovery);
-            var blocks = tick.Seconds / ports.RefillPorts.BlockInterval[i];
-            var blockShare = p.Arbitrage ? Vec.Min(blocks, 1) : blocks;
+            var blockShare = GetBlockShare(tick, i);
             sold = ExecuteFirstBlock(i, ref curve, isSell: true, sales.First, blockShare);
             spotBeforePurchases = curve.Spot;
             bought = ExecuteFirstBlock(i, ref curve, isSell: false, purchases.First, blockShare);
@@ -342,16 +356,54 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
             bought = (bought + later.Bought).RoundTo(ports.Buy[i]);
         }
 
-        PoolImpact.Recover(tick, i, canTrade);
         var bestPrices = (spotBeforeSales * curve.Gamma, spotBeforePurchases / curve.Gamma);
         ports.Settle(i, sold, bought, bestPrices, (spotBeforeSales, spotBeforePurchases));
         return bought.In - sold.Out;
     }
 
+    /// <summary>Executes a manipulator's swap. It trades last, so it sets the closing price.</summary>
+    private ClosingFills ExecuteClosingSwap<TCurve>(
+        in Tick tick, int i, ref TCurve curve, Mask canTrade)
+        where TCurve : struct, IPoolCurve
+    {
+        var trades = canTrade & (Vec.Abs(ClosingSwap.ClosingMove[i]) > 0);
+        if (trades.None)
+        {
+            ClosingSwap.Publish(i, default, default);
+            return default;
+        }
+
+        var blockShare = GetBlockShare(tick, i);
+        ClosingSwap.ClosingOrder order = default;
+        Fill sold = default;
+        Fill bought = default;
+
+        // The outflow limit applies to the whole block, so it must not be granted to several swaps.
+        var swaps = p.OutflowLimitPerBlock < 1 ? 1 : TCurve.SwapsPerPush;
+        for (var swap = 1; swap <= swaps; swap++)
+        {
+            order = ClosingSwap.CreateOrder(i, curve, ports.MarketPrice[i], trades, share: (double)swap / swaps);
+            var baseIn = Vec.Min(order.BaseIn, ClosingSwap.ClosingSell[i] - sold.In);
+            var quoteIn = Vec.Min(order.QuoteIn, ClosingSwap.ClosingBuy[i] - bought.In);
+            sold += ExecuteFirstBlock(i, ref curve, isSell: true, baseIn, blockShare);
+            bought += ExecuteFirstBlock(i, ref curve, isSell: false, quoteIn, blockShare);
+        }
+
+        ClosingSwap.Publish(i, sold, bought);
+        return new(sold, bought, TCurve.HasGaps ? order.GetPriceInGap(curve.Spot, sold, bought) : 0);
+    }
+
     /// <summary>
-    /// Executes one side's orders of the first block. The outflow limit is multiplied by
-    /// <paramref name="blockShare"/>, which is below 1 in a part of a block and above 1 if all blocks trade as one.
+    /// Returns the multiple of the outflow limit that applies to a tick's first block. It is below 1 in a part of a
+    /// block, and above 1 if all blocks trade as one.
     /// </summary>
+    private Vec GetBlockShare(in Tick tick, int i)
+    {
+        var blocks = tick.Seconds / ports.RefillPorts.BlockInterval[i];
+        return p.Arbitrage ? Vec.Min(blocks, 1) : blocks;
+    }
+
+    /// <summary>Executes one side's orders of the first block, within a multiple of the outflow limit.</summary>
     private Fill ExecuteFirstBlock<TCurve>(int i, ref TCurve curve, bool isSell, Vec order, Vec blockShare)
         where TCurve : struct, IPoolCurve
     {
@@ -579,7 +631,15 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
             curve.PublishLadder(i);
         }
 
-        Mispricing[i] = Vec.Abs(LaneMath.Log(ports.Spot[i] / market));
+        MeasureMispricing(i);
+    }
+
+    private void MeasureMispricing(int i)
+    {
+        Mispricing[i] = Vec.Abs(LaneMath.Log(ports.Spot[i] / ports.MarketPrice[i]));
         MispricingMax[i] = Mispricing[i];
     }
+
+    /// <summary>The fills of a manipulator's swap, and the price that it leaves in a gap in liquidity, or 0.</summary>
+    private readonly record struct ClosingFills(Fill Sold, Fill Bought, Vec PriceInGap);
 }

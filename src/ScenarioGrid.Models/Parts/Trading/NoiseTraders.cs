@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -36,11 +37,13 @@ public sealed record NoiseTraderParameters : PartParameters
     [Bounds(0, 86_400)] public Quantity<Second> BusiestTime { get; init; } = new(57_600);
 
     /// <summary>
-    /// Volatility of a calm day, at which volume is normal and market makers quote their normal spread and depth. The
-    /// default is 93 % per year (ETH, hourly data, 2020 to 2023), or 2 % per year for a pegged pair.
+    /// Volatility of a calm day, at which volume is normal and market makers quote their normal spread and depth. With
+    /// none, it is the market's own long-run volatility. Pools default to the volatility for which their default
+    /// turnover was chosen: 93 % per year (ETH, hourly data, 2020 to 2023), or 2 % for a pegged pair.
     /// </summary>
-    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
-    [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
+    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)] [RiskTerm(Looser.Neither)]
+    [Bounds(0.01, 10, AllowsNone = true)]
+    public Quantity<Volatility> CalmVolatility { get; init; } = new(Quantity.None);
 }
 
 /// <summary>
@@ -81,6 +84,9 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     private double _excessPerTrade;
     private NoiseTraderFlow _flow;
 
+    /// <summary>Volatility at which the activity is normal.</summary>
+    public CalmVolatility CalmVolatility { get; } = new(p.CalmVolatility);
+
     /// <summary>Trades per second in excess of the base rate.</summary>
     public Lane<Number> ExcessRate { get; } = Lane.State<Number>();
 
@@ -117,7 +123,8 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
             return 0;
         }
 
-        var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, volatility, ExcessRate[i]));
+        var relative = CalmVolatility.GetRelative(i, volatility);
+        var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, relative, ExcessRate[i]));
         var meanBuys = mean * (1 - sellImbalance);
         var meanSells = mean * (1 + sellImbalance);
         var trades = _flow.Draw(tick.Words(Draw, i), meanBuys, meanSells, out buy, out sell);
@@ -136,18 +143,18 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
             return default;
         }
 
-        var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, volatility, ExcessRate[i]) / blocks);
+        var relative = CalmVolatility.GetRelative(i, volatility);
+        var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, relative, ExcessRate[i]) / blocks);
         _flow.Draw(words, mean, mean, out var buy, out var sell);
         return (buy, sell);
     }
 
     /// <summary>
-    /// Returns the mean number of trades per side, given that number on a calm day, the volatility and the excess trade
-    /// rate.
+    /// Returns the mean number of trades per side, given that number on a calm day, the volatility relative to that
+    /// day's and the excess trade rate.
     /// </summary>
-    public Vec MeanTradeCount(double trades, Vec volatility, Vec excess)
+    public Vec MeanTradeCount(double trades, Vec relative, Vec excess)
     {
-        var relative = volatility / p.CalmVolatility;
         var activity = p.VolumeElasticity == 1 ? relative : LaneMath.Pow(relative, p.VolumeElasticity);
         return trades * _baseActivity * activity + 0.5 * excess * _triggeredPerExcess;
     }

@@ -20,6 +20,12 @@ public sealed class PoolReport : Part
     /// <summary>Largest value of orders that the pool left unfilled in one tick.</summary>
     [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
+    /// <summary>Price to which the shape of the pool's curve refers.</summary>
+    public Lane<UsdPerToken> CurveAnchor { get; } = Lane.Output<UsdPerToken>(1);
+
+    /// <summary>Amount by which the shape of the pool's curve is multiplied.</summary>
+    public Lane<Usd> CurveScale { get; } = Lane.Output<Usd>(1);
+
     /// <summary>Records the providers' return from the arbitrage before the tick's orders.</summary>
     public void Open(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec gainOutsideReserves) =>
         LpReturn[i] = GetReturn(ports, i, before, gainOutsideReserves);

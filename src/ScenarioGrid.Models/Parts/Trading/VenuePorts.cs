@@ -80,7 +80,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>
     /// Price before fees. For a pool, this is the marginal price. For an order book, it is the mid price, or the market
     /// makers' reference price if one side is empty. Senders see it before the tick's orders, and measures after them.
-    /// A book that is being manipulated closes at the price of the manipulator's last trade.
+    /// A venue that is being manipulated closes at the price of the manipulator's last trade.
     /// </summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Output<UsdPerToken>(1);
 
@@ -285,6 +285,16 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         var perDepth = 1 / Vec.Max(InitialDepthAt2Percent[i], 1);
         FlowToDepth[i] = Vec.Abs(TotalOrderFlow[i]) * perDepth;
         HourlyFlowToDepth[i] = Vec.Abs(HourlyOrderFlow[i]) * perDepth;
+    }
+
+    /// <summary>Adds trades that settle separately from the orders to the totals of this tick.</summary>
+    public void AddTrades(int i, Fill sold, Fill bought)
+    {
+        OrderFlow[i] += bought.In - sold.Out;
+        SoldBase[i] += sold.In;
+        Proceeds[i] += sold.Out;
+        SpentQuote[i] += bought.In;
+        BoughtBase[i] += bought.Out;
     }
 
     /// <summary>Returns the combined liquidity multiplier of shocks and the market regime.</summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Prices;
+
 namespace ScenarioGrid.Models.Services.Parts;
 
 /// <summary>Parameters of the arrival rate of requests.</summary>
@@ -13,10 +15,10 @@ public sealed record TrafficParameters : PartParameters
     [Bounds(0, 5)] public Quantity<Number> VolatilityElasticity { get; init; } = new(1.5);
 
     /// <summary>
-    /// Volatility at which the load equals the base load. The default is that of hourly ETH returns in 2020-2023.
+    /// Volatility at which the load equals the base load. With none, it is the market's own long-run volatility.
     /// </summary>
-    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
-    [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
+    [RiskTerm(Looser.Neither)] [Bounds(0.01, 10, AllowsNone = true)]
+    public Quantity<Volatility> CalmVolatility { get; init; } = new(Quantity.None);
 
     /// <summary>Load during a burst, as a multiple of the load between bursts.</summary>
     [Bounds(1, 100)] public Quantity<Number> BurstMultiple { get; init; } = new(5);
@@ -49,6 +51,9 @@ public sealed class Traffic(TrafficParameters p) : Part
     /// </summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", 0);
 
+    /// <summary>Volatility at which the load equals the base load.</summary>
+    public CalmVolatility CalmVolatility { get; } = new(p.CalmVolatility);
+
     /// <summary>Multiplier on the rate of new requests.</summary>
     public Lane<Number> LoadMultiple { get; } = Lane.StressInput<Number>(1);
 
@@ -73,7 +78,7 @@ public sealed class Traffic(TrafficParameters p) : Part
     {
         var switches = tick.Uniform(draw, i) < Vec.Select(IsBurst[i], _endProbability, _startProbability);
         IsBurst[i] ^= switches;
-        var ratio = Vec.Select(MarketVolatility[i] > 0, MarketVolatility[i] * (1 / p.CalmVolatility), 1);
+        var ratio = Vec.Select(MarketVolatility[i] > 0, CalmVolatility.GetRelative(i, MarketVolatility[i]), 1);
         var volatilityMultiple = Vec.Min(LaneMath.Pow(ratio, p.VolatilityElasticity), MaxVolatilityMultiple);
         var burstMultiple = Vec.Select(IsBurst[i], p.BurstMultiple, 1);
         return p.BaseLoad * volatilityMultiple * Vec.Max(LoadMultiple[i], 0) * burstMultiple;

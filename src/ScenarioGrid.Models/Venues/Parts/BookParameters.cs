@@ -2,14 +2,11 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues.Parts;
 
-/// <summary>The rule that determines the priority of orders at the same price.</summary>
+/// <summary>The way in which orders are matched.</summary>
 public enum Matching
 {
-    /// <summary>Price-time priority: at each price, the oldest order is filled first.</summary>
+    /// <summary>Continuous matching with price-time priority.</summary>
     PriceTime,
-
-    /// <summary>Pro-rata matching: at each price, all orders are filled in proportion to their size.</summary>
-    ProRata,
 
     /// <summary>
     /// One uniform-price batch auction per tick. No order has time priority, so there is no race for stale quotes.
@@ -116,12 +113,8 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// </summary>
     [Bounds(0, 0.01)] public Quantity<Fraction> TakerFee { get; init; } = new(0.0002);
 
-    /// <summary>Rule that determines the priority of orders at the same price.</summary>
+    /// <summary>Way in which orders are matched: continuously or in batch auctions.</summary>
     public Matching Matching { get; init; } = Matching.PriceTime;
-
-    /// <summary>Size of the maker order at the best price whose queue position is tracked.</summary>
-    [NumericalSetting]
-    [Bounds(1, 1e9)] public Quantity<Usd> TrackedSize { get; init; } = new(100);
 
     /// <summary>Time from a match in the book to its settlement on the chain (assumed to be one block).</summary>
     [DelaysLosses]
@@ -147,17 +140,6 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// <summary>Noise traders who trade only at this venue.</summary>
     public NoiseTraderParameters Users { get; init; } = new() { Excitation = new(0.6) };
 
-    /// <summary>
-    /// Largest order that counts as small in the effective spread measures. All orders of a block are netted and
-    /// count as one.
-    /// </summary>
-    [NumericalSetting]
-    [Bounds(1, 1e9)] public Quantity<Usd> SizeSmall { get; init; } = new(10_000);
-
-    /// <summary>Smallest order that counts as large in the effective spread measures.</summary>
-    [NumericalSetting]
-    [Bounds(1, 1e11)] public Quantity<Usd> SizeLarge { get; init; } = new(250_000);
-
     /// <summary>Relative distance from the best price to the end of the last level.</summary>
     internal double PriceRange => QuoteGrid.Distance(TickSize, TickGrowth, (int)Levels);
 
@@ -169,12 +151,6 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
             yield return ("tickGrowth", $"tickGrowth is {TickGrowth.Value:0.####}: {Levels.Value} levels with a "
                 + $"tickSize of {TickSize.Value:0.######} span a price range of {PriceRange:0.####}, "
                 + $"but the maximum is {MaxPriceRange}; reduce tickGrowth, tickSize or levels");
-        }
-
-        if (SizeSmall > SizeLarge)
-        {
-            yield return ("sizeSmall",
-                $"sizeSmall is {SizeSmall.Value:0.##} USD; it must not be above sizeLarge, {SizeLarge.Value:0.##} USD");
         }
     }
 }

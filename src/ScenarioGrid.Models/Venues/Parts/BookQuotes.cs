@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.Amm;
+
 namespace ScenarioGrid.Models.Venues.Parts;
 
 /// <summary>The ports through which a manipulator reads an order book and sets its closing price.</summary>
@@ -8,9 +10,6 @@ namespace ScenarioGrid.Models.Venues.Parts;
 /// <param name="p">Parameters of the book.</param>
 public sealed class BookQuotes(BookParameters p) : Part
 {
-    /// <summary>Bound on the log of a manipulated price's ratio to the market price, which keeps it finite.</summary>
-    private const double MaxLogMove = 50;
-
     /// <summary>Base that each side shows without any trades. It is 0 if the book has a pool.</summary>
     [Bounds(0)] public Lane<Token> BookSize { get; } = Lane.Output<Token>();
 
@@ -52,5 +51,5 @@ public sealed class BookQuotes(BookParameters p) : Part
 
     /// <summary>Returns the price nearest to the manipulator's target that the remaining quotes allow.</summary>
     public Vec GetManipulatedPrice(int i, Vec marketPrice, Vec bid, Vec ask) =>
-        Vec.Clamp(marketPrice * LaneMath.Exp(Vec.Clamp(WashTradeMove[i], -MaxLogMove, MaxLogMove)), bid, ask);
+        Vec.Clamp(marketPrice * PoolShape.ToPrice(WashTradeMove[i]), bid, ask);
 }

@@ -334,12 +334,6 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     }
 
     /// <summary>
-    /// Returns the size at the best quoted price. For a shape, this is the depth that corresponds to the first level.
-    /// </summary>
-    public Vec SizeAtTouch(int i) =>
-        _shape is null ? Sizes[i] : Vec.Max(_grid.Weight[0] * TargetSize - ConsumedDepth[i], 0);
-
-    /// <summary>
     /// Writes the combined depth of this side and the pool at each of the price distances of
     /// <see cref="LiquidityLadder"/>. Returns the total base of the asks or the total value of the bids.
     /// </summary>

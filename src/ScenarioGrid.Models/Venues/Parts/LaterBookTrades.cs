@@ -94,10 +94,7 @@ internal readonly struct LaterBookTrades(
         var isSell = !TSide.IsAsk;
         var slice = run.Slice;
         var output = Vec.Where(slice > 0, side.GetOutput(run, recovery.Share));
-        var spot = ports.Spot[i];
         var fair = ports.MarketPrice[i];
-        var value = (isSell ? slice * spot : slice) / shareAfterFee;
-        book.EffectiveSpreads.Add(i, value, value - (isSell ? output : output * spot), run.Blocks);
         var matched = run.Blocks * (isSell ? output : slice);
         book.Matched += matched;
         book.BookSettlement.FailedSettlements[i] += settlement.FailureProbability * matched;

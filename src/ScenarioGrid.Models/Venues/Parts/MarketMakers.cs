@@ -37,7 +37,8 @@ namespace ScenarioGrid.Models.Venues.Parts;
 /// </para>
 /// <para>
 /// Depth near the mid price fell by 18 % (Coinbase), 25 % (Binance) and 57 % (Kraken) during the collapse of FTX, and
-/// by about 98 % at the worst moment of 10 October 2025 (Kaiko). The equations are specific to ScenarioGrid.
+/// by about 98 % at the worst moment of 10 October 2025 (Kaiko). The equations are specific to ScenarioGrid, and are
+/// not fitted to these events. For a real book, give its depth to an <c>aggregator-venue</c>.
 /// </para>
 /// </remarks>
 public sealed class MarketMakers(BookParameters p) : Part
@@ -95,12 +96,12 @@ public sealed class MarketMakers(BookParameters p) : Part
     }
 
     /// <summary>
-    /// Updates the market makers' depth from the market price, its volatility and the liquidity multiplier of shocks
-    /// and regimes. Returns the depth as a multiple of the calm depth.
+    /// Updates the market makers' depth from the market price, its volatility relative to the calm one, and the
+    /// liquidity multiplier of shocks and regimes. Returns the depth as a multiple of the calm depth.
     /// </summary>
-    public Vec UpdateDepth(int i, Vec price, Vec volatility, Vec liquidityMultiple)
+    public Vec UpdateDepth(int i, Vec price, Vec relativeVolatility, Vec liquidityMultiple)
     {
-        _excessVolatility = Vec.Max(volatility / p.Users.CalmVolatility - 1, 0);
+        _excessVolatility = Vec.Max(relativeVolatility - 1, 0);
         var drawdown = 1 - price / UpdateHigh(i, price);
         var target = TargetLogDepth(_excessVolatility, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
         if (!Vec.Equal(liquidityMultiple, 1).All)
@@ -153,17 +154,13 @@ public sealed class MarketMakers(BookParameters p) : Part
         return (hasJump, hasJump.Any ? price * LaneMath.Exp((_jump - _gap) * _lag.Lag - _jump) : price);
     }
 
-    /// <summary>
-    /// Updates the quotes. Returns the paths on which the quoted prices, and therefore the queues, are unchanged.
-    /// </summary>
-    public Mask UpdateQuotes(int i, Vec price, Vec volatility)
+    /// <summary>Updates the quotes.</summary>
+    public void UpdateQuotes(int i, Vec price, Vec volatility)
     {
-        var before = Anchor[i];
         Anchor[i] = (_lag.Residual > 0).Any ? price * LaneMath.Exp(-_gap * _lag.Residual) : price;
         var meanMove = StaleQuote.MeanMove(volatility, _lag.Seconds);
         var widened = Vec.Max(p.HalfSpread * (1 + p.SpreadSensitivity * _excessVolatility), meanMove);
         QuotedHalfSpread[i] = Vec.Min(widened, MaxHalfSpread);
-        return Vec.Abs(Anchor[i] - before) < 0.5 * p.TickSize * before;
     }
 
     /// <summary>Records the price and returns the 24-hour high.</summary>

@@ -21,8 +21,7 @@ namespace ScenarioGrid.Models.Venues.Parts;
 /// publish   the remaining depth is published, and the matches are sent to the chain (see BookSettlement)
 /// </code>
 /// <para>
-/// Price-time and pro-rata matching give takers the same prices and differ only in the makers' queue priority (see
-/// TrackedOrders). A batch auction fills all orders of a tick, including those of noise traders, at the marginal price.
+/// A batch auction fills all orders of a tick, including those of noise traders, at the marginal price.
 /// Stale quotes are not sniped in a batch auction, because the snipers outbid each other.
 /// </para>
 /// <para>
@@ -57,8 +56,6 @@ public sealed class OrderBook : Part
     private double _seconds;
     private Vec _fair;
     private Vec _manipulatedPrice;
-    private Vec _bestAskSize;
-    private Vec _bestBidSize;
     private Vec _repeats = 1;
     private Vec _noiseBlocks = 1;
     private Mask _chainUp;
@@ -78,8 +75,6 @@ public sealed class OrderBook : Part
         Bids = new BookSide<Bid>(p);
         NoiseTraders = new NoiseTraders(p.Users);
         MarketMakers = new MarketMakers(p);
-        TrackedOrders = new TrackedOrders(p);
-        EffectiveSpreads = new EffectiveSpreads(p);
         BookSettlement = new BookSettlement(p);
         BookQuotes = new BookQuotes(p);
         _capitalPerSide = 0.5 * capital * p.Liquidity;
@@ -98,12 +93,6 @@ public sealed class OrderBook : Part
 
     /// <summary>Market makers who supply the quotes.</summary>
     public MarketMakers MarketMakers { get; }
-
-    /// <summary>Maker orders whose queue position is tracked.</summary>
-    public TrackedOrders TrackedOrders { get; }
-
-    /// <summary>Effective spreads paid by takers.</summary>
-    public EffectiveSpreads EffectiveSpreads { get; }
 
     /// <summary>On-chain settlement of the matches.</summary>
     public BookSettlement BookSettlement { get; }
@@ -167,9 +156,6 @@ public sealed class OrderBook : Part
     /// <summary>Quote committed to the bids.</summary>
     public Lane<Usd> BidValue { get; } = Lane.State<Usd>();
 
-    /// <summary>True if the market makers kept their prices in this tick, and so their places in the queues.</summary>
-    public FlagLane ArePricesUnchanged { get; } = FlagLane.State();
-
     /// <summary>Paths on which the venue accepts orders. A pool keeps trading while the sequencer is down.</summary>
     internal Mask IsUp => Pool.Exists ? _chainUp : _bookUp;
 
@@ -223,7 +209,8 @@ public sealed class OrderBook : Part
         var sequencerIsUp = SequencerIsUp[i];
         Clear(i);
         var sigma = _ports.MarketVolatility[i];
-        var multiple = MarketMakers.UpdateDepth(i, _fair, sigma, _ports.TargetLiquidityMultiple(i));
+        var relativeVolatility = NoiseTraders.CalmVolatility.GetRelative(i, sigma);
+        var multiple = MarketMakers.UpdateDepth(i, _fair, relativeVolatility, _ports.TargetLiquidityMultiple(i));
         var stalePrice = MarketMakers.StalePrice(tick, i, _fair);
         var jumpLoss = GetJumpLoss(i);
         Asks.TargetSize = _capitalPerSide * multiple / _fair;
@@ -248,7 +235,7 @@ public sealed class OrderBook : Part
             MakerLoss[i] = Vec.Select(jumpLoss > 0, jumpLoss, (asks.Loss + loss) * blocks);
         }
 
-        ArePricesUnchanged[i] = MarketMakers.UpdateQuotes(i, _fair, sigma);
+        MarketMakers.UpdateQuotes(i, _fair, sigma);
         SetTopPrices(MarketMakers.Anchor[i], MarketMakers.QuotedHalfSpread[i]);
 
         // Sniped bids leave the book at their stale price. All other bids are revalued at their new price.
@@ -293,8 +280,6 @@ public sealed class OrderBook : Part
     /// </summary>
     public void Trade(in Tick tick, int i)
     {
-        _bestAskSize = Asks.SizeAtTouch(i);
-        _bestBidSize = Bids.SizeAtTouch(i);
         var draws = tick.Words(SettlementDraw, i);
         var failureProbability = BookSettlement.FailureProbability(_ports.MarketVolatility[i]);
         var isBatch = _p.Matching == Matching.Batch;
@@ -329,15 +314,9 @@ public sealed class OrderBook : Part
         _ports.MeasureOrderFlow(tick, i);
     }
 
-    /// <summary>
-    /// Updates the tracked maker orders, sends the tick's matches to the chain and publishes the results.
-    /// </summary>
+    /// <summary>Sends the tick's matches to the chain and publishes the results.</summary>
     public void Close(in Tick tick, int i)
     {
-        var asks = new TouchChange(_bestAskSize, Asks.SizeAtTouch(i), Asks.TopPrice);
-        var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
-        var blocks = _seconds / _ports.RefillPorts.BlockInterval[i];
-        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, blocks);
         BookSettlement.Settle(tick, i, _chainUp, Matched, _noiseBlocks, _ports.RefillPorts.BlockInterval[i]);
         Publish(tick, i);
         _ports.Spot[i] = Vec.Select(_manipulatedPrice > 0, _manipulatedPrice, _ports.Spot[i]);
@@ -588,10 +567,6 @@ public sealed class OrderBook : Part
 
         var sold = FilledAmount(sell, sellNet, sellLeft);
         var spent = FilledAmount(buy, buyNet, buyLeft);
-        Vec matchedSellValue = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
-        Vec matchedBuyValue = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
-        EffectiveSpreads.Add(i, matchedSellValue, matchedSellValue - quoteOut, _repeats);
-        EffectiveSpreads.Add(i, matchedBuyValue, matchedBuyValue - baseOut * mid, _repeats);
         Flows.Fees += (1 - _shareAfterFee) * (sold * mid + spent);
         Flows.Volume += sold * mid + spent;
         _ports.NetFlow[i] += spent - sold * mid;

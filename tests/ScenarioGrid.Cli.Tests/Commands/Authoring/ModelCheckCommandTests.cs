@@ -35,6 +35,18 @@ public class ModelCheckCommandTests
         Assert.False(File.Exists(folder["out.yaml"]));
     }
 
+    [Fact]
+    public async Task A_replay_names_the_constants_and_the_actions_that_it_ignores()
+    {
+        using var folder = new TempFolder();
+        var model = Repository.Path("examples", "model-checking", "lending.yaml");
+
+        var ended = await ConsoleRun.RunAsync("model-check", model, "--replay", folder["out.yaml"]);
+
+        Assert.Matches(@"ignores the constants .*\bG=", ended.Expect(ExitCode.LimitViolated).Error);
+        Assert.Matches("ignores the actions (?!.*price-falls)", ended.Error);
+    }
+
     [Theory]
     [InlineData("table")]
     [InlineData("json")]

@@ -118,13 +118,11 @@ public class VenueDepthTests
         var (attack, harness) = Open(multiple, unwindImpact: 1e-4);
         harness.Connect("target/venue|venues", venue).Start().Step();
         pool.Step();
-        Assert.Equal(multiple * Price, Value(ports.Spot), 0.01 * multiple * Price);
+        Assert.Equal(multiple * Price, Value(ports.Spot), 1e-9 * multiple * Price);
         var spent = Value(ports.SpentQuote) - Value(ports.Proceeds);
         var paid = spent + Price * (Value(ports.SoldBase) - Value(ports.BoughtBase));
         Assert.Equal(loss, paid, 0.02 * loss);
-
-        // The attacker assumes that liquidity is uniform between two ladder points.
-        Assert.Equal(paid, Value(attack.ExpectedCost), 0.06 * paid);
+        Assert.Equal(paid, Value(attack.ExpectedCost), 1e-3 * paid);
     }
 
     [Theory]

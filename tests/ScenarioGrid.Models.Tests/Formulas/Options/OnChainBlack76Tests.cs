@@ -11,8 +11,7 @@ public class OnChainBlack76Tests
     [Fact]
     public void An_at_the_money_price_matches_the_contract()
     {
-        var (call, put, delta) = OnChainBlack76.Price(
-            OnChainLibrary.LyraUtils, 604_800, Unit, Unit, 1500 * Unit, 1500 * Unit);
+        var (call, put, delta) = OnChainBlack76.Price(604_800, Unit, Unit, 1500 * Unit, 1500 * Unit);
 
         Assert.Equal(BigInteger.Parse("82805080668634486500"), call);
         Assert.Equal(call, put);
@@ -24,8 +23,7 @@ public class OnChainBlack76Tests
     [Fact]
     public void An_out_of_the_money_price_matches_the_contract()
     {
-        var (call, put, _) = OnChainBlack76.Price(OnChainLibrary.LyraUtils, 2_592_000, 999178419873700600, Unit / 4,
-            1000 * Unit, 1200 * Unit);
+        var (call, put, _) = OnChainBlack76.Price(2_592_000, 999178419873700600, Unit / 4, 1000 * Unit, 1200 * Unit);
 
         Assert.Equal(0.137082128426579297, (double)call * 1e-18, 1e-12);
         Assert.Equal(199.972766103166719631, (double)put * 1e-18, 1e-12);
@@ -35,28 +33,18 @@ public class OnChainBlack76Tests
     public void Prices_satisfy_put_call_parity() =>
         Gen.Select(Gen.Int[500, 4000], Gen.Int[3600, 31_536_000], Gen.Int[10, 200]).Sample((strike, seconds, percent) =>
         {
-            foreach (var library in Enum.GetValues<OnChainLibrary>())
-            {
-                var (call, put, _) = OnChainBlack76.Price(
-                    library, seconds, Unit, percent * Unit / 100, 2000 * Unit, strike * Unit);
-                Assert.Equal(2000 - strike, (double)(call - put) * 1e-18, 1e-3);
-            }
+            var (call, put, _) = OnChainBlack76.Price(seconds, Unit, percent * Unit / 100, 2000 * Unit, strike * Unit);
+            Assert.Equal(2000 - strike, (double)(call - put) * 1e-18, 1e-3);
         });
 
-    // The errors were measured on the bytecode for a forward of 2000. At one year and a volatility of 200 %, Premia v2
-    // is off by 0.571 USD and lyra-utils by 1.7e-13.
+    // On the bytecode, a price of 2000 is off by 1.7e-13 at one year and a volatility of 200 %.
     [Fact]
-    public void The_approximate_normal_distribution_causes_an_error_of_about_half_a_dollar()
-    {
-        Assert.Equal(0, OnChainBlack76.MaxError(OnChainLibrary.LyraUtils));
-        Assert.Equal(0.571, 2000 * OnChainBlack76.MaxError(OnChainLibrary.Premia), 0.02);
-    }
+    public void The_largest_error_is_that_of_rounding() => Assert.InRange(OnChainBlack76.MaxError, 1e-17, 1e-14);
 
     [Fact]
     public void An_extreme_volatility_makes_a_call_worth_the_forward()
     {
-        var (call, put, _) = OnChainBlack76.Price(
-            OnChainLibrary.LyraUtils, 31_536_000, Unit, 30 * Unit, 2000 * Unit, 1000 * Unit);
+        var (call, put, _) = OnChainBlack76.Price(31_536_000, Unit, 30 * Unit, 2000 * Unit, 1000 * Unit);
 
         Assert.Equal((2000 * Unit, 1000 * Unit), (call, put));
     }

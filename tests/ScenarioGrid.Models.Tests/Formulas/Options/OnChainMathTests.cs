@@ -7,22 +7,11 @@ namespace ScenarioGrid.Models.Tests.Formulas.Options;
 public class OnChainMathTests
 {
     [Theory]
-    [InlineData("1000000000000000000", "2718281828459045235")]
-    [InlineData("-1000000000000000000", "367879441171442321")]
-    [InlineData("500000000000000000", "1648721270700128146")]
-    [InlineData("3000000000000000000", "20085536923187667741")]
-    [InlineData("50000000000000000000", "5184705528587072464148529318587763226117")]
-    [InlineData("-41446531673892822312", "1")]
-    [InlineData("-41446531673892822313", "0")]
-    public void Exp_matches_Solady(string x, string expected) =>
-        Assert.Equal(Parse(expected), OnChainMath.Exp(Parse(x)));
-
-    [Theory]
     [InlineData("10000000000000000000", "22026465794806716516861")]
     [InlineData("0", "999999999999999999")]
     [InlineData("-35000000000000000000", "630")]
     public void Exp_matches_lyra_utils(string x, string expected) =>
-        Assert.Equal(Parse(expected), OnChainMath.LyraExp(Parse(x)));
+        Assert.Equal(Parse(expected), OnChainMath.Exp(Parse(x)));
 
     [Theory]
     [InlineData("2718281828459045235", "999999999999999999")]
@@ -60,17 +49,6 @@ public class OnChainMathTests
     [InlineData("500000000000000000", "352065326764299477")]
     public void The_normal_density_matches_lyra_utils(string x, string expected) =>
         Assert.Equal(Parse(expected), OnChainMath.Density(Parse(x)));
-
-    // 1.38e-4 is the largest error of 400 random values, measured on the bytecode of Premia v2.
-    [Fact]
-    public void The_error_of_the_Premia_approximation_is_about_one_seven_thousandth()
-    {
-        var worst = Enumerable.Range(-600, 1200).Max(k => Math.Abs(
-            (double)(OnChainMath.NormalApproximate(k * OnChainMath.Unit / 100)
-                - OnChainMath.Normal(k * OnChainMath.Unit / 100)) * 1e-18));
-
-        Assert.InRange(worst, 1.38e-4, 1.41e-4);
-    }
 
     private static BigInteger Parse(string digits) => BigInteger.Parse(digits);
 }

@@ -10,7 +10,7 @@ public partial class NoiseTradersTests
 
     [Fact]
     public void The_trade_count_is_a_power_of_volatility() =>
-        Assert.Equal(100 * 4, Rate(index: 0, Hour, elasticity: 2).MeanTradeCount(100, 1.6, 0.0)[0], 1e-10);
+        Assert.Equal(100 * 4, Rate(index: 0, Hour, elasticity: 2).MeanTradeCount(100, 2, 0.0)[0], 1e-10);
 
     [Fact]
     public void Self_excitation_does_not_change_the_long_run_mean() =>
@@ -19,7 +19,7 @@ public partial class NoiseTradersTests
             // In the steady state, the excitation is the share of trades that are triggered, for any tick length.
             var rate = Rate(index: 0, seconds, excitation: excitation, excitationTime: time);
             var excess = 2 * 7.0 * excitation / time / (1 - Math.Exp(-seconds / time));
-            Assert.Equal(7, rate.MeanTradeCount(7, 0.8, excess)[0], 1e-9);
+            Assert.Equal(7, rate.MeanTradeCount(7, 1, excess)[0], 1e-9);
             Assert.Equal(excess, rate.NextExcessRate(excess, 14.0)[0], 1e-9 * (1e-9 + excess));
         });
 
@@ -31,7 +31,7 @@ public partial class NoiseTradersTests
         var triggered = 0.0;
         for (var tick = 0; tick < 1000; tick++)
         {
-            triggered += 2 * rate.MeanTradeCount(0, 0.8, excess)[0];
+            triggered += 2 * rate.MeanTradeCount(0, 1, excess)[0];
             excess = rate.NextExcessRate(excess, 0.0);
         }
 
@@ -41,16 +41,16 @@ public partial class NoiseTradersTests
     [Fact]
     public void The_daily_cycle_averages_to_the_mean_for_any_tick_length()
     {
-        Assert.Equal(140, Rate(57_600 / 12 - 0.5, seconds: 12, amplitude: 0.4).MeanTradeCount(100, 0.8, 0.0)[0], 1e-4);
-        Assert.Equal(60, Rate(14_400 / 12 - 0.5, seconds: 12, amplitude: 0.4).MeanTradeCount(100, 0.8, 0.0)[0], 1e-4);
-        Assert.Equal(100, Rate(index: 3, Day, amplitude: 0.4).MeanTradeCount(100, 0.8, 0.0)[0], 1e-10);
+        Assert.Equal(140, Rate(57_600 / 12 - 0.5, seconds: 12, amplitude: 0.4).MeanTradeCount(100, 1, 0.0)[0], 1e-4);
+        Assert.Equal(60, Rate(14_400 / 12 - 0.5, seconds: 12, amplitude: 0.4).MeanTradeCount(100, 1, 0.0)[0], 1e-4);
+        Assert.Equal(100, Rate(index: 3, Day, amplitude: 0.4).MeanTradeCount(100, 1, 0.0)[0], 1e-10);
 
         var hours = Enumerable.Range(0, 24).Average(
-            hour => Rate(hour, Hour, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0]);
+            hour => Rate(hour, Hour, amplitude: 1).MeanTradeCount(100, 1, 0.0)[0]);
         Assert.Equal(100, hours, 1e-9);
         var minutes = Enumerable.Range(0, 60).Average(
-            m => Rate(600 + m, seconds: 60, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0]);
-        Assert.Equal(Rate(index: 10, Hour, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0], minutes, 1e-9);
+            m => Rate(600 + m, seconds: 60, amplitude: 1).MeanTradeCount(100, 1, 0.0)[0]);
+        Assert.Equal(Rate(index: 10, Hour, amplitude: 1).MeanTradeCount(100, 1, 0.0)[0], minutes, 1e-9);
     }
 
     private static NoiseTraders Rate(
@@ -59,7 +59,7 @@ public partial class NoiseTradersTests
     {
         var users = new NoiseTraders(new()
         {
-            CalmVolatility = new(0.8), VolumeElasticity = new(elasticity), Excitation = new(excitation),
+            VolumeElasticity = new(elasticity), Excitation = new(excitation),
             ExcitationTime = new(excitationTime), IntradayAmplitude = new(amplitude), BusiestTime = new(57_600),
         });
         users.Begin(new Tick((int)Math.Floor(index), 100_000, seconds, 0, 8, default, default), 1e6, 0);

@@ -22,7 +22,6 @@ public class BurstScenarioTests
         var few = Run("volume: 100M USD/d", servers: 5);
         Assert.True(few("gateway.delay") > 3 * many("gateway.delay"));
         Assert.True(few("book.quotedHalfSpread") > 1.1 * many("book.quotedHalfSpread"));
-        Assert.True(few("book.effectiveHalfSpreadSmall") > 1.02 * many("book.effectiveHalfSpreadSmall"));
         Assert.True(few("book.makerLoss") > 10 * many("book.makerLoss"));
     }
 

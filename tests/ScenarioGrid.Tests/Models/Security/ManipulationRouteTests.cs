@@ -73,13 +73,13 @@ public class ManipulationRouteTests
         AssertClose(rich("thief.cost"), route.Cost, 0.05);
     }
 
-    /// <summary>In a concentrated pool, the simulated push misses the attacker's plan, as the method page states.
-    /// </summary>
     [Theory]
-    [InlineData("order-book-venue", 1)]
-    [InlineData("hybrid-venue, ammCapital: 0 %", 1)]
-    [InlineData("concentrated-liquidity-venue, liquidity: 1M USD, arbitrageTiming: next-tick", 0.6)]
-    public void A_push_beyond_the_quoted_depth_takes_at_most_the_stated_amount(string venue, double shareTaken)
+    [InlineData("order-book-venue", true)]
+    [InlineData("hybrid-venue, ammCapital: 0 %", true)]
+    [InlineData("concentrated-liquidity-venue, liquidity: 1M USD, arbitrageTiming: next-tick", false)]
+    [InlineData("stableswap-venue, liquidity: 100k USD, arbitrageTiming: next-tick", false)]
+    [InlineData("weighted-venue, liquidity: 100k USD, arbitrageTiming: next-tick", false)]
+    public void A_push_beyond_the_quoted_depth_takes_the_stated_amount(string venue, bool isExtrapolated)
     {
         const string Rich = Attack + ", lending: victim, holdTime: 156s, fixed: [holdTime], collateral: 1B USD";
         var system = Create(venue, Twap, Lender);
@@ -88,8 +88,8 @@ public class ManipulationRouteTests
         var simulated = system.Simulate($"{Rich}, budget: {Dollars(1.01 * route.Capital)}");
 
         AssertClose(simulated("thief.expectedCost"), route.Cost, 0.02);
-        AssertClose(simulated("thief.victimLoss"), shareTaken * route.Takes, 0.02);
-        Assert.Contains("extrapolated", route.Note, StringComparison.Ordinal);
+        AssertClose(simulated("thief.victimLoss"), route.Takes, 0.02);
+        Assert.Equal(isExtrapolated, route.Note!.Contains("extrapolated", StringComparison.Ordinal));
     }
 
     [Fact]

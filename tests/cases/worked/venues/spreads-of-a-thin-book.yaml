@@ -1,10 +1,7 @@
-# What do sellers of 5k, 100k and 400k USD a block pay in a book with 1M USD of bids?
-# An order of q reaches 182 bps * (q / 1M)^(1 / 1.3) deep, and pays 1.3 / 2.3 of that on average: 1.7, 17.5 and 50.8
-# bps. The half-spread adds 10 bps and the fee 2 bps. The fee on 20M USD is 4000 USD. With a settlement of one block,
-# one order is unsettled at a time.
-# shortage: small.effectiveHalfSpreadSmall 0.00125 0.0015
-# shortage: medium.effectiveHalfSpreadMedium 0.0027 0.0032
-# shortage: large.effectiveHalfSpreadLarge 0.0058 0.0068
+# What does a seller of 400k USD a block pay in a book with 1M USD of bids?
+# An order of q reaches 182 bps * (q / 1M)^(1 / 1.3) deep, and pays 1.3 / 2.3 of that on average, which is 50.8 bps.
+# The half-spread adds 10 bps and the fee 2 bps. The fee on 20M USD is 4000 USD. With a settlement of one block, one
+# order is unsettled at a time.
 # shortage: large.slippage 0.0058 0.0068
 # shortage: large.quotedHalfSpread 0.00099 0.00101
 # shortage: large.fees 3900 4100
@@ -18,14 +15,6 @@ scenario:
   tick: 1m
   instances:
     eth: {kind: gbm-market, volatility: 0 %/yr}
-    small: {kind: order-book-venue, market: eth, liquidity: 2M USD, halfSpread: 10 bps, refillHalfLife: 0.01s,
-            turnover: 0 /yr, withdrawalByDrawdown: 0, withdrawalByVolatility: 0, spreadSensitivity: 0}
-    small-seller: {kind: treasury, router: small, ownRouter: small, ether: 0 USD, expenses: 0 USD/d,
-                   ownTokens: 250k USD, saleShare: 100 %, saleTime: 10m}
-    medium: {kind: order-book-venue, market: eth, liquidity: 2M USD, halfSpread: 10 bps, refillHalfLife: 0.01s,
-             turnover: 0 /yr, withdrawalByDrawdown: 0, withdrawalByVolatility: 0, spreadSensitivity: 0}
-    medium-seller: {kind: treasury, router: medium, ownRouter: medium, ether: 0 USD, expenses: 0 USD/d,
-                    ownTokens: 5M USD, saleShare: 100 %, saleTime: 10m}
     large: {kind: order-book-venue, market: eth, liquidity: 2M USD, halfSpread: 10 bps, refillHalfLife: 0.01s,
             turnover: 0 /yr, withdrawalByDrawdown: 0, withdrawalByVolatility: 0, spreadSensitivity: 0}
     large-seller: {kind: treasury, router: large, ownRouter: large, ether: 0 USD, expenses: 0 USD/d,

@@ -53,7 +53,8 @@ public sealed class FittedSurfaceFormatTests : IDisposable
         var zigzag = Enumerable.Range(90, 20).Select(k => $"2026-01-01,2026-01-31,100,{k},put,0.{4 + k % 2 * 3}");
         _folder.Write([$"{Contract},iv", .. zigzag, $"{Put},"]);
         Assert.InRange(Figure(Bind(""), "fitError"), 0.14, 0.16);
-        Assert.Equal(["INPUT_DATA", "UNUSED_QUOTES"], _folder.Problems.Warnings.Select(w => w.Code).Order());
+        var codes = _folder.Problems.Warnings.Select(warning => warning.Code).Order();
+        Assert.Equal(["ARBITRAGE", "INPUT_DATA", "UNUSED_QUOTES"], codes);
     }
 
     [Fact]

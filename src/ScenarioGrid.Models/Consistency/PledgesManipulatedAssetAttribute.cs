@@ -1,0 +1,28 @@
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Models.Consistency;
+
+/// <summary>Requires that a manipulator's target does not price another asset than the one that it pledges.</summary>
+internal sealed class PledgesManipulatedAssetAttribute : ConsistencyRuleAttribute
+{
+    private const string LenderSlot = "lending";
+
+    public override IEnumerable<(string Key, string Message)> Check(IWiredInstance instance)
+    {
+        if (instance.GetTargets(LenderSlot) is not [var lender] || instance.GetTargets("target") is not [var target]
+            || lender.GetTargets("oracle").Contains(target))
+        {
+            yield break;
+        }
+
+        var pricing = lender.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Pricing;
+        bool IsPriced(string factor) => lender.GetTargets($"{FactorPricing.OraclesKey}.{factor}").Contains(target);
+        if (pricing is { AttackAsset: { } pledged } && pricing.Factors.FirstOrDefault(IsPriced) is { } priced)
+        {
+            yield return (LenderSlot,
+                $"{target.Name} prices {priced} at {lender.Name}, but attackers pledge {pledged}; "
+                + $"set {FactorPricing.AttackAssetKey} to an asset that follows {priced}, or remove '{LenderSlot}'. "
+                + "A cheap loan of the manipulated asset is not simulated, but 'exposure' lists its route");
+        }
+    }
+}
