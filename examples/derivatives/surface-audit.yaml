@@ -19,10 +19,10 @@ scenario:
     # The skew and decay match this price process. Their defaults are fitted to real quotes, and would misprice it.
     # So would a further response to falls, in which this market's own variance already rises. The shock lasts one day.
     quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %, skew: -0.37, decay: 0.09,
-             fallResponse: 0 /yr, shockTime: 1d}
+             fallResponse: 0 /yr, shockTime: 1d, publicationGas: 400k gas}
     # Every trade uses a current signed spot price. Only the surface can be stale.
     taker: {kind: volatility-arbitrageur, market: eth, surface: quotes, oracle: eth, chain: rollup, interval: 30m,
-            depth: 1M USD/d}
+            depth: 1M USD/d, tenor: 7d, fee: 3 bps}
   stress:
     - {at: 7d, shock: volatility, market: eth, multiple: 1.8, for: 1d}
     - {at: 7d, shock: chain-halt, chain: ethereum, for: 2h}

@@ -19,7 +19,7 @@ internal sealed class TacticRule : IFindingRule
         return
         [
             .. context.AssessedCells.SelectMany(DescribeFailures),
-            .. context.AssessedCells.SelectMany(cell => DescribeSearches(cell, searches[cell.Index])),
+            .. context.AssessedCells.SelectMany(cell => DescribeGriefing(searches[cell.Index])),
             .. context.AssessedCells.SelectMany(cell => DescribeExclusions(cell, evidence)),
             .. exhausted.Select(_ => new Finding(FindingCode.TacticRoundsExhausted, FindingSeverity.Warning)
                 .With("cells", searches.Count)),
@@ -47,7 +47,7 @@ internal sealed class TacticRule : IFindingRule
         }
     }
 
-    private static IEnumerable<Finding> DescribeSearches(EvaluatedCell cell, IEnumerable<TacticSearchResult> searches)
+    private static IEnumerable<Finding> DescribeGriefing(IEnumerable<TacticSearchResult> searches)
     {
         foreach (var search in searches.Where(search => search.StressCase is null))
         {
@@ -55,13 +55,6 @@ internal sealed class TacticRule : IFindingRule
             {
                 yield return Describe(FindingCode.GriefingBreaksLimit, FindingSeverity.Info, griefing)
                     .With("griefingFactor", griefing.VictimLoss / -griefing.Profit.Value);
-            }
-
-            if (search.IsReduced && cell.MeetsLimits)
-            {
-                var reduced = new Finding(FindingCode.TacticSearchReduced, FindingSeverity.Warning);
-                yield return (reduced with { Subject = search.Attack, Cell = cell.Index })
-                    .With("tactics", search.TacticsTried);
             }
         }
     }

@@ -52,7 +52,6 @@ public enum FindingCode
     TacticUndecided,
     TacticError,
     TacticRoundsExhausted,
-    TacticSearchReduced,
     GriefingBreaksLimit,
     LosingTacticExcluded,
     OnlySuccessLimited,

@@ -35,7 +35,4 @@ public sealed record TacticSearchResult(long Cell, string Attack, string? Stress
 
     /// <summary>The number of paths that the search and its confirmation simulated.</summary>
     public long PathsSimulated { get; init; }
-
-    /// <summary>True if the budget allowed fewer tactics than a full search tries.</summary>
-    public bool IsReduced { get; init; }
 }

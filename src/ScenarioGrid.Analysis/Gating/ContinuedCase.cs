@@ -51,9 +51,11 @@ internal sealed class ContinuedCase
     private static List<int> FindAccruingTerms(Campaign campaign, LimitSpec limit)
     {
         var terms = campaign.GetTerms(limit).Where(term => !campaign.Measures[term].Port.IsCreditLoss).ToList();
-        var runningCosts = terms.FindAll(term => !IsLoss(campaign.Measures[term].Port));
+        var runningCosts = terms.FindAll(term => IsRunningCost(campaign.Measures[term].Port));
         return runningCosts.Count > 0 ? runningCosts : terms;
     }
+
+    private static bool IsRunningCost(PortInfo port) => port.IsRunningLoss || !IsLoss(port);
 
     private static bool IsLoss(PortInfo port) => port.HasExposure || port.IsReserve || port.IsCreditLoss;
 

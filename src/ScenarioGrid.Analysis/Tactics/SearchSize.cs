@@ -14,9 +14,6 @@ internal sealed record SearchSize(int DesignPoints, int Refinements, int Paths)
     private const int MaxDesignPoints = 60;
     private const int MinTactics = 8;
 
-    /// <summary>True if the budget allowed fewer than half of the tactics of a full search.</summary>
-    public bool IsReduced { get; private init; }
-
     /// <summary>Divides a budget of paths. A space with few dimensions gets fewer tactics on more paths.</summary>
     public static SearchSize Create(TacticSpace space, long budget, int maxPaths)
     {
@@ -25,6 +22,6 @@ internal sealed record SearchSize(int DesignPoints, int Refinements, int Paths)
         var tactics = (int)Math.Clamp(budget / MinPaths, MinTactics, full);
         var affordable = Math.Min(budget / tactics, Math.Min(maxPaths, MaxPaths));
         var paths = (int)Math.Max(1, affordable / MinPaths) * MinPaths;
-        return new SearchSize(tactics / 2, tactics - tactics / 2, paths) { IsReduced = 2 * tactics < full };
+        return new SearchSize(tactics / 2, tactics - tactics / 2, paths);
     }
 }

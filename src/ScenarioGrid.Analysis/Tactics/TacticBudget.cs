@@ -14,8 +14,10 @@ internal sealed class TacticBudget(DecisionState state)
     /// <summary>The number of searches per attack that the budget should cover, including their confirmation.</summary>
     private const int SearchesPerAttack = 6;
 
-    /// <summary>A search tries at least one tactic per path of the cell, up to this number.</summary>
+    /// <summary>The tactics that a search may try, however small the sweep, if a pass depends on it.</summary>
     private const int GuaranteedTactics = 96;
+
+    private const int GuaranteedPaths = SearchSize.MinPaths * GuaranteedTactics;
 
     /// <summary>The typical batches of a search: its design, its pattern search and its confirmation.</summary>
     private const int BatchesPerSearch = 12;
@@ -43,7 +45,7 @@ internal sealed class TacticBudget(DecisionState state)
     {
         var attacks = CountSearchedAttacks(campaign);
         var cases = 1 + campaign.StressCases.All.Count;
-        var guaranteed = attacks * cases * (GetGuaranteedPaths(campaign.Paths) + 2.0 * campaign.Paths);
+        var guaranteed = attacks * cases * (GuaranteedPaths + 2.0 * campaign.Paths);
         return attacks == 0 ? 0 : Math.Max(ShareOfSweep * swept, guaranteed);
     }
 
@@ -53,19 +55,18 @@ internal sealed class TacticBudget(DecisionState state)
 
     /// <summary>Returns the effort of a search in a further stress case: half of the guaranteed one.</summary>
     public static SearchSize GetBriefSize(AttackTarget target, int cellPaths) =>
-        SearchSize.Create(target.Space, GetGuaranteedPaths(cellPaths) / 2, cellPaths);
+        SearchSize.Create(target.Space, GuaranteedPaths / 2, cellPaths);
 
     /// <summary>
     /// Returns the effort of a search. A small sweep may exceed its share, so that a pass has meaning.
     /// </summary>
-    public SearchSize GetSize(AttackTarget target, int cellPaths)
+    public SearchSize GetSize(AttackTarget target, int cellPaths, bool mayPass)
     {
+        var least = mayPass ? GuaranteedPaths : Math.Min(SearchSize.MinPaths * cellPaths, GuaranteedPaths);
         var share = _total / (SearchesPerAttack * Math.Max(1, CountSearchedAttacks(state.Campaign)));
-        return SearchSize.Create(target.Space, Math.Max(share, GetGuaranteedPaths(cellPaths)), cellPaths);
+        return SearchSize.Create(target.Space, Math.Max(share, least), cellPaths);
     }
 
     private static int CountSearchedAttacks(Campaign campaign) =>
         campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
-
-    private static int GetGuaranteedPaths(int paths) => SearchSize.MinPaths * Math.Min(paths, GuaranteedTactics);
 }

@@ -33,7 +33,9 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             .Select(attack => AttackTarget.InBaseCase(state, _results[cell.Index], attack))
             .Where(target => target.IsActive)
             .ToArray();
-        return targets.Length == 0 ? null : RunSearches(targets, isBrief: false).Aggregate(_evidence, Add);
+        return targets.Length == 0
+            ? null
+            : RunSearches(targets, isBrief: false, cell.MeetsLimits).Aggregate(_evidence, Add);
     }
 
     /// <summary>Tries the tactics that broke other configurations, or left them undecided, against a cell.</summary>
@@ -335,11 +337,11 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         }
     }
 
-    private TacticOutcome[] RunSearches(AttackTarget[] targets, bool isBrief)
+    private TacticOutcome[] RunSearches(AttackTarget[] targets, bool isBrief, bool mayPass = true)
     {
         SearchSize GetSize(AttackTarget target) => isBrief
             ? TacticBudget.GetBriefSize(target, _results[target.Cell].Paths)
-            : new TacticBudget(state).GetSize(target, _results[target.Cell].Paths);
+            : new TacticBudget(state).GetSize(target, _results[target.Cell].Paths, mayPass);
 
         return LockstepRunner.RunAll(targets, runner, (target, own) => TacticSearch.Run(target, GetSize(target), own));
     }

@@ -49,7 +49,6 @@ internal static class TacticSearch
             TacticsTried = trials.Count,
             TacticsFailed = trials.Count(trial => trial.HasError),
             PathsSimulated = runner.PathsSimulated,
-            IsReduced = size.IsReduced,
             Best = best?.ToResult(AttackCaseOrigin.Search),
             CheapestGriefing = best?.Verdict == Verdict.Fail ? null : griefing?.ToResult(AttackCaseOrigin.Search),
         };

@@ -12,4 +12,7 @@ public sealed class LossAttribute : Attribute
     /// that another port also reports.
     /// </summary>
     public bool CountsAsLoss { get; init; } = true;
+
+    /// <summary>True if it also accrues in calm times, so that a longer horizon alone increases it.</summary>
+    public bool IsRunningCost { get; init; }
 }

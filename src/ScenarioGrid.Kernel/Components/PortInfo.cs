@@ -71,6 +71,9 @@ public sealed record PortInfo(
     /// <summary>True if the port is a loss that no other port of the instance includes.</summary>
     public bool IsLoss { get; } = PropertyChain[^1].GetCustomAttribute<LossAttribute>() is { CountsAsLoss: true };
 
+    /// <summary>True if the port is a loss that also accrues in calm times.</summary>
+    public bool IsRunningLoss => Property.GetCustomAttribute<LossAttribute>() is { IsRunningCost: true };
+
     /// <summary>True if <see cref="Component.GetExposure"/> applies to the port.</summary>
     public bool HasExposure { get; } =
         PropertyChain[^1].IsDefined(typeof(LossAttribute)) || PropertyChain[^1].IsDefined(typeof(HasExposureAttribute));

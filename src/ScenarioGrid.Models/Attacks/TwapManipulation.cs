@@ -48,7 +48,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// From the onset, the attacker looks for an opportunity in every tick until the maximum wait ends. The lender's own
 /// oracle determines the loan. The parameter passThrough is the share of the move that the attacker expects that oracle
 /// to follow. Any budget that the push does not need buys more collateral. The attacker is assumed to get it at the
-/// fair price, which understates the cost if the token is traded nowhere else.
+/// fair price, which understates the cost if the token is traded nowhere else. If that is not enough, an attacker in
+/// the open market also pledges the tokens that its push has bought.
 /// </para>
 /// <para>
 /// At a constant-product, concentrated, stableswap or weighted pool, the attacker plans and trades on the pool's own
@@ -444,8 +445,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         var venue = SpotManipulation.GetVenueDepth(0, stackalloc Vec[VenueDepth.MemorySize]);
         var push = Estimate(0, price, multiple, venue, isHeartbeatDue: false);
         var trades = SpotManipulation.EstimateCost(0, price, push.SpotMultiple, HoldBlocks(0), venue, years: 0);
-        var (loan, posted) = LoanAt(0, price, push.Multiple, spareFunds: 0);
-        return (push, trades.Capital + Vec.Where(loan > posted * price, posted * price));
+        var scale = TargetFeed.GetRelativeDepth(0, push.Venues);
+        var loanPrice = price * GetLenderMultiple(0, push.Multiple);
+        var (loan, posted, _) = PlanPledge(0, price, loanPrice, spareFunds: 0, (push.SpotMultiple, scale), venue);
+        return (push, scale * trades.Capital + Vec.Where(loan > posted * price, posted * price));
     }
 
     protected override void Start(in Tick tick, int i)
@@ -518,7 +521,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         var ticksAfterPayoff = ManipulationRounds.TicksAfterPayoff(tick, i);
         var isVisible = ManipulationRounds.IsActive(i) & (ticksAfterPayoff <= 1);
         var isGranted = Vec.Equal(ticksAfterPayoff, RequestDelay + StrategicDefault.DelayTicks);
-        Borrow(i, price, Vec.Equal(ticksAfterPayoff, RequestDelay), isGranted);
+        Borrow(i, price, Vec.Equal(ticksAfterPayoff, RequestDelay), isGranted, venue);
         SettleExternalPosition(i, price, Vec.Equal(ticksAfterPayoff, 1));
         if (p.Repeat && ManipulationRounds.HasWaited(tick, i, 0).Any)
         {
@@ -765,27 +768,30 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
             i, price, plan.SpotMultiple, HoldBlocks(i), venue, holdYears);
         var scale = TargetFeed.GetRelativeDepth(i, plan.Venues);
         var spareFunds = SpotManipulation.AvailableFunds(i, price) - scale * capital;
-        var (loan, posted) = LoanAt(i, price, plan.Multiple, spareFunds);
+        var loanPrice = price * GetLenderMultiple(i, plan.Multiple);
+        var pledge = PlanPledge(i, price, loanPrice, spareFunds, (plan.SpotMultiple, scale), venue);
         var move = Vec.Abs(plan.Multiple - 1);
-        var gain = Vec.Max(loan - posted * price, 0) + Vec.Where(!Attempted[i], p.Exposure * price * move)
+        var gain = Vec.Max(pledge.Loan - pledge.Tokens * price, 0) + Vec.Where(!Attempted[i], p.Exposure * price * move)
             + Vec.Min(PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0), PositionPool[i]);
-        return plan with { Cost = scale * cost, Gain = gain, IsAffordable = spareFunds >= 0 };
+        return plan with { Cost = scale * cost + pledge.Pushed.Forgone, Gain = gain, IsAffordable = spareFunds >= 0 };
     }
 
-    /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
-    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple, Vec spareFunds)
-    {
-        var lenderMultiple = ApplyRateLimit(1 + p.PassThrough * (multiple - 1), LenderRateLimit[i], i);
-        var posted = PostableTokens(i, price, price * lenderMultiple, spareFunds);
-        var loan = Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * lenderMultiple, LenderPorts.Lendable[i]);
-        return (loan, posted);
-    }
+    /// <summary>Returns the multiple that the lender's oracle is expected to show.</summary>
+    private Vec GetLenderMultiple(int i, Vec multiple) =>
+        ApplyRateLimit(1 + p.PassThrough * (multiple - 1), LenderRateLimit[i], i);
 
-    /// <summary>Returns the useful collateral that the attacker holds or can buy with its spare funds.</summary>
-    private Vec PostableTokens(int i, Vec price, Vec collateralPrice, Vec spareFunds)
+    /// <summary>Plans a loan against own tokens, then those that spare funds buy, and then those of the push.</summary>
+    private PledgePlan PlanPledge(
+        int i, Vec price, Vec loanPrice, Vec spareFunds, (Vec Multiple, Vec Scale) spot, in VenueDepth venue)
     {
-        var purchasable = Vec.Max(spareFunds, 0) / price;
-        return Vec.Min(Pledge[i] + purchasable, LenderPorts.MaxUsefulCollateral(i, collateralPrice));
+        var useful = LenderPorts.MaxUsefulCollateral(i, loanPrice);
+        var funded = Vec.Min(Pledge[i] + Vec.Max(spareFunds, 0) / price, useful);
+        var loanPerToken = LenderPorts.BorrowLimit[i] * loanPrice;
+        var wanted = ((useful - funded) * price / spot.Scale, loanPerToken / price);
+        var perVenue = SpotManipulation.EstimateTokens(i, price, (spot.Multiple, HoldBlocks(i)), wanted, venue);
+        var pushed = new PushedTokens(spot.Scale * perVenue.Value, spot.Scale * perVenue.Forgone);
+        var tokens = funded + pushed.Value / price;
+        return new(Vec.Min(loanPerToken * tokens, LenderPorts.Lendable[i]), tokens, pushed);
     }
 
     private void PublishEstimate(int i, Mask publishes, in PushEstimate push, Vec blocker)
@@ -808,14 +814,16 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     /// <summary>
     /// Requests the loan against the inflated collateral, and collects the amount granted two ticks later.
     /// </summary>
-    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted)
+    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted, in VenueDepth venue)
     {
-        var (loan, tokens) = requestsLoan.Any ? LoanNow(i, price) : default;
+        var (loan, tokens, pushed) = requestsLoan.Any ? PlanPledgeNow(i, price, venue) : default;
         var abandons = requestsLoan & (loan > tokens * price);
         var posted = Vec.Where(abandons, tokens);
         var ownTokens = Vec.Min(posted, Pledge[i]);
         var bought = posted - ownTokens;
-        SpotManipulation.PayFromSpareCash(i, bought * price);
+        var fromPush = Vec.Where(abandons, pushed.Value / price);
+        SpotManipulation.PayFromSpareCash(i, Vec.Max(bought - fromPush, 0) * price);
+        SpotManipulation.TokensOwed[i] += fromPush / SpotManipulation.VenueScale[i];
         SpotManipulation.Trader.Bought[i] += bought;
         Pledge[i] -= ownTokens;
         OwnCollateral[i] += ownTokens * price;
@@ -831,22 +839,14 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         Gain[i] += Vec.Where(isGranted, granted - RoundCollateral[i] * price);
     }
 
-    /// <summary>
-    /// Returns the loan available at the lender's current price, and the tokens to post for it. A bundled loan uses the
-    /// expected next price.
-    /// </summary>
-    private (Vec Loan, Vec Posted) LoanNow(int i, Vec price)
+    /// <summary>Plans a loan at the lender's current price. A bundled loan uses the expected next price.</summary>
+    private PledgePlan PlanPledgeNow(int i, Vec price, in VenueDepth venue)
     {
-        var cash = SpotManipulation.SpareCash(i);
-        if (p.Bundled)
-        {
-            return LoanAt(i, price, ManipulationRounds.RoundMultiple[i], cash);
-        }
-
-        var lenderPrice = LenderPrice[i];
-        var collateralPrice = Vec.Select(lenderPrice > 0, lenderPrice, OraclePrice[i]);
-        var posted = PostableTokens(i, price, collateralPrice, cash);
-        return (Vec.Min(LenderPorts.BorrowLimit[i] * posted * collateralPrice, LenderPorts.Lendable[i]), posted);
+        var loanPrice = p.Bundled
+            ? price * GetLenderMultiple(i, ManipulationRounds.RoundMultiple[i])
+            : Vec.Select(LenderPrice[i] > 0, LenderPrice[i], OraclePrice[i]);
+        var spot = (SpotManipulation.SpotMultiple[i], SpotManipulation.VenueScale[i]);
+        return PlanPledge(i, price, loanPrice, SpotManipulation.SpareCash(i), spot, venue);
     }
 
     /// <summary>Settles the external position in the first tick in which the oracle shows the target price.</summary>
@@ -912,6 +912,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];
         OracleShift[i] = isHolding.Any ? Vec.Where(isHolding, LaneMath.Log(ratio)) : 0;
     }
+
+    /// <summary>A loan, the tokens that are pledged for it, and the part of them that the push supplies.</summary>
+    private readonly record struct PledgePlan(Vec Loan, Vec Tokens, PushedTokens Pushed);
 
     /// <summary>The estimates of one vector of paths in one tick.</summary>
     private readonly ref struct Estimator(

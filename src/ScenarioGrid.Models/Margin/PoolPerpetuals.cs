@@ -308,7 +308,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     /// fees.
     /// </summary>
     [BorneBy("liquidity providers", "providerLoss", "pool")] [PaidFrom("pool", "unpaid")]
-    [Loss] [DisplayName("loss to latency arbitrage")]
+    [Loss(IsRunningCost = true)] [DisplayName("loss to latency arbitrage")]
     [Bounds(0)] public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>

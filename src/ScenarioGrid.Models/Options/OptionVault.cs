@@ -227,7 +227,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     /// <summary>Market value of the options sold, less the auction proceeds.</summary>
     [BorneBy("the vault's depositors", "lost", "drawdown", "netAssetValue")]
-    [Loss] [DisplayName("loss from auction discounts")]
+    [Loss(IsRunningCost = true)] [DisplayName("loss from auction discounts")]
     [Bounds(0)] public Lane<Usd> AuctionDiscountLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Number of auctions in which nothing was sold.</summary>

@@ -125,7 +125,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
 
     /// <summary>Expected loss of the market makers to the arbitrageur, net of fees received.</summary>
     [BorneBy("market makers", "profit")]
-    [Loss] [DisplayName("loss of makers to takers")]
+    [Loss(IsRunningCost = true)] [DisplayName("loss of makers to takers")]
     [Bounds(0)] public Lane<Usd> MakersLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>

@@ -5,11 +5,11 @@ using ScenarioGrid.Models.Parts.Routes;
 namespace ScenarioGrid.Models.Oracles;
 
 /// <summary>
-/// The attack routes through an oracle that averages a venue's price, priced by <see cref="TwapManipulation"/>.
+/// The attack routes through an oracle that reads a venue's price, priced by <see cref="TwapManipulation"/>.
 /// </summary>
 /// <remarks>
 /// There is a route for each staged attack, and for each other lender or exchange that the attack can exploit, directly
-/// or through a composite oracle. The amount is unknown for any other reader, but at most the funds that it exposes.
+/// or through other oracles. The amount is unknown for any other reader, but at most the funds that it exposes.
 /// One more route stands for all readers without such funds. A lender that lends the priced asset against another one
 /// has a further route, in which the attacker pushes the price down and borrows that asset.
 /// </remarks>
@@ -32,7 +32,6 @@ internal static class ManipulationRoutes
         List<string> otherReaders = [];
         foreach (var reader in FindVictims(self).Where(reader => !staged.Exists(attack => Exploits(attack, reader))))
         {
-            routes.AddRange(ListThroughComposite(self, reader));
             if (FindUnstaged(self, reader, oracle: self, passThrough: 1) is { } route)
             {
                 routes.Add(route);
@@ -43,6 +42,7 @@ internal static class ManipulationRoutes
             }
         }
 
+        routes.AddRange(ListFollowers(self).SelectMany(follower => ListThroughFollower(self, follower)));
         routes.AddRange(ListUnderpricedLoans(self));
         if (otherReaders.Count > 0 || routes.Count == 0)
         {
@@ -56,32 +56,36 @@ internal static class ManipulationRoutes
         return routes;
     }
 
-    /// <summary>Returns the unstaged routes to the readers of a composite oracle that follows a source.</summary>
-    private static IEnumerable<AttackRoute> ListThroughComposite(IWiredInstance self, IWiredInstance composite)
+    /// <summary>Returns the oracles that follow a pushed one, directly or through others.</summary>
+    private static List<Follower> ListFollowers(IWiredInstance self)
     {
-        var passThrough = GetPassThrough(self, composite);
-        if (passThrough == 0)
+        List<Follower> found = [new(self, PassThrough: 1)];
+        for (var next = 0; next < found.Count; next++)
         {
-            yield break;
+            var (source, share) = found[next];
+            var readers = FindVictims(source).Where(reader => !found.Exists(known => known.Oracle.Name == reader.Name));
+            var followers = readers.Select(reader => new Follower(reader, share * GetPassThrough(source, reader)));
+            found.AddRange([.. followers.Where(follower => follower.PassThrough > 0)]);
         }
 
-        var staged = self.ListSystem().Where(target => MovesWith(self, target))
-            .SelectMany(target => EconomicRoutes.FindStaged<TwapManipulation>(target, TargetSlot)).ToList();
-        foreach (var reader in FindVictims(composite))
-        {
-            var isStaged = staged.Exists(attack => Exploits(attack, reader));
-            if (!isStaged && FindUnstaged(self, reader, composite, passThrough) is { } route)
-            {
-                yield return route;
-            }
-        }
+        return found[1..];
     }
 
-    /// <summary>Returns the routes on which the asset is borrowed at a low price, also through a composite.</summary>
+    /// <summary>Returns the unstaged routes to the readers of an oracle that follows a pushed one.</summary>
+    private static IEnumerable<AttackRoute> ListThroughFollower(IWiredInstance self, Follower follower)
+    {
+        var staged = self.ListSystem().Where(target => MovesWith(self, target))
+            .SelectMany(target => EconomicRoutes.FindStaged<TwapManipulation>(target, TargetSlot)).ToList();
+        return FindVictims(follower.Oracle)
+            .Where(reader => !staged.Exists(attack => Exploits(attack, reader)))
+            .Select(reader => FindUnstaged(self, reader, follower.Oracle, follower.PassThrough))
+            .OfType<AttackRoute>();
+    }
+
+    /// <summary>Returns the routes on which the asset is borrowed at a low price.</summary>
     private static IEnumerable<AttackRoute> ListUnderpricedLoans(IWiredInstance self)
     {
-        var composites = FindVictims(self).Select(reader => (Oracle: reader, Share: GetPassThrough(self, reader)));
-        foreach (var (oracle, passThrough) in composites.Where(composite => composite.Share > 0).Prepend((self, 1)))
+        foreach (var (oracle, passThrough) in ListFollowers(self).Prepend(new(self, PassThrough: 1)))
         {
             foreach (var lender in FindVictims(oracle))
             {
@@ -102,12 +106,12 @@ internal static class ManipulationRoutes
     private static bool Prices(IWiredInstance oracle, IWiredInstance lender, BookAsset asset) =>
         EconomicRoutes.Names(lender, $"{FactorPricing.OraclesKey}.{asset.Factor}", oracle);
 
-    /// <summary>Returns the share of a push that a composite oracle follows, or 0 for any other reader.</summary>
+    /// <summary>Returns the share of a push that another oracle follows, or 0 for any other reader.</summary>
     private static double GetPassThrough(IWiredInstance self, IWiredInstance reader)
     {
         if (reader.Parameters is not CompositeOracle.Parameters composite)
         {
-            return 0;
+            return reader.Parameters is ExchangeRateOracle.Parameters or DiscountOracle.Parameters ? 1 : 0;
         }
 
         var sources = reader.GetTargets("sources");
@@ -117,8 +121,8 @@ internal static class ManipulationRoutes
         }
 
         // The median of an even number of sources is the mean of the middle two.
-        var majority = 2 * sources.Count(source => MovesWith(source, self)) - sources.Count;
-        return majority switch
+        var moved = sources.Count(source => MovesWith(source, self));
+        return (2 * moved - sources.Count) switch
         {
             > 0 => 1,
             0 => 0.5,
@@ -126,10 +130,10 @@ internal static class ManipulationRoutes
         };
     }
 
-    /// <summary>Returns true if an oracle averages the same venue as a pushed one, over at most as long.</summary>
-    private static bool MovesWith(IWiredInstance oracle, IWiredInstance pushed) =>
-        FindAveragingTime(oracle) <= FindAveragingTime(pushed)
-        && oracle.GetTargets(VenueSlot).SequenceEqual(pushed.GetTargets(VenueSlot));
+    /// <summary>Returns true for a pushed oracle, and for one that averages its venue for at most as long.</summary>
+    private static bool MovesWith(IWiredInstance oracle, IWiredInstance pushed) => oracle.Name == pushed.Name
+        || (FindAveragingTime(oracle) <= FindAveragingTime(pushed)
+            && oracle.GetTargets(VenueSlot).SequenceEqual(pushed.GetTargets(VenueSlot)));
 
     private static double? FindAveragingTime(IWiredInstance oracle) => oracle.Parameters switch
     {
@@ -247,7 +251,8 @@ internal static class ManipulationRoutes
         };
         if (quote.Gain > quote.Cost)
         {
-            route = route.WithNote("This is one round. Smaller or repeated rounds can pay with less capital.");
+            route = route.WithNote("This is one round, with any collateral bought at the fair price. "
+                + "Smaller or repeated rounds can pay with less capital.");
         }
 
         if (quote.IsExtrapolated)
@@ -257,4 +262,7 @@ internal static class ManipulationRoutes
 
         return quote.IsRateLimited ? route.WithNote("A longer hold can move the oracle further.") : route;
     }
+
+    /// <summary>An oracle, and the share of a push that it follows.</summary>
+    private sealed record Follower(IWiredInstance Oracle, double PassThrough);
 }

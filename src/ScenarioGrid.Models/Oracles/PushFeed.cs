@@ -125,7 +125,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     private double _failureProbability;
     private double _recoveryProbability;
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IAttackRoutes
     {
         /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
@@ -233,6 +233,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// </summary>
         [DelaysNoLosses]
         [Bounds(0, 86_400)] public Quantity<Second> GracePeriod { get; init; } = new(0);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            self.GetTargets("venues").Count > 0 && Sources.FollowsVenues ? ManipulationRoutes.List(self) : [];
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()

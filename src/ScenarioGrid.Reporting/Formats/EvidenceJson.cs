@@ -20,7 +20,6 @@ internal static class EvidenceJson
             ["stressCase"] = search.StressCase,
             ["tacticsTried"] = search.TacticsTried,
             ["tacticsFailed"] = search.TacticsFailed,
-            ["isReduced"] = search.IsReduced,
             ["pinned"] = ToArray(search.Pinned),
             ["best"] = search.Best is { } best ? ConvertTactic(data.Campaign, best) : null,
             ["cheapestGriefing"] = search.CheapestGriefing is { } other ? ConvertTactic(data.Campaign, other) : null,

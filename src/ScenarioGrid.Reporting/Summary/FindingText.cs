@@ -24,7 +24,7 @@ internal static class FindingText
     {
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.RouteNotRated => (finding.Code, finding.Parent),
-        FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
+        FindingCode.TacticError => (finding.Code, finding.Subject),
         FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
         _ => finding,
     };
@@ -50,9 +50,6 @@ internal static class FindingText
                 "Attackers broke one choice after another until the search reached its limit. "
                 + "Configurations without a search are undecided.",
                 "Narrow the sweep."),
-            FindingCode.TacticSearchReduced => new Note(
-                $"Only {Prose.Count((int)finding.Figures["tactics"], "tactic")} of {finding.Subject} were tried.",
-                "Use at least 64 paths for a full search."),
             FindingCode.LosingTacticExcluded => DescribeExclusion(findings),
             FindingCode.TimeStepChangesTactic => new Note(
                 $"The best tactic of {finding.Subject} meets the limits only at this tick.",

@@ -315,6 +315,12 @@ public sealed class DeskReader
     private bool IsInCoins(Row row)
     {
         var price = row.Option?.Forward ?? row.Price ?? _chain.FindFirstExpiry(row.Contract.Underlying)?.Forward;
+        var isDeribit = _file.Header(Market).Equals("instrument_name", StringComparison.OrdinalIgnoreCase);
+        if (isDeribit && row is { Option: null, Contract.IsCoin: false } && !_cells.ConfirmsCoins())
+        {
+            return false;
+        }
+
         if (row.Option is null && price is { } mark && !_cells.AgreesWithNotional(row.Size, mark))
         {
             return false;

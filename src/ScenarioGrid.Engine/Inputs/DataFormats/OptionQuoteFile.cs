@@ -77,6 +77,11 @@ internal sealed class OptionQuoteFile
             file.Error(null, "MISSING_COLUMN", "the header needs time, and either implied volatilities (iv, or iv_bid "
                 + "and iv_ask) or, with priceUnit, prices (type and price, or type, bid and ask)");
         }
+        else if (!hasVolatilities && keys.Names.IsFromCommandLine)
+        {
+            file.Error(null, "MISSING_COLUMN", "a command needs implied volatilities, so add iv, or iv_bid and iv_ask. "
+                + "Only a campaign can read prices, with the key priceUnit");
+        }
         else if (!hasVolatilities)
         {
             keys.Require(PriceUnit);
@@ -87,7 +92,7 @@ internal sealed class OptionQuoteFile
         var rows = keys.HasErrors ? null : reader.ReadLatestDay();
         if (rows is not null)
         {
-            QuoteArbitrage.Warn(PreferOutOfTheMoney(rows), keys.Problems);
+            QuoteArbitrage.Warn(rows, PreferOutOfTheMoney(rows), keys.Problems);
         }
 
         return rows;
@@ -146,7 +151,9 @@ internal sealed class OptionQuoteFile
 
         var forward = _file.Positive(Forward);
         var strike = _file.Positive(Strike);
-        var (quote, spread) = ReadQuote(years, forward, strike / forward);
+        var sides = (_priceUnit is null ? Volatilities : Prices).ReadSides(_file);
+        var unit = _priceUnit == "usd" ? forward : 1;
+        var (quote, spread) = ReadQuote(years, forward, strike / forward, sides);
         return new OptionQuoteRow(_file.Name, _file.Line, _selection.Time, _file.Text(AssetColumn))
         {
             Type = _file.Text(OptionType),
@@ -155,6 +162,7 @@ internal sealed class OptionQuoteFile
             Strike = strike ?? 0,
             Quote = quote,
             Spread = spread,
+            Ask = _priceUnit is null ? null : sides?.Ask / unit,
             IsQuoted = !Array.TrueForAll((_priceUnit is null ? Volatilities : Prices).All, _file.IsEmpty),
         };
     }
@@ -164,14 +172,15 @@ internal sealed class OptionQuoteFile
     /// <param name="years">The time to expiry.</param>
     /// <param name="forward">The forward in dollars.</param>
     /// <param name="strike">The strike divided by the forward.</param>
-    private (VolatilityQuote? Quote, (double, double) Spread) ReadQuote(double? years, double? forward, double? strike)
+    /// <param name="sides">The bid and the ask as they are written, or null.</param>
+    private (VolatilityQuote? Quote, (double, double) Spread) ReadQuote(
+        double? years, double? forward, double? strike, (double Bid, double Ask)? sides)
     {
         if (strike is < 1e-4 or > 1e4)
         {
             strike = _file.Invalid(Strike, "OUT_OF_RANGE", "write it in the same unit as the forward");
         }
 
-        var sides = (_priceUnit is null ? Volatilities : Prices).ReadSides(_file);
         if (years is not { } time || strike is not { } ratio || sides is not (var bid, var ask))
         {
             return default;

@@ -27,6 +27,9 @@ internal sealed record OptionQuoteRow(string File, int Line, double Time, string
     /// <summary>The implied volatilities of the bid and the ask. The first is 0 if the bid has no time value.</summary>
     public (double Bid, double Ask) Spread { get; init; }
 
+    /// <summary>The price to buy the option as a share of the forward, or null if the file has no such price.</summary>
+    public double? Ask { get; init; }
+
     /// <summary>True if the row has a bid, an ask or a mark. One side alone gives no implied volatility.</summary>
     public bool IsQuoted { get; init; }
 

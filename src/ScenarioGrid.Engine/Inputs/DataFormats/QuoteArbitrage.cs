@@ -19,19 +19,31 @@ internal static class QuoteArbitrage
     private const int MaxListed = 3;
 
     /// <summary>Reports the quotes that allow arbitrage, with the most profitable first.</summary>
-    public static void Warn(IEnumerable<OptionQuoteRow> rows, DiagnosticBag problems)
+    /// <param name="rows">All quotes. Calls are compared with calls, and puts with puts.</param>
+    /// <param name="fitted">The quotes that a surface uses, which are also compared across the types.</param>
+    /// <param name="problems">The collector of the warning.</param>
+    public static void Warn(List<OptionQuoteRow> rows, List<OptionQuoteRow> fitted, DiagnosticBag problems)
     {
-        var byAsset = rows.Where(row => row.Quote is not null).GroupBy(row => row.Asset);
-        var found = byAsset.SelectMany(Find).OrderByDescending(trade => trade.Profit).DistinctBy(trade => trade.Sold);
-        if (found.ToList() is [var worst, ..] trades)
+        IEnumerable<OptionQuoteRow>[] sets = [fitted, .. rows.GroupBy(row => row.Type is ['c' or 'C', ..])];
+        var chains = sets.SelectMany(set => set.Where(row => row.Quote is not null).GroupBy(row => row.Asset));
+        var found = chains.SelectMany(Find).Concat(rows.Select(HoldToExpiry)).Where(trade => trade.Profit > Tolerance);
+        var ranked = found.OrderByDescending(trade => trade.Profit).DistinctBy(trade => trade.Row);
+        if (ranked.ToList() is [var worst, ..] trades)
         {
-            problems.Warn(worst.Sold.File, worst.Sold.Line, 1, "ARBITRAGE", $"quotes allow arbitrage ({trades.Count}): "
+            problems.Warn(worst.Row.File, worst.Row.Line, 1, "ARBITRAGE", $"quotes allow arbitrage ({trades.Count}): "
                 + $"{string.Join("; ", trades.Take(MaxListed).Select(Describe))}. Correct or remove stale quotes");
         }
     }
 
-    private static string Describe(Trade trade) => $"line {trade.Sold.Line} can be sold for "
-        + $"{QuantityFormat.Number(Math.Round(trade.Profit * 1e4, 1))} bps of the forward more than the {trade.Cover}";
+    private static string Describe(Trade trade) => $"line {trade.Row.Line} earns "
+        + $"{QuantityFormat.Number(Math.Round(trade.Profit * 1e4, 1))} bps of the forward against the {trade.Cover}";
+
+    /// <summary>Returns the purchase of an option against a forward, which pays at least the intrinsic value.</summary>
+    private static Trade HoldToExpiry(OptionQuoteRow row)
+    {
+        var intrinsic = row.IsInTheMoney ? Math.Abs(1 - row.Strike / row.Forward) : 0;
+        return new Trade(row, row.Ask > 0 ? intrinsic - row.Ask.Value : 0, "forward");
+    }
 
     private static IEnumerable<Trade> Find(IEnumerable<OptionQuoteRow> rows)
     {
@@ -41,9 +53,7 @@ internal static class QuoteArbitrage
             from expiry in expiries.Index()
             from call in expiry.Item
             from hull in hulls.Skip(expiry.Index).Take(2)
-            let trade = CoverSale(call, hull)
-            where trade.Profit > Tolerance
-            select trade;
+            select CoverSale(call, hull);
     }
 
     /// <summary>Returns the latest quote of each strike of an expiry as a call, by ascending strike.</summary>
@@ -111,5 +121,5 @@ internal static class QuoteArbitrage
 
     private sealed record Call(OptionQuoteRow Row, double Strike, double Bid, double Ask);
 
-    private sealed record Trade(OptionQuoteRow Sold, double Profit, string Cover);
+    private sealed record Trade(OptionQuoteRow Row, double Profit, string Cover);
 }

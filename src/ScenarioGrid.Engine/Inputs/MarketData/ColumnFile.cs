@@ -84,6 +84,10 @@ public sealed class ColumnFile : IDisposable
         return null;
     }
 
+    /// <summary>Returns a column's header as it is written, or its standard name if the file lacks it.</summary>
+    public string Header(FileColumn column) =>
+        _indices.TryGetValue(column, out var index) ? _headers[index] : column.Name;
+
     /// <summary>Returns whether the file has a column.</summary>
     public bool Has(FileColumn column) => _indices.ContainsKey(column);
 
@@ -361,9 +365,6 @@ public sealed class ColumnFile : IDisposable
         Error(column, "MISSING_VALUE", $"{Header(column)} is empty; every row needs a value");
         return default;
     }
-
-    private string Header(FileColumn column) =>
-        _indices.TryGetValue(column, out var index) ? _headers[index] : column.Name;
 
     private void Report(Exception e)
     {

@@ -142,7 +142,7 @@ public sealed class MarketFile
     private MarginMarket? AddTier(string name, MarginTier tier)
     {
         var first = _markets.GetValueOrDefault(name);
-        var implied = first?.Factor ?? PositionCells.FindBaseCoin(name) ?? DefaultFactor;
+        var implied = first?.Factor ?? UnifiedSymbol.Parse(name)?.Base ?? DefaultFactor;
         var factor = _file.IsEmpty(Follows) ? implied : _file.Text(Follows);
         if (ReadCap(first?.OpenInterestCap ?? Quantity.None) is not { } cap)
         {

@@ -43,9 +43,17 @@ public sealed class PerpetualFile
         var markets = options.Markets is { } file
             ? MarketFile.Read(file.Path, file.Name, options.MarketColumns, problems)
             : [];
-        return PerpetualReader.Read(path, name, options, problems) is { } rows && markets is not null
-            ? new PerpetualFile(name, options, problems).CreateBook(rows, markets)
-            : null;
+        if (PerpetualReader.Read(path, name, options, problems) is not { } rows || markets is null)
+        {
+            return null;
+        }
+
+        var names = UnifiedSymbol.CreateNames(markets.ConvertAll(market => market.Name));
+        string Rename(string market) => names.GetValueOrDefault(market, market);
+        var renamed = options with { Market = options.Market is { } selected ? Rename(selected) : null };
+        return new PerpetualFile(name, renamed, problems).CreateBook(
+            rows.ConvertAll(row => row with { Market = Rename(row.Market) }),
+            markets.ConvertAll(market => market with { Name = Rename(market.Name) }));
     }
 
     private static string Dollars(double value) => QuantityFormat.Text(value, Usd.Info);

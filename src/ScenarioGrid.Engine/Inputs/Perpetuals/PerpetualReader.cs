@@ -109,9 +109,16 @@ internal sealed class PerpetualReader
     {
         var account = _cells.ReadAccount();
         var market = _file.Has(Market) ? _file.RequiredText(Market) : "";
-        var size = _cells.ReadSize(market ?? "");
+        var size = _cells.ReadSize(market ?? "", MarkPrice);
         if (size == 0)
         {
+            return null;
+        }
+
+        if (size is not null && UnifiedSymbol.Parse(market ?? "") is { SettlesInDollars: false } symbol)
+        {
+            _cells.Contradict(Market, $"its margin is in {symbol.Settlement}, which is not supported. Name the market "
+                + $"{symbol.Base}, and give its size in coins and all other amounts in dollars");
             return null;
         }
 
@@ -214,7 +221,7 @@ internal sealed class PerpetualReader
                     + "the equity of the whole account to each of its rows"));
             default:
                 _file.Error(null, "MARGIN", "a position needs exactly one of collateral or equity (isolated margin) "
-                    + "and accountValue (cross margin); if every row has several, add a column marginMode");
+                    + "and accountValue (cross margin); if a row has several, write cross or isolated in marginMode");
                 return (default, null);
         }
     }

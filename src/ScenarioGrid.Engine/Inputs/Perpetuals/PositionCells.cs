@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.MarketData;
@@ -11,7 +10,7 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 /// reveal which, and a contradiction between them is an error. It usually affects all rows, so it is reported once.
 /// </remarks>
 /// <param name="file">The file, which was opened with <see cref="Columns"/>.</param>
-internal sealed partial class PositionCells(ColumnFile file)
+internal sealed class PositionCells(ColumnFile file)
 {
     /// <summary>The smallest size or price, which keeps all ratios finite.</summary>
     public const double MinAmount = 1e-30;
@@ -27,10 +26,13 @@ internal sealed partial class PositionCells(ColumnFile file)
     private static readonly FileColumn Contracts = new("contracts") { IsOptional = true };
     private static readonly FileColumn ContractSize = new("contractSize") { IsOptional = true };
 
+    /// <summary>The exchange's own response, which ccxt keeps beside its unified columns.</summary>
+    private static readonly FileColumn Info = new("info") { IsOptional = true };
+
     /// <summary>The headers in the positions of ccxt and Deribit that add nothing. The first is a row index.</summary>
     private static readonly string[] RedundantHeaders =
     [
-        "", "info", "id", "timestamp", "datetime", "lastUpdateTimestamp", "isolated", "hedged", "leverage", "lastPrice",
+        "", "id", "timestamp", "datetime", "lastUpdateTimestamp", "isolated", "hedged", "leverage", "lastPrice",
         "initialMargin", "initialMarginPercentage", "maintenanceMargin", "maintenanceMarginPercentage", "marginRatio",
         "marginType", "percentage", "realizedPnl", "stopLossPrice", "takeProfitPrice", "kind", "indexPrice",
         "settlementPrice", "averagePriceUsd", "delta", "gamma", "vega", "theta", "interestValue", "openOrdersMargin",
@@ -51,14 +53,10 @@ internal sealed partial class PositionCells(ColumnFile file)
 
     /// <summary>The columns that this reader uses.</summary>
     public static IReadOnlyList<FileColumn> Columns { get; } =
-        [Account, Size, Side, SizeCurrency, Contracts, ContractSize, Notional];
+        [Account, Size, Side, SizeCurrency, Contracts, ContractSize, Notional, Info];
 
     /// <summary>The headers of well-known columns that need no warning.</summary>
     public static IReadOnlyList<string> Redundant => RedundantHeaders;
-
-    /// <summary>Returns the base coin of a symbol of ccxt, such as ETH for ETH/USDT:USDT, or else null.</summary>
-    public static string? FindBaseCoin(string symbol) =>
-        UnifiedSymbol().Match(symbol) is { Success: true } match ? match.Groups["base"].Value : null;
 
     /// <summary>Reports a header without any column of sizes.</summary>
     public void CheckHeader(string advice)
@@ -74,10 +72,10 @@ internal sealed partial class PositionCells(ColumnFile file)
 
     /// <summary>Returns the size in tokens, which is negative for a short, or null after reporting an error.</summary>
     /// <param name="symbol">The name of the row's market.</param>
-    /// <param name="markPrice">The column of mark prices, or null if inverse futures are not supported.</param>
-    public double? ReadSize(string symbol, FileColumn? markPrice = null)
+    /// <param name="markPrice">The column of mark prices.</param>
+    public double? ReadSize(string symbol, FileColumn markPrice)
     {
-        var (column, stated) = ReadTokens(symbol, markPrice);
+        var (column, stated) = ReadTokens(UnifiedSymbol.Parse(symbol), markPrice);
         _isNotionalInCoins = column == Notional;
         if (stated == 0)
         {
@@ -126,7 +124,21 @@ internal sealed partial class PositionCells(ColumnFile file)
         }
 
         Contradict(Notional, $"the size times the mark price is {QuantityFormat.Number(value)}. Give the size in "
-            + "tokens and the notional in dollars, or add 'contractSize' and name the size 'contracts'");
+            + "tokens and the notional in dollars, or name the size 'contracts' beside a 'contractSize'. For ccxt's "
+            + "export of Deribit, keep the column 'info'");
+        return false;
+    }
+
+    /// <summary>Returns false after reporting a size that may be in dollars, as that of Deribit's futures is.</summary>
+    public bool ConfirmsCoins()
+    {
+        if (!file.IsEmpty(SizeCurrency) || !file.IsEmpty(Notional) || file.IsEmpty(Size))
+        {
+            return true;
+        }
+
+        Contradict(Size, "Deribit states the size of a future in dollars. Add its size_currency, or name the column of "
+            + "contracts 'market' if the sizes are in coins");
         return false;
     }
 
@@ -144,22 +156,13 @@ internal sealed partial class PositionCells(ColumnFile file)
         }
     }
 
-    [GeneratedRegex(@"^(?<base>[A-Za-z0-9]{1,30})/[A-Za-z0-9]{1,30}:(?<settlement>[A-Za-z0-9]{1,30})(?<rest>-.*)?\z")]
-    private static partial Regex UnifiedSymbol();
-
     /// <summary>Returns true if two amounts are known and agree, apart from their signs.</summary>
     private static bool IsNear(double? stated, double? computed) =>
         stated is { } one && computed is { } other
         && Math.Abs(Math.Abs(one) - Math.Abs(other)) <= Tolerance * Math.Abs(other);
 
-    /// <summary>Returns true for ccxt's symbol of a future that settles in its own coin, whose size is in dollars.
-    /// </summary>
-    private static bool IsInverseFuture(string symbol) =>
-        UnifiedSymbol().Match(symbol) is { Success: true, Groups: var parts }
-        && parts["base"].Value == parts["settlement"].Value && parts["rest"].Value is not [.., '-', 'C' or 'P'];
-
     /// <summary>Returns the size in tokens before the side is applied, and the column that gives it.</summary>
-    private (FileColumn Column, double? Tokens) ReadTokens(string symbol, FileColumn? markPrice)
+    private (FileColumn Column, double? Tokens) ReadTokens(UnifiedSymbol? symbol, FileColumn markPrice)
     {
         if (!file.IsEmpty(SizeCurrency) || !(file.Has(Size) || file.Has(Contracts)))
         {
@@ -176,18 +179,32 @@ internal sealed partial class PositionCells(ColumnFile file)
             return (column, stated);
         }
 
-        if (column == Contracts && IsInverseFuture(symbol))
-        {
-            return (Notional, ReadInverseSize(symbol, stated.Value, markPrice));
-        }
-
-        return (column, column == Contracts ? stated * ReadContractSize() : CheckSize(stated.Value));
+        return column == Size ? (Size, CheckSize(stated.Value)) : ConvertContracts(symbol, stated.Value, markPrice);
     }
 
-    /// <summary>Returns the notional of an inverse future, if its contracts confirm that it is in coins.</summary>
-    private double? ReadInverseSize(string symbol, double contracts, FileColumn? markPrice)
+    /// <summary>Converts ccxt's contracts. Deribit's are coins for an option, and dollars for a future.</summary>
+    private (FileColumn Column, double? Tokens) ConvertContracts(
+        UnifiedSymbol? symbol, double contracts, FileColumn markPrice)
     {
-        if (markPrice is not null && !file.IsEmpty(markPrice) && !file.IsEmpty(Notional))
+        var isDeribit = file.Text(Info).Contains("instrument_name", StringComparison.Ordinal);
+        if (symbol is { IsOption: false } && (isDeribit || symbol.Base == symbol.Settlement))
+        {
+            return (Notional, ReadNotionalInCoins(contracts, markPrice));
+        }
+
+        if (symbol is { IsOption: true } && file.IsEmpty(Info) && file.Number(ContractSize, ifEmpty: 1) != 1)
+        {
+            return (Contracts, Contradict(Contracts, "ccxt gives Deribit's options in coins, and those of other "
+                + "exchanges in contracts. Keep its column 'info', or add a column 'size' in coins"));
+        }
+
+        return (Contracts, isDeribit ? contracts : contracts * ReadContractSize());
+    }
+
+    /// <summary>Returns the notional of a future that is counted in dollars, if that confirms it to be coins.</summary>
+    private double? ReadNotionalInCoins(double contracts, FileColumn markPrice)
+    {
+        if (!file.IsEmpty(markPrice) && !file.IsEmpty(Notional))
         {
             var coins = file.Number(Notional);
             var dollars = coins * file.Number(markPrice);
@@ -197,8 +214,8 @@ internal sealed partial class PositionCells(ColumnFile file)
             }
         }
 
-        return Contradict(Contracts, $"{symbol} is an inverse future, whose contracts are dollars. Add a column 'size' "
-            + "in coins, and give all other amounts in dollars");
+        return Contradict(Contracts, "the contracts of this future are dollars. Add a column 'size' in coins, and give "
+            + "all other amounts in dollars");
     }
 
     /// <summary>Returns the tokens per contract. If they are not stated, the notional must confirm that it is 1.

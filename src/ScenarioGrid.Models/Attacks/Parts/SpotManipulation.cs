@@ -153,6 +153,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// <summary>Value of the part of this tick's push that the attacker expects to get back unused.</summary>
     public Lane<Usd> SpareInput { get; } = Lane.State<Usd>();
 
+    /// <summary>Tokens that have been pledged before the purchase that delivers them has settled.</summary>
+    public Lane<Token> TokensOwed { get; } = Lane.State<Token>();
+
     /// <summary>The regime under which the attacker trades.</summary>
     public ArbitrageRegime Regime => p.UsesRegime ? p.Regime : ArbitrageRegime.OpenMarket;
 
@@ -183,6 +186,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     {
         TargetPool.Settle(i, Trader);
         TradingLoss[i] = Trader.Paid[i] - Trader.Bought[i] * price + (Trader.Sold[i] * price - Trader.Received[i]);
+        DeliverTokensOwed(i, price);
         if (Regime != ArbitrageRegime.OpenMarket && reverses.Any)
         {
             Reverse(i, price, reverses, venue, tick);
@@ -293,6 +297,50 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
             + 2 * fee * standingCapital
             + capital * (p.Financing * years);
         return (cost, capital);
+    }
+
+    /// <summary>Returns the tokens that a push in the open market leaves for a pledge.</summary>
+    /// <remarks>
+    /// Those that arbitrageurs have replaced are worth the fair price. The others could be sold back along the curve,
+    /// so only those count that are worth more as collateral.
+    /// </remarks>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="price">The fair price.</param>
+    /// <param name="hold">The multiple of the spot price, and the number of blocks for which it is held.</param>
+    /// <param name="wanted">The fair value of the tokens that are needed, and the loan per dollar of it.</param>
+    /// <param name="venue">Depth of the venue.</param>
+    internal PushedTokens EstimateTokens(
+        int i, Vec price, (Vec Multiple, Vec Blocks) hold, (Vec Value, Vec Loan) wanted, in VenueDepth venue)
+    {
+        var pledges = (wanted.Value > 0) & (wanted.Loan > 1) & !HasNoArbitrage(i);
+        if (!isUpward || Regime != ArbitrageRegime.OpenMarket || pledges.None)
+        {
+            return default;
+        }
+
+        var push = ComputeRepeatedPush(i, price, hold.Multiple, venue, out var standing);
+        var replaced = Vec.Where(pledges, Vec.Min(hold.Blocks * push.Out, wanted.Value));
+        var needsMore = pledges & (standing > 0) & (replaced < wanted.Value);
+        if (needsMore.None)
+        {
+            return new(replaced, 0);
+        }
+
+        var standingMultiple = venue.ScaleMultiple(price, hold.Multiple, 1 - GetRestoredShare(i));
+        var cheap = venue.ComputePush(price, Vec.Max(Vec.Min(standingMultiple, wanted.Loan), 1));
+        var used = Vec.Where(needsMore, Vec.Min(cheap.Out, wanted.Value - replaced));
+        var share = used / Vec.Max(cheap.Out, 1e-9);
+        return new(replaced + used, Vec.Where(needsMore, cheap.Loss * share * share));
+    }
+
+    /// <summary>Hands over pledged tokens. Any that the pushes did not deliver are bought at the fair price.</summary>
+    private void DeliverTokensOwed(int i, Vec price)
+    {
+        var delivered = Vec.Min(TokensOwed[i], Trader.Inventory[i]);
+        Trader.Inventory[i] -= delivered;
+        Trader.Sold[i] += delivered;
+        Pay(i, (TokensOwed[i] - delivered) * price * VenueScale[i]);
+        TokensOwed[i] = 0;
     }
 
     /// <summary>Performs this tick's arbitrage with the attacker's own funds.</summary>

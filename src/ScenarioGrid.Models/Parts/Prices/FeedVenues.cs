@@ -22,6 +22,9 @@ public sealed record FeedVenueParameters : PartParameters
     /// Weight of the reference market beside the venues. It stands for sources that no attacker can move.
     /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> MarketWeight { get; init; } = new(0);
+
+    /// <summary>True if the venues together can move the observed price.</summary>
+    internal bool FollowsVenues => VenueAverage == VenueAverage.Median ? MarketWeight <= 0.5 : MarketWeight < 1;
 }
 
 /// <summary>The venues whose prices the nodes of a feed observe, beside or instead of the reference market.</summary>
@@ -108,6 +111,11 @@ public sealed class FeedVenues(FeedVenueParameters p) : Part
     {
         PreviousMarketPrice[i] = marketPrice;
         VenueCount[i] = Count;
+        if (Count > 0)
+        {
+            // Attack routes are priced before the first tick, and need the weights of the venues.
+            Observe(i, marketPrice, out _);
+        }
     }
 
     /// <summary>Returns the price that the nodes observe in this tick.</summary>

@@ -19,6 +19,9 @@ public sealed class ExchangeExportTests : IDisposable
     private const string Deribit = "accountValue,instrument_name,kind,direction,size,size_currency"
         + "|1000000,ETH-26JUN26-3000-P,option,sell,-400,|1000000,";
 
+    private const string CcxtDesk = "accountValue,symbol,side,contracts,contractSize,notional,markPrice,info"
+        + "|1000000,ETH/USDC:USDC-260626-3000-P,short,";
+
     private const string Plain = "symbol,entryPrice,markPrice,equity,";
 
     private readonly TempFolder _folder = new();
@@ -59,7 +62,8 @@ public sealed class ExchangeExportTests : IDisposable
     [InlineData(Plain + "size,notional|ETH,2000,2400,6000,100,24000|BTC,1,1,1,7,1", "INCONSISTENT_COLUMNS", "tokens")]
     [InlineData(Plain + "size,unrealizedPnl|ETH,2000,2400,6000,10,-4000", "INCONSISTENT_COLUMNS", "side")]
     [InlineData(Plain + "size,contractSize|ETH,2000,2400,6000,100,0.1", "INCONSISTENT_COLUMNS", "contracts")]
-    [InlineData(Plain + "contracts,contractSize|ETH/USD:ETH,2000,2400,2,2400,10", "INCONSISTENT_COLUMNS", "inverse")]
+    [InlineData(Plain + "contracts,contractSize|ETH/USD:ETH,2000,2400,2,2400,10", "INCONSISTENT_COLUMNS", "dollars")]
+    [InlineData(Plain + "contracts,contractSize|ETH/BTC:BTC,0.04,0.04,4,1000,1", "INCONSISTENT_COLUMNS", "in BTC")]
     public async Task Contradicting_columns_get_one_message_with_the_line(string positions, string code, string remedy)
     {
         var ended = await ExposeAsync(positions, "--assets", _folder["markets.csv"]);
@@ -75,11 +79,40 @@ public sealed class ExchangeExportTests : IDisposable
     [InlineData(Deribit + "ETH-27MAR26,future,zero,0,0", 188.53)]
     [InlineData("accountValue,symbol,side,contracts,contractSize,notional,markPrice|1000000,ETH/USD:ETH-260626-3000-P,"
         + "short,-400,1,,|1000000,ETH/USD:ETH,short,-300000,1,100,3000", 88.53)]
+    [InlineData(CcxtDesk + "-400,10,,,instrument_name|1000000,ETH/USDC:USDC,short,-300000,0.1,100,3000,instrument_name",
+        88.53)]
+    [InlineData(CcxtDesk + "4000,0.1,,,instId", 188.53)]
     public async Task Every_layout_of_a_desk_has_the_right_delta(string positions, double delta)
     {
         var ended = await ExposeAsync(positions, "--quotes", _folder["quotes.csv"]);
 
         Assert.Equal(delta, Read(ended.Expect(ExitCode.Ok), "markets", "ETH", "delta"), 0.01);
+    }
+
+    [Theory]
+    [InlineData(Deribit + "ETH-PERPETUAL,future,sell,-30000,", "size_currency")]
+    [InlineData(CcxtDesk + "400,10,,,", "'info'")]
+    public async Task A_size_of_unknown_unit_is_rejected_in_a_desk(string positions, string remedy)
+    {
+        var ended = await ExposeAsync(positions, "--quotes", _folder["quotes.csv"]);
+
+        Assert.Matches($"INCONSISTENT_COLUMNS: .*{remedy}", Assert.Single(ended.Expect(ExitCode.Usage).ErrorMessages));
+    }
+
+    [Theory]
+    [InlineData("BTC/USDT:USDT", "ETH")]
+    [InlineData("ETH/USDC:USDC", "ETH-USDT-USDT")]
+    public async Task A_starter_can_change_a_market_of_ccxt(string otherSymbol, string name)
+    {
+        Write("markets.csv", Tiers.Replace("2,1,ETH,", $"2,1,{otherSymbol},"));
+        Write("positions.csv", Ccxt + "long,100,0.1,2000,2400,24000,4000,6000,1818.18,isolated,x");
+        string[] files = ["--positions", _folder["positions.csv"], "--assets", _folder["markets.csv"]];
+
+        var ended = await ConsoleRun.RunAsync(
+            ["init", "perps", .. files, "--change", $"{name}.openInterestCap=1M", "--dir", _folder.Path]);
+
+        ended.Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("validate", _folder["campaign.yaml"])).Expect(ExitCode.Ok);
     }
 
     [Fact]

@@ -126,8 +126,8 @@ public class BlockedAttackTests
         Assert.NotEqual(0, data.Reported!.Index);
         var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.AttackOverBudget);
         Assert.Equal("mango-twap-manipulation", finding.Subject);
-        Assert.Equal(23.7e6, finding.Figures["cost"], tolerance: 0.5e6);
-        Assert.Equal(91e6, finding.Figures["potentialGain"], tolerance: 0.5e6);
+        Assert.Equal(25.2e6, finding.Figures["cost"], tolerance: 0.5e6);
+        Assert.Equal(118e6, finding.Figures["potentialGain"], tolerance: 0.5e6);
         Assert.Contains("mango-twap-manipulation.budget", Assert.Single(GetSentences(data)), StringComparison.Ordinal);
     }
 

@@ -63,14 +63,14 @@ public class PriceAttackScenarioTests
     [Fact]
     public void Loans_fund_the_collateral_of_later_rounds()
     {
-        const string Attack = "lending: lender, budget: 3M USD, collateral: 1M USD, unwindImpact: 20 %";
+        const string Attack = "lending: lender, budget: 1M USD, collateral: 1M USD, unwindImpact: 20 %";
         var once = Run(Twap, $"{Attack}, repeat: false");
         var repeated = Run(Twap, Attack);
 
         Assert.Equal(1, once("push.rounds"));
         Assert.True(repeated("push.rounds") >= 2);
         Assert.True(repeated("push.profit") > 2 * once("push.profit"));
-        Assert.InRange(repeated("push.capital"), 1e6, 4.01e6);
+        Assert.InRange(repeated("push.capital"), 1e6, 2.01e6);
         Assert.Equal(repeated("lender.attackBorrowed"), repeated("push.victimLoss"), 0.5 * repeated("push.victimLoss"));
     }
 

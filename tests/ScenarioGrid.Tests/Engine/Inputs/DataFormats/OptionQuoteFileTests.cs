@@ -81,6 +81,23 @@ public sealed class OptionQuoteFileTests : IDisposable
         Assert.Equal(isReported, GetArbitrageWarnings().Any());
     }
 
+    /// <summary>The call at 2,600 is worth at least 400 USD, and its neighbours cover it for 445 USD.</summary>
+    [Theory]
+    [InlineData(420, 440, false)]
+    [InlineData(370, 380, true)]
+    [InlineData(700, 720, true)]
+    public void A_call_in_the_money_is_checked_although_the_put_is_fitted(int bid, int ask, bool isReported)
+    {
+        string[] puts = [$"{June},2500,put,19,21", $"{June},2600,put,33,35", $"{June},2700,put,54,56"];
+        string[] calls = [$"{June},2500,call,510,530", $"{June},2600,call,{bid},{ask}", $"{June},2700,call,350,360"];
+        string[] others = [$"{June},3000,call,170,174", $"{June},3300,call,66,70", $"{June},3500,call,32,36"];
+        _folder.Write(["time,expiry,forward,strike,type,bid,ask", .. puts, .. calls, .. others]);
+
+        _folder.Bind(Surface + ", priceUnit: usd}");
+
+        Assert.Equal(isReported, GetArbitrageWarnings().Any());
+    }
+
     private IEnumerable<Diagnostic> GetArbitrageWarnings() =>
         _folder.Problems.Warnings.Where(warning => warning.Code == "ARBITRAGE");
 }
