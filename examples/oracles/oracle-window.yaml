@@ -13,9 +13,10 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 194 USD, volatility: 69 %/yr}
     ethereum: {kind: proof-of-stake-chain, market: eth, gasLimit: 10M gas, referenceBaseFee: 12 gwei}
+    # Measure refillTime for your own pools. The advice holds only while it is below about 110 s.
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 16M USD, fee: 30 bps,
-           arbitrageTiming: next-tick}
-    book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD, fee: 5 bps}
+           arbitrageTiming: next-tick, refillTime: 1m}
+    book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD, fee: 5 bps, refillTime: 1m}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     # A question about the long run: borrowers keep their health factors under every threshold.

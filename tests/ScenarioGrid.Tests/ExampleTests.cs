@@ -71,7 +71,9 @@ public class ExampleTests
     [Trait("Length", "Long")]
     public void Higher_gas_prices_delay_liquidations_in_the_same_configuration()
     {
-        var campaign = Read("coupled-crisis") with { Paths = Paths, StressCases = StressCaseSet.None };
+        // The manipulator's abandoned loans would dominate the late liquidations at any gas price.
+        var example = Read("coupled-crisis", "oracle-push.budget=1 USD");
+        var campaign = example with { Paths = Paths, StressCases = StressCaseSet.None };
         double LateLiquidations(double severity)
         {
             // The shock named "rush" raises the demand for gas.
@@ -135,6 +137,6 @@ public class ExampleTests
         return [.. CellRunner.Run(plan, cells).OrderBy(r => r.Cell)];
     }
 
-    private static Campaign Read(string example) =>
-        CampaignLoader.Load(ExampleFiles.Paths[example], BuiltInComponents.Catalog);
+    private static Campaign Read(string example, params string[] overrides) =>
+        CampaignLoader.Load(ExampleFiles.Paths[example], BuiltInComponents.Catalog, overrides);
 }

@@ -54,7 +54,8 @@ internal static class UniswapComparisons
             folder.Write(
                 "tick,liquidity_net", $"-{swap.EdgeTick},{swap.Liquidity}", $"{swap.EdgeTick},-{swap.Liquidity}");
             var campaign = folder.Bind($"kind: concentrated-liquidity-venue, {NoOtherTraders}, fee: 5 bps, "
-                + "ticks: {file: data.csv, base: token0, decimals0: 6, decimals1: 6, tick: 0, quotePrice: 1 USD}");
+                + "ticks: {file: data.csv, base: token0, decimals0: 6, decimals1: 6, quotePrice: 1 USD, "
+                + "sqrtPriceX96: 79228162514264337593543950336}");
             var venue = MarketDataFolder.Create<ConcentratedLiquidityVenue>(campaign);
             var ports = venue.VenuePorts;
             var closing = venue.LiquidityPool.ClosingSwap;

@@ -40,7 +40,7 @@ public sealed class TacticStepTests
         Assert.Equal([0, 2], state.Evidence.TacticSearches.Select(search => search.Cell));
         Assert.Equal(AttackCaseOrigin.OtherConfiguration, state.Frontier.Cells[1].AttackCases[0].Origin);
         Assert.Equal(swept.Frontier.Cells.Select(c => c.Objectives), state.Frontier.Cells.Select(c => c.Objectives));
-        var audit = new TacticAudit(Paths: 32) { Tactics = 150 };
+        var audit = new TacticAudit(Paths: 32) { Tactics = 200 };
         var independent = Assert.Single(audit.Search(campaign, state.Grid.Settings(2), CreateRunner(campaign)));
         Assert.Equal(Verdict.Pass, independent.Best?.Verdict ?? Verdict.Pass);
         Assert.True(independent.TacticsTried > 2 * state.Evidence.TacticSearches[1].TacticsTried);
