@@ -61,3 +61,6 @@ limits:
   # REPLACE both limits on the cost of a longer window, a higher threshold and a longer upgrade delay.
   - rollup.withdrawalDelay.mean < 10d # the wait for a withdrawal that your users tolerate
   - owner.fixTime.mean < 3d           # the time within which an urgent fix must take effect
+  # Rules for risks outside the model, from Stage 1 of L2BEAT's framework. They show nothing about losses.
+  - rollup.window >= 5d
+  - owner.threshold >= 9              # 75 % of the 12 members

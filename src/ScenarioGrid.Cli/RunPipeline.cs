@@ -26,9 +26,6 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     /// <summary>The number of threads for the simulations that this process runs after the sweep.</summary>
     public int Workers { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>Further work that needs the decision, and whose results appear in the report.</summary>
-    public Func<Task> AfterDecision { get; init; } = () => Task.CompletedTask;
-
     /// <summary>Completes the run as far as its sweep allows, and returns its status.</summary>
     public async Task<RunStatus> RunAsync(CancellationToken stop)
     {
@@ -39,7 +36,6 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
             {
                 // A silo delivers the evidence with the results.
                 var evidence = StoredDecision.Read(run, run.ResultHash) ?? await DecideAsync(stop);
-                await AfterDecision();
                 if (!run.IsLarge)
                 {
                     outcome = await AssessAsync(evidence, stop);

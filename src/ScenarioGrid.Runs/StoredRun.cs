@@ -59,7 +59,6 @@ public static class StoredRun
             CostBenefits = reruns.CostBenefits,
             Service = reruns.Service,
             Map = StoredMap.Read(folder, outcome),
-            ReverseStressNotes = RunNotes.Read(folder),
         };
     }
 }

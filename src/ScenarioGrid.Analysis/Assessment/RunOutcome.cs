@@ -39,9 +39,6 @@ public sealed record RunOutcome(
     /// <summary>The stress map of the reported configuration, or null if none was computed.</summary>
     public StressMap? Map { get; init; }
 
-    /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
-    public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];
-
     /// <summary>
     /// The service level of the whole system in the recommended cell, or null if it was not computed.
     /// </summary>

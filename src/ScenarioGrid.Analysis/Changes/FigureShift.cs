@@ -43,12 +43,12 @@ internal sealed class FigureShift(PairedCases cases, CaseRequest inCase, double[
 
     /// <summary>Returns true if a figure within a limit moves towards that limit.</summary>
     public bool Worsens(LimitSpec limit) =>
-        _campaign.Measures[limit.Measure].FigureTerms.Any(term => limit.AdverseSign * GetIncrease(term) > 0);
+        GetFigures(_campaign, limit).Any(term => limit.AdverseSign * GetIncrease(term) > 0);
 
     /// <summary>Returns true if a figure within a limit moves, or an annual loss falls.</summary>
     public bool HasEffect()
     {
-        var limited = _campaign.Limits.SelectMany(limit => _campaign.Measures[limit.Measure].FigureTerms);
+        var limited = _campaign.Limits.SelectMany(limit => GetFigures(_campaign, limit));
         return limited.Any(term => GetIncrease(term) != 0) || AnnualLosses.Any(loss => GetIncrease(loss) < 0);
     }
 
@@ -75,11 +75,15 @@ internal sealed class FigureShift(PairedCases cases, CaseRequest inCase, double[
     {
         var campaign = cases.Campaign;
         var hasFigures = campaign.Instances.Any(spec => spec.Kind is { HasAttackRoutes: true, HasExactFigures: true })
-            || campaign.Limits.Any(limit => campaign.Measures[limit.Measure].FigureTerms.Count > 0);
+            || campaign.Limits.Any(limit => GetFigures(campaign, limit).Count > 0);
         return hasFigures ? cases.Stated : [];
     }
 
-    private bool IsOnRisk(LimitSpec limit) => _campaign.Measures[limit.Measure].FigureTerms.Count > 0
+    /// <summary>Returns the figures within a limit. A setting is none, because it cannot test its own change.</summary>
+    private static IReadOnlyList<FigureTerm> GetFigures(Campaign campaign, LimitSpec limit) =>
+        campaign.Measures[limit.Measure] is { IsSetting: false } measure ? measure.FigureTerms : [];
+
+    private bool IsOnRisk(LimitSpec limit) => GetFigures(_campaign, limit).Count > 0
         || !_campaign.GetTerms(limit).Select(term => _campaign.Measures[term]).All(IsCostOrDelay);
 
     private bool IsCostOrDelay(MeasureSpec measure)

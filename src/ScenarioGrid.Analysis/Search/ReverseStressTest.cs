@@ -1,3 +1,4 @@
+using System.Text;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
@@ -8,6 +9,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Analysis.Search;
 
@@ -15,6 +17,9 @@ namespace ScenarioGrid.Analysis.Search;
 /// <remarks><see cref="ReverseStressSearch"/> chooses the severities. This class turns them into campaigns.</remarks>
 public sealed class ReverseStressTest
 {
+    /// <summary>An upper bound on the text of a value in a preset, with its unit and its indentation.</summary>
+    private const int MaxValueBytes = 64;
+
     private readonly Campaign _campaign;
     private readonly IReadOnlyList<StressDirection> _directions;
     private readonly AxisValue[] _configuration;
@@ -146,6 +151,21 @@ public sealed class ReverseStressTest
 
     /// <summary>Runs the configuration in some stress cases, each given by its severity in every direction.</summary>
     private async Task<IReadOnlyList<StressEvaluation>> EvaluateAsync(IReadOnlyList<double[]> cases, SearchPhase phase)
+    {
+        // Every case is a preset of a generated campaign, which must stay within the size of a campaign file.
+        var values = _configuration.Concat(GetStressedValues(_directions, new double[_directions.Count]));
+        var caseBytes = values.Sum(value => value.Axis.Name.Length + MaxValueBytes) + MaxValueBytes;
+        var room = SpecText.MaxBytes - Encoding.UTF8.GetByteCount(_campaign.Text);
+        var evaluations = new List<StressEvaluation>();
+        foreach (var chunk in cases.Chunk(Math.Max(1, room / caseBytes)))
+        {
+            evaluations.AddRange(await RunRoundAsync(chunk, phase));
+        }
+
+        return evaluations;
+    }
+
+    private async Task<List<StressEvaluation>> RunRoundAsync(double[][] cases, SearchPhase phase)
     {
         var round = _campaign.WithOnlyVariants(
             cases.Select(severities => _configuration.Concat(GetStressedValues(_directions, severities))));

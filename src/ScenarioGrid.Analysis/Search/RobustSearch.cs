@@ -11,15 +11,7 @@ namespace ScenarioGrid.Analysis.Search;
 /// <summary>The result of a <see cref="RobustSearch"/>.</summary>
 /// <param name="Campaign">The campaign, with any stress cases that the search added.</param>
 /// <param name="Results">The results of the cells that were run with all paths, in cell order.</param>
-/// <param name="ReverseStress">
-/// The reverse stress test of the recommendation. It is null if no configuration passes or nothing can be stressed.
-/// </param>
-public sealed record RobustSearchResult(
-    Campaign Campaign, IReadOnlyCollection<CellResult> Results, ReverseStressResult? ReverseStress)
-{
-    /// <summary>The settings to which <see cref="ReverseStress"/> refers, or null if no configuration passes.</summary>
-    public double[]? TestedSettings { get; init; }
-}
+public sealed record RobustSearchResult(Campaign Campaign, IReadOnlyCollection<CellResult> Results);
 
 /// <summary>An <see cref="AdaptiveSearch"/> whose recommendation must survive a reverse stress test.</summary>
 /// <remarks>
@@ -43,10 +35,9 @@ public static class RobustSearch
         while (true)
         {
             var found = await SearchOnceAsync(campaign, runRound, options, cluster);
-
-            if (!MayAddStressCases(campaign)
-                || addedCases.Count == MaxAddedCases
-                || found.ReverseStress is not { Nearest.Evaluation.Severities: { } severities } test
+            var mayAdd = MayAddStressCases(campaign) && addedCases.Count < MaxAddedCases;
+            var test = mayAdd ? await TestRecommendationAsync(found, runRound) : null;
+            if (test is not { Nearest.Evaluation.Severities: { } severities }
                 || test.UnscaledUncertainties.Count() == campaign.StressCases.Axes.Count
                 || severities.Any(severity => severity > 1))
             {
@@ -56,26 +47,6 @@ public static class RobustSearch
             addedCases.Add([.. ReverseStressTest.GetStressedValues(test.Directions, severities)]);
             campaign = campaign.WithListedStressCases(addedCases);
         }
-    }
-
-    /// <summary>
-    /// Returns the reverse stress test of the final recommendation. It is repeated if the evidence gathered after the
-    /// search, such as an attacker's best response, has changed the recommendation.
-    /// </summary>
-    /// <param name="found">The result of the search.</param>
-    /// <param name="decision">The results of the search together with the evidence.</param>
-    /// <param name="runRound">Runs the rounds of the test.</param>
-    public static async Task<ReverseStressResult?> TestDecisionAsync(
-        RobustSearchResult found, DecisionState decision, RoundRunner runRound)
-    {
-        if (decision.Frontier.Recommendation is not { Cell: { MeetsLimits: true } cell })
-        {
-            return null;
-        }
-
-        return found.TestedSettings is { } tested && CellRanking.AreSame(tested, cell.Settings)
-            ? found.ReverseStress
-            : await ReverseStressTest.RunAsync(decision.Campaign, cell.Index, runRound);
     }
 
     /// <summary>Returns true if the campaign has the combined worst case, so combined stresses must pass.</summary>
@@ -137,15 +108,17 @@ public static class RobustSearch
         {
             Challenge = ChooseChallenge(campaign, options, cluster),
         };
-        var results = await search.RunAsync();
+        return new RobustSearchResult(campaign, await search.RunAsync());
+    }
 
+    /// <summary>Returns the reverse stress test of the recommendation, or null if no configuration passes.</summary>
+    private static async Task<ReverseStressResult?> TestRecommendationAsync(
+        RobustSearchResult found, RoundRunner runRound)
+    {
+        var (campaign, results) = found;
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        if (Frontier.Recommend(campaign, grid, results).Recommendation is not { Cell: { MeetsLimits: true } cell })
-        {
-            return new RobustSearchResult(campaign, results, ReverseStress: null);
-        }
-
-        var reverseStress = await ReverseStressTest.RunAsync(campaign, cell.Index, runRound);
-        return new RobustSearchResult(campaign, results, reverseStress) { TestedSettings = cell.Settings };
+        return Frontier.Recommend(campaign, grid, results).Recommendation is { Cell: { MeetsLimits: true } cell }
+            ? await ReverseStressTest.RunAsync(campaign, cell.Index, runRound)
+            : null;
     }
 }

@@ -72,20 +72,12 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     /// <exception cref="CommandException">A round is disputed or cancelled, or the engine changed.</exception>
     public async Task<T> SearchAsync<T>(Func<RoundRunner, Task<T>> search, CancellationToken stop)
     {
-        // The caller has already acted on these rounds, so repeating only this search would not correct them.
-        var earlier = grid.Embedded is null ? _folders.Keys.ToDictionary(id => id, HashRound) : [];
         for (var pass = 0; pass < MaxPasses; pass++)
         {
             var found = await search((campaign, cells, phase) => RunCellsAsync(campaign, cells, phase, stop));
             if (grid.Embedded is not null || await ConfirmRoundsAsync(stop))
             {
                 return found;
-            }
-
-            if (earlier.Any(round => !_folders.ContainsKey(round.Key) || HashRound(round.Key) != round.Value))
-            {
-                throw new CommandException(ExitCode.Failed, $"{grid.Cluster.Address} found a faulty silo, so the "
-                    + "results of this search are not trusted; run this command again");
             }
 
             terminal.WriteMessage("the cluster corrected results of a faulty silo; repeating the search");

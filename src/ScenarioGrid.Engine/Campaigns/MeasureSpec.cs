@@ -56,6 +56,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>True for an exact figure, and for a sum of figures without a simulated term.</summary>
     public bool IsExact => FigureTerms.Count > 0 && Terms.Count == 0;
 
+    /// <summary>True for the value of a parameter, which only a limit can name.</summary>
+    public bool IsSetting => Figure is { IsSetting: true };
+
     /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
     /// <param name="ownIndex">The index of this measure.</param>
     public IReadOnlyList<int> GetMeasuredTerms(int ownIndex) => IsSum ? Terms : [ownIndex];

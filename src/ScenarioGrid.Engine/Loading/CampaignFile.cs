@@ -104,7 +104,7 @@ public static class CampaignFile
             .Read(keys.OptionalMap(map, "uncertainties"), criteria);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         CheckConsistency(system, sweep, stressCases, clock, problems);
-        var header = ReadHeader(map, keys, problems);
+        var header = RequireTestedLimit(ReadHeader(map, keys, problems), limits, measures.All);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, paths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
@@ -159,6 +159,13 @@ public static class CampaignFile
     /// <summary>Returns the value that the section "current" gives to a setting or to its group, or null.</summary>
     internal static SpecNode? FindCurrent(SpecMap root, string key) =>
         ListCurrent(root).FirstOrDefault(entry => NamePattern.Covers(entry.Key, key))?.Value;
+
+    /// <summary>Makes a campaign a draft if all its limits name settings, because these test nothing.</summary>
+    private static Header RequireTestedLimit(
+        Header header, IReadOnlyList<LimitSpec> limits, IReadOnlyList<MeasureSpec> measures) =>
+        limits.Count > 0 && limits.All(limit => measures[limit.Measure].IsSetting)
+            ? header with { IsDraft = true, MissingInputs = [.. header.MissingInputs, "a limit on a measure"] }
+            : header;
 
     private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems)
     {

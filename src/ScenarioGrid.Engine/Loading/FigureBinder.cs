@@ -43,6 +43,16 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         return null;
     }
 
+    /// <summary>Splits the name of a parameter, such as "rollup.window". Returns null for other text.</summary>
+    public (FigureTerm Term, ParameterInfo Parameter)? MatchSetting(string text)
+    {
+        var dot = text.LastIndexOf('.');
+        var owner = dot > 0 && Match(text) is null ? SlotNames.Find(system.Instances, text[..dot]) : null;
+        return owner?.Kind.Parameters.FirstOrDefault(known => known.Name == text[(dot + 1)..]) is { } parameter
+            ? (new FigureTerm(text[..dot], parameter.Name), parameter)
+            : null;
+    }
+
     /// <summary>Returns a copy of a limit such as "lending.failureLoss.* &lt; 1M USD" for each subject.</summary>
     /// <param name="limit">The limit.</param>
     /// <param name="except">The names of the figures that have limits of their own.</param>
@@ -85,7 +95,7 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         {
             Figure = figure,
             FigureTerms = [term],
-            IsFigureShared = others.Any(other => _asWritten.FindFigure(other.Name, term.Figure) is not null),
+            IsFigureShared = figure.IsSetting || others.Any(other => ListNames(other).Contains(term.Figure)),
             Slot = term.Owner == owner.Name ? null : term.Owner,
         });
         return all.Count - 1;

@@ -115,7 +115,7 @@ internal sealed class MeasureBinder
         }
 
         var at = scalar.Text.IndexOf($" {sign} ", StringComparison.Ordinal);
-        if (Find(scalar, scalar.Text[..at].Trim()) is not var (measure, statistic))
+        if (FindLimited(scalar, scalar.Text[..at].Trim()) is not var (measure, statistic))
         {
             return null;
         }
@@ -142,6 +142,32 @@ internal sealed class MeasureBinder
         _keys.Problems.Add(node, "ALWAYS_MET", $"nothing can breach this limit, because {scalar.Text[..at].Trim()} is "
             + $"never {side} {QuantityFormat.Text(bound, unit, suffix)}; correct its comparison, sign or unit");
         return null;
+    }
+
+    /// <summary>Resolves the subject of a limit, which may be a setting. Returns null after an error.</summary>
+    private (int Measure, string Statistic)? FindLimited(SpecScalar at, string text)
+    {
+        if (Figures.MatchSetting(text) is not var (term, parameter))
+        {
+            return Find(at, text);
+        }
+
+        if (SlotNames.Find(_system.Instances, term.Owner)!.Kind.FindPort(term.Figure)
+            is { Aggregation: not Aggregation.None })
+        {
+            _keys.Problems.Add(at, "EXPRESSION", $"{text} is both a setting and a measure; a limit can only name the "
+                + $"measure, which needs a statistic, as in {text}.mean or {text}.p99");
+            return null;
+        }
+
+        if (parameter.Unit is null)
+        {
+            _keys.Problems.Add(at, "EXPRESSION", $"{text} is not a number, so it cannot be limited; remove the limit, "
+                + "and leave the unwanted choices out of the sweep");
+            return null;
+        }
+
+        return Figures.Add(at, term) is { } setting ? (setting, "mean") : null;
     }
 
     /// <summary>Resolves text such as "vaults.badDebt.es99". Returns null after reporting an error.</summary>

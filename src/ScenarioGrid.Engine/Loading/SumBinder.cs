@@ -90,7 +90,7 @@ internal sealed class SumBinder(
 
     private void AddSum(SpecEntry entry, SpecScalar sum)
     {
-        Term?[] read = [.. sum.Text.Split('+').SelectMany(t => ReadTerms(sum, t.Trim()))];
+        Term?[] read = [.. sum.Text.Split('+').SelectMany(part => ReadDifference(sum, part))];
         if (read.Contains(null))
         {
             // A term of an invalid instance has no error of its own.
@@ -151,6 +151,12 @@ internal sealed class SumBinder(
             PricedParameters = priced, FigureTerms = figures, Offset = offset,
         };
     }
+
+    /// <summary>Reads a term and those subtracted from it. Without spaces, a hyphen is part of a name.</summary>
+    private IEnumerable<Term?> ReadDifference(SpecScalar at, string text) =>
+        from part in text.Split(" - ").Index()
+        from term in ReadTerms(at, part.Item.Trim())
+        select part.Index == 0 ? term : term?.Negate();
 
     /// <summary>Reads a term, or one for each member of a group. The last is null after an error.</summary>
     private List<Term?> ReadTerms(SpecScalar at, string text)
@@ -266,5 +272,13 @@ internal sealed class SumBinder(
         double Offset = 0)
     {
         public FigureTerm[] Figures { get; init; } = [];
+
+        public Term Negate() => this with
+        {
+            Measures = Array.ConvertAll(Measures, term => (term.Measure, -term.Factor)),
+            Priced = Array.ConvertAll(Priced, term => term with { Price = -term.Price }),
+            Figures = Array.ConvertAll(Figures, term => term with { Factor = -term.Factor }),
+            Offset = -Offset,
+        };
     }
 }

@@ -39,9 +39,10 @@ public sealed class ExactAnalysis
             ? ((IExactFigures)view.Parameters).GetFigures(view)
             : [];
 
-    /// <summary>Returns one figure of an instance, or null if it has none of that name.</summary>
+    /// <summary>Returns a figure or a numeric setting of an instance, or null if it has none of that name.</summary>
     public ExactFigure? FindFigure(string instance, string name) =>
-        GetFigures(instance).FirstOrDefault(figure => figure.Name == name);
+        GetFigures(instance).FirstOrDefault(figure => figure.Name == name)
+        ?? ExactFigure.ForSetting(_views[instance], name);
 
     /// <summary>Returns the routes against an instance. Most kinds have none.</summary>
     public IReadOnlyList<AttackRoute> GetRoutes(string instance) =>

@@ -47,6 +47,28 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>The asset of the instance's book whose total failure the figure assumes, or null.</summary>
     public string? FailedAsset { get; init; }
 
+    /// <summary>True for the value of a parameter. A limit on it covers no loss, and tests no change.</summary>
+    public bool IsSetting { get; private init; }
+
+    /// <summary>Creates the figure of a numeric parameter of an instance, or returns null if it has none.</summary>
+    public static ExactFigure? ForSetting(IWiredInstance owner, string name)
+    {
+        ArgumentNullException.ThrowIfNull(owner);
+        if (owner.Kind.Parameters.FirstOrDefault(known => known.Name == name) is not { Unit: { } unit } parameter)
+        {
+            return null;
+        }
+
+        var label = parameter.Display?.Text ?? DisplayNames.FromIdentifier(name);
+        var definition = $"The setting {name}. A limit on it is a rule, and says nothing about losses.";
+        return new ExactFigure(name, label, unit, definition, () => owner.FindValue(name))
+        {
+            IsSetting = true,
+            Low = parameter.Low,
+            High = parameter.AllowsNone ? Quantity.None : parameter.High,
+        };
+    }
+
     /// <summary>Creates the sum of rate times amount over some routes.</summary>
     /// <remarks>
     /// It leaves out economic routes that have no rate. It is unknown if any other route lacks its rate or its amount,

@@ -20,7 +20,6 @@ internal sealed class FailuresBlock(MemoContext context)
         MemoNote?[] notes =
         [
             DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(),
-            .. context.Data.Outcome.ReverseStressNotes.Select(note => new MemoNote("Reverse stress", note)),
             DescribeStressCases(cases.Count), .. attacks.GetTactics(), .. DescribeCombinedCases(),
         ];
         return new MemoBlock(

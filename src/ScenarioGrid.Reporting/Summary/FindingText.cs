@@ -72,7 +72,7 @@ internal static class FindingText
 
     /// <summary>Returns the note on the inputs that a campaign lists as missing.</summary>
     internal static Note DescribeMissing(IEnumerable<string> inputs) =>
-        new($"The campaign cannot pass without {Prose.List(inputs)}.", "Supply what is listed under \"missing\".");
+        new($"The campaign cannot pass without {Prose.List(inputs)}.", "Add that, and delete any \"missing\".");
 
     private static string DescribeUnratedRoutes(IReadOnlyList<Finding> findings)
     {

@@ -12,7 +12,8 @@ internal sealed record KindMeasure(string Kind, string Name)
     public static HashSet<KindMeasure> FindDeciding(Campaign campaign)
     {
         var plan = new ScenarioPlan(campaign);
-        var limited = campaign.Limits.Select(limit => limit.Measure);
+        var limited = campaign.Limits.Select(limit => limit.Measure)
+            .Where(measure => !campaign.Measures[measure].IsSetting);
         var measures = limited.Union(campaign.Objectives.Select(goal => goal.Measure)).Union(campaign.Costs).ToList();
         var isRewired = plan.Cells.Axes.Any(axis => axis.Target is AxisTarget.Slot or AxisTarget.Substitute);
         var cells = Enumerable.Range(0, isRewired ? (int)plan.Cells.Count : 1);

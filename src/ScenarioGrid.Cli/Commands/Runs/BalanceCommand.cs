@@ -8,7 +8,6 @@ using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -27,7 +26,8 @@ internal static class BalanceCommand
         var output = CommonOptions.Output();
         var command = new Command("balance", "Find the best configuration by adaptive search.\n\n"
             + "Evaluates a coarse sample of the sweep, then refines around the most promising cells. The resulting "
-            + "run contains the cells that were evaluated.\n\n"
+            + "run contains the cells that were evaluated. Only listed values are tried, so sweep fine ranges, such as "
+            + "{from: 1M USD, to: 100M USD, steps: 41, scale: log}.\n\n"
             + "Example: scenariogrid balance campaign.yaml" + ClusterOption.Help);
         command.Aliases.Add("search");
         input.AddTo(command);
@@ -56,7 +56,6 @@ internal static class BalanceCommand
                 var pipeline = new RunPipeline(folder, new SearchedSweep(folder, rounds, results, clock), screen)
                 {
                     Workers = parsed.GetValue(search.Workers),
-                    AfterDecision = () => AddReverseStressAsync(folder, rounds, found, terminal, stop),
                 };
                 var status = await pipeline.RunAsync(stop);
                 var work = Terminal.FormatCount(rounds.PathTicks);
@@ -69,16 +68,6 @@ internal static class BalanceCommand
             }, stop);
         });
         return command;
-    }
-
-    /// <summary>Finds the stresses that break the recommended settings, and stores them for the report.</summary>
-    private static async Task AddReverseStressAsync(
-        RunFolder folder, SearchRounds rounds, RobustSearchResult found, Terminal terminal, CancellationToken stop)
-    {
-        terminal.HideProgress();
-        var reverseStress = await rounds.SearchAsync(
-            runRound => RobustSearch.TestDecisionAsync(found, StoredDecision.GetState(folder), runRound), stop);
-        RunNotes.Write(folder, reverseStress?.Describe("The recommended settings") ?? []);
     }
 
     /// <summary>Runs the search. A cluster also decides among the cells found, before its rounds are audited.</summary>

@@ -128,21 +128,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Balance_fails_if_a_round_is_corrected_after_its_results_were_stored()
-    {
-        Front.OnRetry = campaign =>
-        {
-            var results = Compute(campaign.Submission);
-            Replace(campaign, Directory.Exists(_runs["found"]) ? Corrupt(results) : results);
-        };
-
-        var ended = (await BalanceAsync()).Expect(ExitCode.Failed);
-
-        Assert.Contains("are not trusted", ended.ErrorLines[^1], StringComparison.Ordinal);
-        Assert.False(RunManifest.Read(Path.Combine(_runs["found"], "manifest.json")).IsFinished);
-    }
-
-    [Fact]
     public async Task A_search_stops_and_removes_its_round_if_the_results_have_another_layout()
     {
         _afterRound = (campaign, _) => campaign.Status = campaign.Status with { Layout = "0123456789abcdef" };
