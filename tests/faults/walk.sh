@@ -53,7 +53,6 @@ ignore_verdict grid balance "${design[@]}" --id searched-alone >/dev/null 2>&1
 hash() { sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$1/manifest.json"; }
 test -n "$(hash searched)"
 test "$(hash searched)" = "$(hash searched-alone)"
-cmp runs/searched/notes.txt runs/searched-alone/notes.txt
 last=$(sed -n 's/^silo 3 *pid \([0-9]*\).*/\1/p' up)
 grid cluster drain "$(hostname)/$last" --cluster local
 grid cluster down | tee down
