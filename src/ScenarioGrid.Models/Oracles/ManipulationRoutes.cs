@@ -111,7 +111,9 @@ internal static class ManipulationRoutes
     {
         if (reader.Parameters is not CompositeOracle.Parameters composite)
         {
-            return reader.Parameters is ExchangeRateOracle.Parameters or DiscountOracle.Parameters ? 1 : 0;
+            // An oracle of any other kind, including a plugin's, is assumed to pass on the whole move.
+            var isOracle = reader.Kind.Family == Family.Oracles;
+            return isOracle && reader.Kind.FindPort(WellKnownNames.Ports.Price) is not null ? 1 : 0;
         }
 
         var sources = reader.GetTargets("sources");
