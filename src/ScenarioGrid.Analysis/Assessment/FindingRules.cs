@@ -21,6 +21,7 @@ internal static class FindingRules
         new LossAttributionRule(),
         new BlockedAttackRule(),
         new UnratedRouteRule(),
+        new SweepGapRule(),
     ];
 
     public static IEnumerable<Finding> Apply(AssessmentContext context) => All.SelectMany(rule => rule.Apply(context));

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -14,7 +15,7 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <remarks>
 /// Every change must be declared tighter, little may become liquidatable at once, and no limited measure may be worse
 /// in any case: at the horizon, at its peak, or once the stress has run its course. No annual loss may rise.
-/// At least one change must have an effect.
+/// At least one change must have an effect, and the limits must cover every named case.
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
@@ -43,6 +44,7 @@ internal sealed class RiskReductionStep : IDecisionStep
         changes.RemoveAll(change => check.Untested.Contains(new(change.Index, UntestedReason.NoEffect)));
         var cases = new PairedCases(state, proposal, runner);
         var lowersRisk = IsEligible(state, current, proposal, changes)
+            && new CaseCoverage(new ScenarioPlan(state.Campaign), proposal.Settings).FindGap() is null
             && !FigureShift.ListForProposal(cases, changes[0]).Any(shift => shift.RaisesAnnualLoss())
             && changes.Exists(change => new ChangeEffect(cases.Campaign, change, cases).HasEffect())
             && LowersRisk(state, proposal, changes, cases);

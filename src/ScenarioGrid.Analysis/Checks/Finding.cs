@@ -75,6 +75,18 @@ public enum FindingCode
 
     /// <summary>An objective had no part in the choice, because too few paths determine it.</summary>
     ObjectiveNotSupported,
+
+    /// <summary>No limit on a measure applies in a named case, or in the whole campaign.</summary>
+    CaseNotLimited,
+
+    /// <summary>A loss is limited only in named cases in which one of its causes is off.</summary>
+    LossNotLimited,
+
+    /// <summary>A configuration between the swept values may be clearly better. It was not simulated.</summary>
+    CoarseSweep,
+
+    /// <summary>A recommended value is at an end of its swept range, so a better one may lie beyond it.</summary>
+    NarrowSweep,
 }
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>

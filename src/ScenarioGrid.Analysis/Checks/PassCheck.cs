@@ -3,6 +3,9 @@ namespace ScenarioGrid.Analysis.Checks;
 /// <summary>The checks that every pass needs in every required case, in the order in which they are made.</summary>
 public enum PassCheck
 {
+    /// <summary>Every named case has a limit, and every limited loss is limited where its causes occur.</summary>
+    Coverage,
+
     /// <summary>The scenario lets every attack take effect.</summary>
     Attacks,
 

@@ -17,7 +17,8 @@ internal static class LossCoverage
     public static bool IsLimited(Campaign campaign, MeasureSpec loss, double maxToleratedShare = 1)
     {
         var limits = campaign.Limits.Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
-        var terms = limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit));
+        var terms = limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit))
+            .Where(term => campaign.Measures[term.Term].Case == loss.Case);
         var covering = terms.Where(term => Covers(campaign, campaign.Measures[term.Term], term.AdverseSign, loss));
         var limited = covering.Select(term => campaign.Instances[campaign.Measures[term.Term].Instance]).ToList();
 

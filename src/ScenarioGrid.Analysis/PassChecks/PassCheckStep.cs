@@ -27,7 +27,10 @@ internal sealed class PassCheckStep : IDecisionStep
     /// <summary>The checks for losses that the scenario hides. They share their simulations.</summary>
     public static PassCheckStep HiddenLosses { get; } = new(
         "hidden losses",
-        [new AttackCheck(), new BufferCheck(), new HorizonCheck(), new PeakCheck(), new RouteCheck()],
+        [
+            new CoverageCheck(), new AttackCheck(), new BufferCheck(), new HorizonCheck(), new PeakCheck(),
+            new RouteCheck(),
+        ],
         FindShownCells);
 
     /// <summary>The test on fresh paths.</summary>

@@ -27,19 +27,27 @@ internal sealed class RouteCheck : IPassCheck
 
         var plan = new ScenarioPlan(campaign);
         var settings = cases.ConvertAll(required => required.Request.Settings);
-        var shocks = settings.SelectMany(plan.GetShocks).Where(shock => shock.Timing.Severity > 0).ToList();
-        var schedules = settings.ConvertAll(plan.GetSchedule);
-        var attacks = campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Name)
-            .Where(attack => schedules.Exists(schedule => schedule.Of(attack).Severity > 0)).ToList();
+        var plans = campaign.NamedCases.Select((_, index) => plan.InCase(index)).ToList();
+        var occurring = plans.ConvertAll(inCase => FindStresses(inCase, settings));
         var reviews = settings.ConvertAll(own =>
         {
             // Another case may aim the same shock at another instance, through a slot or a substitute.
             var aims = plan.GetShocks(own).Select(shock => (shock.Target, shock.StressInput)).ToHashSet();
-            var aimed = shocks.FindAll(shock => aims.Contains((shock.Target, shock.StressInput)));
-            return new RouteReview(plan, own, aimed, attacks);
+            bool IsAimed(ShockSchedule.Entry shock) => aims.Contains((shock.Target, shock.StressInput));
+            var aimed = occurring.ConvertAll(all => all with { Shocks = all.Shocks.FindAll(IsAimed) });
+            return new RouteReview(plan, own, aimed);
         });
         return cases.Zip(reviews, (required, review) => review.FindOpenRoute(reviews) is { } reason
             ? required.Withhold(Check, CaseOutcome.Conditional, reason)
             : required.Hold(Check));
+    }
+
+    private static RouteReview.Stresses FindStresses(ScenarioPlan plan, List<double[]> settings)
+    {
+        var shocks = settings.SelectMany(plan.GetShocks).Where(shock => shock.Timing.Severity > 0);
+        var schedules = settings.ConvertAll(plan.GetSchedule);
+        var attacks = plan.Campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Name)
+            .Where(attack => schedules.Exists(schedule => schedule.Of(attack).Severity > 0));
+        return new RouteReview.Stresses([.. shocks], [.. attacks]);
     }
 }

@@ -9,14 +9,13 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// <summary>The rule for attack routes, applied to one case.</summary>
 /// <remarks>
 /// A route is large if no shock stages it, and it takes more than its allowance or an unknown amount. An instance has
-/// an open route if a large one is profitable, or if its large routes are too frequent together.
+/// an open route if a large one is profitable, or if its large routes are too frequent together. A stress
+/// stages a route for a limit only in the named cases of that limit.
 /// </remarks>
 /// <param name="plan">The plan of the campaign.</param>
 /// <param name="settings">The settings of the case.</param>
-/// <param name="shocks">The shocks that occur in any required case.</param>
-/// <param name="attacks">The names of the attacks that start in any required case.</param>
-internal sealed class RouteReview(
-    ScenarioPlan plan, double[] settings, List<ShockSchedule.Entry> shocks, List<string> attacks)
+/// <param name="stresses">The stresses of each named case.</param>
+internal sealed class RouteReview(ScenarioPlan plan, double[] settings, List<RouteReview.Stresses> stresses)
 {
     /// <summary>The annual rate that the large routes of an instance may have together (assumed).</summary>
     private const double MaxAnnualRate = 0.03;
@@ -27,6 +26,7 @@ internal sealed class RouteReview(
     private readonly Campaign _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign, settings);
     private readonly CaseFigures _figures = new(plan, settings);
     private readonly Dictionary<string, IReadOnlyList<AttackRoute>> _routes = [];
+    private readonly int[] _allCases = [.. Enumerable.Range(0, stresses.Count)];
 
     /// <summary>Returns the finding on the first instance that has an open route, or null.</summary>
     /// <param name="cases">The reviews of all required cases, including this one.</param>
@@ -36,26 +36,30 @@ internal sealed class RouteReview(
     private Finding? Review(IWiredInstance owner, List<RouteReview> cases)
     {
         var routes = GetRoutes(owner.Name);
-        var staged = routes.Where(route => shocks.Exists(shock => Stages(shock, route)))
-            .Where(route => cases.Prepend(this).Any(other => other.StagesAsMuchAs(owner.Name, route))).ToList();
-        var borne = FindBorneAmount(routes, staged);
-        double? GetAllowance(AttackRoute route) => FindLimitedAmount(owner, route) ?? borne;
-        bool IsLarge(AttackRoute route) =>
-            GetAllowance(route) is { } allowance && (GetAmount(route) ?? double.PositiveInfinity) > allowance;
+        bool IsStaged(AttackRoute route, int[] namedCases) => namedCases.Any(named =>
+            stresses[named].Shocks.Exists(shock => Stages(shock, route))
+            && cases.Prepend(this).Any(other => other.StagesAsMuchAs(owner.Name, route, named)));
+        var borne = FindBorneAmount(routes, [.. routes.Where(route => IsStaged(route, _allCases))]);
+        IEnumerable<Allowance> FindExceeded(AttackRoute route) => ListAllowances(owner, route)
+            .DefaultIfEmpty(new Allowance(borne, _allCases))
+            .Where(allowance => (GetAmount(route) ?? double.PositiveInfinity) > allowance.Amount)
+            .Where(allowance => !IsStaged(route, allowance.Cases));
         Finding Describe(FindingCode code, AttackRoute route) =>
             new Finding(code, FindingSeverity.Error) { Subject = $"{owner.Name}.{route.Name}" }
-                .With("takes", route.Takes).With("allowance", GetAllowance(route));
+                .With("takes", route.Takes).With("allowance", FindExceeded(route).Min(allowance => allowance.Amount));
 
-        var large = routes.Except(staged).Where(IsLarge).ToList();
+        var large = routes.Where(route => FindExceeded(route).Any()).ToList();
 
         // Without any rate, price or attack, nothing in the run can move the limited measure.
-        var isUnassessed = routes.All(route => route is { IsEconomic: true, Cost: null } && !IsStagedByAttack(route));
-        bool IsProfitable(AttackRoute route) => route.Cost < GetAmount(route) && !IsExcused(route);
-        var profitable = large.Where(route => isUnassessed || IsProfitable(route));
+        bool IsUnassessed(int[] namedCases) =>
+            routes.All(route => route is { IsEconomic: true, Cost: null } && !FindAttacks(route, namedCases).Any());
+        bool IsProfitable(AttackRoute route, int[] namedCases) =>
+            IsUnassessed(namedCases) || (route.Cost < GetAmount(route) && !IsExcused(route, namedCases));
+        var profitable = large.Where(route => FindExceeded(route).Any(limit => IsProfitable(route, limit.Cases)));
         if (profitable.MinBy(route => route.Cost) is { } cheapest)
         {
             return Describe(FindingCode.RouteProfitable, cheapest).With("cost", cheapest.Cost)
-                .With("capital", cheapest.Capital).With("budget", FindBudget(cheapest))
+                .With("capital", cheapest.Capital).With("budget", FindBudget(cheapest, _allCases))
                 .With("maxTakes", cheapest.MaxTakes);
         }
 
@@ -71,9 +75,9 @@ internal sealed class RouteReview(
         _routes[owner] = _routes.GetValueOrDefault(owner) ?? _figures.Analysis.GetRoutes(owner);
 
     /// <summary>Returns true if a shock occurs in this case, and steals about as much by the same route.</summary>
-    private bool StagesAsMuchAs(string owner, AttackRoute route)
+    private bool StagesAsMuchAs(string owner, AttackRoute route, int namedCase)
     {
-        var occurring = plan.GetShocks(settings).Where(shock => shock.Timing.Severity > 0).ToList();
+        var occurring = plan.InCase(namedCase).GetShocks(settings).Where(shock => shock.Timing.Severity > 0).ToList();
         return occurring.Exists(shock => Targets(shock, route))
             && GetRoutes(owner).FirstOrDefault(candidate => candidate.Name == route.Name) is { } own
             && occurring.Exists(shock => Stages(shock, own))
@@ -84,8 +88,8 @@ internal sealed class RouteReview(
 
     private static double GetRate(AttackRoute route) => route.AnnualRate ?? double.PositiveInfinity;
 
-    /// <summary>Returns the largest theft by a route that the limits allow, or null if none concerns it.</summary>
-    private double? FindLimitedAmount(IWiredInstance owner, AttackRoute route)
+    /// <summary>Returns the largest theft by a route that each limit allows, if the route concerns it.</summary>
+    private IEnumerable<Allowance> ListAllowances(IWiredInstance owner, AttackRoute route)
     {
         var harms = (route.Harms ?? AttackRoute.ListLosses(owner)).ToHashSet();
 
@@ -116,7 +120,19 @@ internal sealed class RouteReview(
                 : null;
         }
 
-        return limits.SelectMany(ListTerms, GetAllowedAmount).Min();
+        return limits.SelectMany(ListTerms, (limit, term) => new Allowance(GetAllowedAmount(limit, term), term.Cases))
+            .Where(allowance => allowance.Amount is not null);
+    }
+
+    /// <summary>Returns the named cases in which a term has the same limit, or a tighter one.</summary>
+    private int[] FindCases(LimitSpec limit, int position)
+    {
+        bool IsAsTight(LimitSpec other) => !other.IsWaived
+            && _campaign.Measures[other.Measure].BaseName == _campaign.Measures[limit.Measure].BaseName
+            && other.Statistic == limit.Statistic && other.IsUpper == limit.IsUpper
+            && limit.AdverseSign * other.Limit <= limit.AdverseSign * limit.Limit;
+        var terms = _campaign.Limits.Where(IsAsTight).Select(other => _campaign.GetTerms(other)[position]);
+        return [.. terms.Select(term => _campaign.Measures[term].Case)];
     }
 
     private IEnumerable<Term> ListTerms(LimitSpec limit)
@@ -126,20 +142,21 @@ internal sealed class RouteReview(
         {
             var (_, instance, port) = _campaign.Measures[index];
             var factor = limited.IsSum ? limited.Factors[position] : 1;
-            yield return new Term($"{_campaign.Instances[instance].Name}.{port.Name}", port.Unit, factor);
+            var name = $"{_campaign.Instances[instance].Name}.{port.Name}";
+            yield return new Term(name, port.Unit, factor, FindCases(limit, position));
         }
 
         foreach (var figure in limited.FigureTerms)
         {
             var owner = plan.WiringVariants.ResolveInstance(figure.Owner, settings);
-            yield return new Term($"{owner}.{figure.Figure}", limited.Port.Unit, figure.Factor);
+            yield return new Term($"{owner}.{figure.Figure}", limited.Port.Unit, figure.Factor, _allCases);
         }
     }
 
     /// <summary>Returns the theft that the system is shown to bear, or null if no shock aims at the routes.</summary>
     private double? FindBorneAmount(IReadOnlyList<AttackRoute> routes, List<AttackRoute> staged)
     {
-        if (!routes.Any(route => shocks.Exists(shock => Targets(shock, route))))
+        if (!stresses.SelectMany(named => named.Shocks).Any(shock => routes.Any(route => Targets(shock, route))))
         {
             return null;
         }
@@ -150,16 +167,17 @@ internal sealed class RouteReview(
     }
 
     /// <summary>Returns true if a defence or a small budget explains why a staged attack breaches no limit.</summary>
-    private bool IsExcused(AttackRoute route) =>
-        IsStagedByAttack(route) && (route.HasDefence || FindBudget(route) < (route.Capital ?? route.Cost));
+    private bool IsExcused(AttackRoute route, int[] namedCases) => FindAttacks(route, namedCases).Any()
+        && (route.HasDefence || FindBudget(route, namedCases) < (route.Capital ?? route.Cost));
 
-    private bool IsStagedByAttack(AttackRoute route) => route.StagedBy.Any(attacks.Contains);
+    private IEnumerable<string> FindAttacks(AttackRoute route, int[] namedCases) =>
+        route.StagedBy.Intersect(namedCases.SelectMany(named => stresses[named].Attacks));
 
     /// <summary>Returns the largest budget with which this case stages a route, or null.</summary>
-    private double? FindBudget(AttackRoute route)
+    private double? FindBudget(AttackRoute route, int[] namedCases)
     {
         var schedule = plan.GetSchedule(settings);
-        var staging = _figures.Analysis.Instances.IntersectBy(route.StagedBy.Intersect(attacks), attack => attack.Name);
+        var staging = _figures.Analysis.Instances.IntersectBy(FindAttacks(route, namedCases), attack => attack.Name);
         return staging.Max(
             attack => attack.FindValue(WellKnownNames.Parameters.Budget) * schedule.Of(attack.Name).Severity);
     }
@@ -181,5 +199,11 @@ internal sealed class RouteReview(
     }
 
     /// <summary>A measure or an exact figure within a limit, named after the instance that this case reads.</summary>
-    private sealed record Term(string Name, UnitInfo Unit, double Factor);
+    private sealed record Term(string Name, UnitInfo Unit, double Factor, int[] Cases);
+
+    /// <summary>The largest theft in USD that is allowed in some named cases, or null if nothing bounds it.</summary>
+    private sealed record Allowance(double? Amount, int[] Cases);
+
+    /// <summary>The shocks and the names of the attacks that occur in one named case of any required case.</summary>
+    internal sealed record Stresses(List<ShockSchedule.Entry> Shocks, List<string> Attacks);
 }

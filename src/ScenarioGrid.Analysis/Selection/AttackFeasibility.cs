@@ -16,24 +16,27 @@ internal static class AttackFeasibility
             .Select(attack => attack.Name),
     ];
 
-    /// <summary>Returns true if the set-up blocks an attack on the median path of a result.</summary>
+    /// <summary>Returns true if the set-up blocks an attack on the median path of any of its named cases.</summary>
     public static bool IsInfeasible(
         Campaign campaign, CellResult result, InstanceSpec attack, bool isStressCase = false)
     {
-        var blocker = GetBlocker(campaign, result, attack);
-
         // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
         // that only the default budget prevents has not been tested.
-        return blocker is AttackBlocker.Arbitrage or AttackBlocker.Horizon
-            || (blocker == AttackBlocker.NoOpportunity && LacksTheft(campaign, result, attack))
-            || (blocker == AttackBlocker.InsufficientBudget
-                && GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.Attempted}") == 0
-                && !HasChosenBudget(campaign, attack, isStressCase));
+        bool IsBlocked(AttackBlocker blocker, double attempted) => blocker switch
+        {
+            AttackBlocker.Arbitrage or AttackBlocker.Horizon => true,
+            AttackBlocker.NoOpportunity => LacksTheft(campaign, result, attack),
+            AttackBlocker.InsufficientBudget => attempted == 0 && !HasChosenBudget(campaign, attack, isStressCase),
+            _ => false,
+        };
+
+        var attempts = GetMedians(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.Attempted}");
+        return GetBlockers(campaign, result, attack).Zip(attempts, IsBlocked).Contains(true);
     }
 
-    /// <summary>Returns true if the horizon blocks an attack on the median path of a result.</summary>
+    /// <summary>Returns true if the horizon blocks an attack on the median path of any of its named cases.</summary>
     public static bool IsTooLate(Campaign campaign, CellResult result, InstanceSpec attack) =>
-        GetBlocker(campaign, result, attack) == AttackBlocker.Horizon;
+        GetBlockers(campaign, result, attack).Contains(AttackBlocker.Horizon);
 
     /// <summary>Returns true if an attack waits on every path for a theft that no stress of the scenario attempts.
     /// </summary>
@@ -58,11 +61,15 @@ internal static class AttackFeasibility
             && result.At(attempted, mean, campaign.Statistics.Count).Value == 0;
     }
 
-    private static AttackBlocker GetBlocker(Campaign campaign, CellResult result, InstanceSpec attack) =>
-        (AttackBlocker)(int)GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.BlockedBy}");
+    private static IEnumerable<AttackBlocker> GetBlockers(Campaign campaign, CellResult result, InstanceSpec attack) =>
+        GetMedians(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.BlockedBy}")
+            .Select(code => (AttackBlocker)(int)code);
 
-    private static double GetMedian(Campaign campaign, CellResult result, string measure) => result.At(
-        campaign.IndexOfMeasure(measure), campaign.Statistics.ToList().IndexOf("p50"), campaign.Statistics.Count).Value;
+    private static IEnumerable<double> GetMedians(Campaign campaign, CellResult result, string name)
+    {
+        var median = campaign.Statistics.ToList().IndexOf("p50");
+        return campaign.FindInCases(name).Select(index => result.At(index, median, campaign.Statistics.Count).Value);
+    }
 
     private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack, bool isStressCase)
     {

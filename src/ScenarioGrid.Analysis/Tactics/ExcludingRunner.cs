@@ -19,12 +19,13 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
         GetMean(campaign, result, $"{attack}.{WellKnownNames.Ports.Profit}");
 
     /// <summary>Returns the mean of a measure. It is 0 after an error, or if there is no such measure.</summary>
+    /// <remarks>Of several named cases, the highest mean counts, because an attacker chooses its opportunity.</remarks>
     public static Estimate GetMean(Campaign campaign, CellResult result, string name)
     {
-        var measure = campaign.IndexOfMeasure(name);
-        return measure < 0 || result.Error is not null
-            ? Estimate.Exact(0, result.Paths)
-            : result.At(measure, campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        var measures = result.Error is null ? campaign.FindInCases(name) : [];
+        var estimates = measures.Select(measure => result.At(measure, mean, campaign.Statistics.Count));
+        return estimates.DefaultIfEmpty(Estimate.Exact(0, result.Paths)).MaxBy(estimate => estimate.Value);
     }
 
     /// <summary>Returns a result with the estimates that the limits test taken from another.</summary>
@@ -34,7 +35,8 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
     {
         var criteria = campaign.CriterionStatistics();
         var mean = campaign.Statistics.ToList().IndexOf("mean");
-        var profits = attacks.Select(e => (campaign.IndexOfMeasure($"{e.Attack}.{WellKnownNames.Ports.Profit}"), mean));
+        var profits = attacks.SelectMany(e => campaign.FindInCases($"{e.Attack}.{WellKnownNames.Ports.Profit}"))
+            .Select(measure => (measure, mean));
         var limits = criteria.Skip(campaign.Objectives.Count).Where(limit => !profits.Contains(limit)).ToList();
         Estimate[] estimates = [.. result.Estimates];
         foreach (var position in limits.Select(limit => limit.Measure * campaign.Statistics.Count + limit.Statistic))

@@ -152,12 +152,6 @@ internal sealed class TacticTrial
         limit.Verdict == Verdict.Fail && !Target.IgnoredLimits.Contains(index)
         && limit.EstimateViolation >= Target.UnrelatedViolations.ElementAtOrDefault(index);
 
-    private Estimate? GetMean(string port)
-    {
-        var campaign = Target.Campaign;
-        var measure = campaign.IndexOfMeasure($"{Target.Attack.Name}.{port}");
-        return measure < 0 || HasError
-            ? null
-            : _result.At(measure, campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);
-    }
+    private Estimate? GetMean(string port) =>
+        HasError ? null : ExcludingRunner.GetMean(Target.Campaign, _result, $"{Target.Attack.Name}.{port}");
 }

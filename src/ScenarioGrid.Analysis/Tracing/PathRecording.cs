@@ -94,7 +94,7 @@ public sealed class PathRecording
     /// <summary>Returns true if a measure refers to a port of an instance in this cell.</summary>
     public bool IsMeasured(int measure, int instance, PortInfo port) =>
         _campaign.Measures[measure] is { Terms.Count: 0 } spec
-        && spec.Port.Name == port.Name
+        && spec.Port.Name == port.Name && spec.Case == (Plan.NamedCase ?? 0)
         && Plan.WiringVariants.ResolveMeasure(spec, Plan.GetTracedSettings(Cell)).Instance == instance;
 
     /// <summary>Returns true if an objective or a limit depends on a port of an instance in this cell.</summary>

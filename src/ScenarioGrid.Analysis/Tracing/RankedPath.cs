@@ -40,7 +40,9 @@ public sealed record RankedPath(int Path, int Measure, double Value, int PathCou
     private static (int Measure, int AdverseSign) ChooseCriterion(ScenarioPlan plan, double[][] values)
     {
         var campaign = plan.Campaign;
-        var varying = campaign.Limits.Index().Where(limit => !IsConstant(values[limit.Item.Measure]))
+        bool IsOfOtherCase(int measure) => plan.NamedCase is { } named && !campaign.GetCases(measure).Contains(named);
+        var varying = campaign.Limits.Index()
+            .Where(limit => !IsOfOtherCase(limit.Item.Measure) && !IsConstant(values[limit.Item.Measure]))
             .OrderBy(limit => GetWorstMargin(limit.Item, values[limit.Item.Measure]));
         var results = varying.Select(limit => Evaluate(plan, limit.Index, values[limit.Item.Measure]));
         if (LimitResult.FindTightest(campaign, results) is { Limit: var tightest })
@@ -50,7 +52,7 @@ public sealed record RankedPath(int Path, int Measure, double Value, int PathCou
 
         var objectives = campaign.Objectives.Select(goal => (goal.Measure, AdverseSign: goal.Maximise ? -1 : 1));
         var limits = campaign.Limits.Select(limit => (limit.Measure, limit.AdverseSign));
-        return objectives.Concat(limits).MinBy(criterion => IsConstant(values[criterion.Measure]));
+        return objectives.Concat(limits).MinBy(c => (IsOfOtherCase(c.Measure), IsConstant(values[c.Measure])));
     }
 
     private static LimitResult Evaluate(ScenarioPlan plan, int index, double[] values)

@@ -96,6 +96,9 @@ public sealed record Campaign
     /// <summary>The library crises in the stress schedule. Each expands into shocks and attacks.</summary>
     public IReadOnlyList<CrisisSpec> Crises { get; init; } = [];
 
+    /// <summary>The cases that every evaluation simulates side by side. There is at least one.</summary>
+    public IReadOnlyList<NamedCase> NamedCases { get; init; } = NamedCase.Default;
+
     /// <summary>
     /// Correlations between the random draws that drive markets' prices. Unlisted pairs are uncorrelated.
     /// </summary>
@@ -236,6 +239,21 @@ public sealed record Campaign
 
     /// <summary>Returns the indices of the simulated measures that a limit bounds.</summary>
     public IReadOnlyList<int> GetTerms(LimitSpec limit) => Measures[limit.Measure].GetMeasuredTerms(limit.Measure);
+
+    /// <summary>Returns the named cases in which a measure or its terms are read. An exact figure has none.</summary>
+    public IEnumerable<int> GetCases(int measure) =>
+        Measures[measure].GetMeasuredTerms(measure).Select(term => Measures[term].Case).Distinct();
+
+    /// <summary>Returns the index of a measure in each named case in which its instance takes part.</summary>
+    public IEnumerable<int> FindInCases(string name) =>
+        from index in Enumerable.Range(0, Measures.Count)
+        let measure = Measures[index]
+        where measure.BaseName == name && NamedCases[measure.Case].Includes(Instances[measure.Instance].Name)
+        select index;
+
+    /// <summary>Returns the index of a measure in one named case, or -1.</summary>
+    public int IndexOfMeasure(string name, int namedCase) =>
+        FindInCases(name).FirstOrDefault(index => Measures[index].Case == namedCase, -1);
 
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
     public int IndexOfMeasure(string name)

@@ -16,13 +16,13 @@ public static class MeasureLabels
 
         if (spec.Figure is { } figure)
         {
-            return figure.Label + GetOwnerSuffix(campaign, measure);
+            return figure.Label + GetSuffix(campaign, measure);
         }
 
         var estimator = GetStatistic(spec, statistic);
         var subject = spec.Port.DisplayName;
         var label = spec.Port.IsLoss ? estimator.GetLossLabel(subject) : estimator.GetLabel(subject);
-        return label + GetOwnerSuffix(campaign, measure);
+        return label + GetSuffix(campaign, measure);
     }
 
     /// <summary>Returns the statistic whose labels describe a statistic of a measure.</summary>
@@ -36,18 +36,29 @@ public static class MeasureLabels
     public static string Get(Campaign campaign, int measure)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return campaign.Measures[measure].Port.DisplayName + GetOwnerSuffix(campaign, measure);
+        return campaign.Measures[measure].Port.DisplayName + GetSuffix(campaign, measure);
     }
 
-    private static string GetOwnerSuffix(Campaign campaign, int measure)
+    private static string GetSuffix(Campaign campaign, int measure)
     {
         var criteria = campaign.Objectives.Select(o => o.Measure).Concat(campaign.Limits.Select(t => t.Measure))
             .Distinct().ToList();
         var spec = campaign.Measures[measure];
         var isShared = (criteria.Contains(measure) ? criteria : Enumerable.Range(0, campaign.Measures.Count))
-            .Any(m => m != measure && campaign.Measures[m].Port.DisplayName == spec.Port.DisplayName);
+            .Select(other => campaign.Measures[other])
+            .Any(other => other.BaseName != spec.BaseName && other.Port.DisplayName == spec.Port.DisplayName);
         var hasOwner = !spec.IsSum || spec.Figure is not null;
         var needsOwner = spec.IsFigureShared || (isShared && hasOwner);
-        return needsOwner ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
+        var owner = needsOwner ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
+        return FindCase(campaign, measure) is { } namedCase ? $"{owner} in {namedCase}" : owner;
+    }
+
+    /// <summary>Returns the name of a measure's case, or null for a cost and for a measure without one case.</summary>
+    private static string? FindCase(Campaign campaign, int measure)
+    {
+        var isCost = campaign.Costs is [.., var last] && (campaign.Costs.Contains(measure) || measure == last + 1);
+        return campaign.NamedCases.Count > 1 && !isCost && campaign.GetCases(measure).ToList() is [var only]
+            ? campaign.NamedCases[only].Name
+            : null;
     }
 }

@@ -8,6 +8,16 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <param name="Port">The measured port.</param>
 public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
 {
+    /// <summary>The index of the named case in which the port is read. Each term of a sum has its own.</summary>
+    public int Case { get; init; }
+
+    /// <summary>The name without its case. Only the first case in which the instance takes part omits it.</summary>
+    public string BaseName
+    {
+        get => field ?? Name;
+        init;
+    }
+
     /// <summary>Index of the measured lane, for a port that has one lane per instance of a list slot.</summary>
     public int Item { get; init; }
 

@@ -66,6 +66,11 @@ public sealed class StressTimes(IReadOnlyDictionary<string, StressTime> entries)
     internal StressTimes WithoutStress() =>
         new(entries.ToDictionary(e => e.Key, e => e.Value with { Severity = 0 }, StringComparer.Ordinal));
 
+    /// <summary>Returns a copy of the schedule in which only the entries of a named case take place.</summary>
+    internal StressTimes In(NamedCase namedCase) => namedCase.Omitted.Count == 0
+        ? this
+        : With(namedCase.Omitted.Select(name => new ScheduleChange(name, StressTime.SeverityField, 0)));
+
     /// <summary>Computes the effective timing and severity of an entry.</summary>
     /// <exception cref="KeyNotFoundException">No entry has that name.</exception>
     public EffectiveStress Of(string name)

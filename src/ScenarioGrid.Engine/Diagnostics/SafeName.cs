@@ -28,7 +28,7 @@ public static class SafeName
 
     /// <summary>Converts a name to a column name. For example, "vaults.badDebt" becomes vaults_badDebt.</summary>
     public static string ToColumnName(string name) =>
-        name.Replace('.', '_').Replace('-', '_').Replace("*", "all", StringComparison.Ordinal);
+        name.Replace('.', '_').Replace('-', '_').Replace('@', '_').Replace("*", "all", StringComparison.Ordinal);
 
     /// <summary>Returns true if two names map to the same column. Column names are case-insensitive.</summary>
     public static bool HaveSameColumn(string one, string other) =>

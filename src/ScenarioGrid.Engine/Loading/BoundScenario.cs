@@ -21,6 +21,8 @@ internal sealed record BoundScenario(
     /// <summary>True if the scenario has no errors, so that references to it can be checked.</summary>
     public bool IsValid { get; init; } = true;
 
+    public IReadOnlyList<NamedCase> NamedCases { get; init; } = NamedCase.Default;
+
     public required GroupResolver Groups { get; init; }
 
     /// <summary>The entries of all sections that name a setting of a group, by key.</summary>

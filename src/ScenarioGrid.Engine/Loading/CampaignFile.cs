@@ -31,7 +31,7 @@ public static class CampaignFile
     ];
 
     private static readonly string[] ScenarioKeys =
-        ["horizon", "tick", "stressTick", "instances", "correlations", "stress"];
+        ["horizon", "tick", "stressTick", "instances", "correlations", "stress", NamedCaseBinder.Key];
 
     /// <summary>Reads a campaign from text. Returns null after reporting at least one error.</summary>
     public static Campaign? Read(
@@ -104,7 +104,7 @@ public static class CampaignFile
             .Read(keys.OptionalMap(map, "uncertainties"), criteria);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         CheckConsistency(system, sweep, stressCases, clock, problems);
-        var header = RequireTestedLimit(ReadHeader(map, keys, problems), limits, measures.All);
+        var header = ReadHeader(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, paths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
@@ -134,6 +134,7 @@ public static class CampaignFile
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
             Shocks = system.Shocks,
             Crises = system.Crises,
+            NamedCases = system.NamedCases,
             Correlations = system.Correlations,
             Sweep = sweep,
             StressCases = stressCases,
@@ -148,7 +149,7 @@ public static class CampaignFile
             Text = text,
             Tables = tables,
         };
-        return CheckAndSchedule(StoredMeasures.Select(campaign, stored), system, clock, map, keys, measures.Figures);
+        return CheckAndSchedule(StoredMeasures.Select(campaign, stored), system, clock, map, keys, measures);
     }
 
     /// <summary>Returns the entries of the section "current" that replace values of the scenario.</summary>
@@ -159,13 +160,6 @@ public static class CampaignFile
     /// <summary>Returns the value that the section "current" gives to a setting or to its group, or null.</summary>
     internal static SpecNode? FindCurrent(SpecMap root, string key) =>
         ListCurrent(root).FirstOrDefault(entry => NamePattern.Covers(entry.Key, key))?.Value;
-
-    /// <summary>Makes a campaign a draft if all its limits name settings, because these test nothing.</summary>
-    private static Header RequireTestedLimit(
-        Header header, IReadOnlyList<LimitSpec> limits, IReadOnlyList<MeasureSpec> measures) =>
-        limits.Count > 0 && limits.All(limit => measures[limit.Measure].IsSetting)
-            ? header with { IsDraft = true, MissingInputs = [.. header.MissingInputs, "a limit on a measure"] }
-            : header;
 
     private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems)
     {
@@ -180,10 +174,10 @@ public static class CampaignFile
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
     private static Campaign? CheckAndSchedule(
-        Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys, FigureBinder figures)
+        Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys, MeasureBinder measures)
     {
         var problems = keys.Problems;
-        PathCountChecks.Warn(campaign, system, keys.OptionalList(map, "limits"), problems);
+        PathCountChecks.Warn(campaign, measures.LimitLines, problems);
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };
@@ -195,7 +189,7 @@ public static class CampaignFile
 
         if (!problems.HasErrors)
         {
-            figures.CheckValues(campaign);
+            measures.Figures.CheckValues(campaign);
         }
 
         if (keys.Switch(map, "peaks") && !problems.HasErrors)

@@ -20,7 +20,9 @@ internal sealed class MeasureBinder
     private readonly KeyReader _keys;
     private readonly ValueReader _values;
     private readonly List<string> _statistics = [.. StandardStatistics];
-    private readonly List<MeasureSpec> _all;
+    private readonly List<MeasureSpec> _all = [];
+    private readonly List<SpecScalar> _limitLines = [];
+    private readonly CaseMeasures _cases;
 
     /// <param name="system">The bound scenario.</param>
     /// <param name="keys">The reader of keys.</param>
@@ -31,8 +33,9 @@ internal sealed class MeasureBinder
         _system = system;
         _keys = keys;
         _values = values;
-        _all = [.. system.Instances.SelectMany(CampaignMeasures.GetMeasures)];
-        Sums = new SumBinder(system, keys, values, horizon, _all, FindTerm);
+        _cases = new CaseMeasures(system, keys.Problems, _all);
+        _cases.Add(system.Instances.SelectMany(CampaignMeasures.GetMeasures));
+        Sums = new SumBinder(system, keys, values, horizon, _all, _cases, FindTerm);
         Figures = new FigureBinder(system, keys.Problems, _all);
         CheckColumnCollisions();
     }
@@ -46,6 +49,9 @@ internal sealed class MeasureBinder
     /// <summary>All measures: those of instances in tick order, then those of slot references and sums.</summary>
     public IReadOnlyList<MeasureSpec> All => _all;
 
+    /// <summary>The line of the file from which each limit comes.</summary>
+    public IReadOnlyList<SpecScalar> LimitLines => _limitLines;
+
     /// <summary>The standard statistics and those that objectives and limits use.</summary>
     public IReadOnlyList<string> Statistics => _statistics;
 
@@ -55,7 +61,7 @@ internal sealed class MeasureBinder
 
     /// <summary>Returns the given measures, with each sum replaced by its terms.</summary>
     public IReadOnlyList<MeasureSpec> ExpandSums(IEnumerable<int> measures) =>
-        [.. measures.SelectMany(GetParts).DistinctBy(measure => measure.Name)];
+        [.. measures.SelectMany(GetParts).DistinctBy(measure => measure.BaseName)];
 
     /// <summary>Reports measures of different instances whose names map to the same result column.</summary>
     private void CheckColumnCollisions()
@@ -98,24 +104,51 @@ internal sealed class MeasureBinder
                 members = members.SelectMany(member => Figures.ExpandSubjects(member, limited));
             }
 
-            limits.AddRange(members.Select(ReadLimit).TakeWhile(limit => limit is not null).OfType<LimitSpec>());
+            limits.AddRange(members.Select(ReadInCases).TakeWhile(read => read.Count > 0).SelectMany(read => read));
+            _limitLines.AddRange(Enumerable.Repeat(line, limits.Count - _limitLines.Count));
         }
 
         return limits;
     }
 
-    private LimitSpec? ReadLimit(SpecScalar scalar)
+    /// <summary>Returns one limit for each case in which a line applies, or none after an error.</summary>
+    private List<LimitSpec> ReadInCases(SpecScalar scalar)
     {
         var sign = Signs.FirstOrDefault(s => scalar.Text.Contains($" {s} ", StringComparison.Ordinal));
         if (sign is null)
         {
             _keys.Problems.Add(scalar, "EXPRESSION",
                 "write a limit as 'instance.measure.statistic < value' (or with <=, >, >=)");
-            return null;
+            return [];
         }
 
         var at = scalar.Text.IndexOf($" {sign} ", StringComparison.Ordinal);
-        if (FindLimited(scalar, scalar.Text[..at].Trim()) is not var (measure, statistic))
+        var (subject, stated) = CaseMeasures.Split(scalar.Text[..at].Trim());
+        if (CaseMeasures.Split(scalar.Text[at..]) is (var bound, { } misplaced))
+        {
+            _keys.Problems.Add(
+                scalar, "EXPRESSION", $"the case follows the measure; write '{subject} in {misplaced} {bound}'");
+            return [];
+        }
+
+        if (ReadLimit(scalar, subject, sign, at) is not { } limit)
+        {
+            return [];
+        }
+
+        LimitSpec? Select(string? name, string text) =>
+            _cases.Select(scalar, limit.Measure, subject, name) is { } measure
+                ? limit with { Measure = measure, Text = text }
+                : null;
+        var limits = stated is null && _cases.ListChoices(limit.Measure) is [_, ..] choices
+            ? choices.Select(name => Select(name, $"{subject} in {name}{scalar.Text[at..]}"))
+            : [Select(stated, scalar.Text)];
+        return [.. limits.OfType<LimitSpec>()];
+    }
+
+    private LimitSpec? ReadLimit(SpecScalar scalar, string subject, string sign, int at)
+    {
+        if (FindLimited(scalar, subject) is not var (measure, statistic))
         {
             return null;
         }
@@ -139,7 +172,7 @@ internal sealed class MeasureBinder
         }
 
         var side = spec.IsUpper ? "above" : "below";
-        _keys.Problems.Add(node, "ALWAYS_MET", $"nothing can breach this limit, because {scalar.Text[..at].Trim()} is "
+        _keys.Problems.Add(node, "ALWAYS_MET", $"nothing can breach this limit, because {subject} is "
             + $"never {side} {QuantityFormat.Text(bound, unit, suffix)}; correct its comparison, sign or unit");
         return null;
     }
@@ -170,8 +203,17 @@ internal sealed class MeasureBinder
         return Figures.Add(at, term) is { } setting ? (setting, "mean") : null;
     }
 
+    /// <summary>Resolves text such as "vaults.badDebt.es99 in crash". Returns null after an error.</summary>
+    public (int Measure, string Statistic)? FindInCase(SpecScalar at, string text)
+    {
+        var (subject, name) = CaseMeasures.Split(text);
+        return Find(at, subject) is var (measure, statistic) && _cases.Select(at, measure, subject, name) is { } inCase
+            ? (inCase, statistic)
+            : null;
+    }
+
     /// <summary>Resolves text such as "vaults.badDebt.es99". Returns null after reporting an error.</summary>
-    public (int Measure, string Statistic)? Find(SpecScalar at, string text)
+    private (int Measure, string Statistic)? Find(SpecScalar at, string text)
     {
         if (Figures.Match(text) is { } term)
         {
@@ -269,7 +311,7 @@ internal sealed class MeasureBinder
             if (ownerMeasures.Count > 0)
             {
                 Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port,
-                    ownerMeasures.Select(m => m.Name[(owner.Length + 1)..]));
+                    ownerMeasures.Select(m => m.BaseName[(owner.Length + 1)..]).Distinct());
             }
             else if (SlotNames.DescribeAmbiguity(_system.Instances, owner) is { } ambiguity)
             {
@@ -292,7 +334,7 @@ internal sealed class MeasureBinder
             }
 
             var published = _all.Where(m => m.Name.StartsWith(instance.Name + ".", StringComparison.Ordinal))
-                .Select(m => m.Name[(instance.Name.Length + 1)..]).Union(Figures.ListNames(instance));
+                .Select(m => m.BaseName[(instance.Name.Length + 1)..]).Union(Figures.ListNames(instance));
             Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port, published);
         }
         else
@@ -302,8 +344,8 @@ internal sealed class MeasureBinder
                 Report(at, "DUPLICATE_NAME", DescribeCollision(colliding, name), "", []);
             }
 
-            _all.Add(new MeasureSpec(name, _system.Instances.ToList().IndexOf(instance), found) { Slot = owner });
-            return _all.Count - 1;
+            _cases.Add(new MeasureSpec(name, _system.Instances.ToList().IndexOf(instance), found) { Slot = owner });
+            return _all.FindIndex(m => m.Name == name);
         }
 
         return null;

@@ -81,7 +81,7 @@ internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, Va
         }
 
         var words = scalar.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (words.Length != 2 || !Verbs.Contains(words[0]))
+        if (words is not ([_, _] or [_, _, "in", _]) || !Verbs.Contains(words[0]))
         {
             var form = scalar.Text.Contains($" {WorthKey}", StringComparison.Ordinal)
                 ? "a priced objective as a map like {maximise: instance.measure.statistic, worth: 40k USD per point}"
@@ -90,7 +90,8 @@ internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, Va
             return null;
         }
 
-        return Resolve(entry.Key, words[0], scalar, words[1]) is { } objective ? new Entry(objective, null) : null;
+        var subject = string.Join(' ', words[1..]);
+        return Resolve(entry.Key, words[0], scalar, subject) is { } objective ? new Entry(objective, null) : null;
     }
 
     private Entry? ReadMap(string name, SpecMap map)
@@ -126,7 +127,7 @@ internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, Va
     }
 
     private ObjectiveSpec? Resolve(string name, string verb, SpecScalar at, string text) =>
-        measures.Find(at, text) is var (measure, statistic)
+        measures.FindInCase(at, text) is var (measure, statistic)
             ? new ObjectiveSpec(name, measure, statistic, Maximise: verb is "maximise" or "maximize")
             {
                 IsReportOnly = verb == "report",

@@ -14,11 +14,9 @@ public static class PathCountChecks
     public static double GetFewestPaths(Campaign campaign, LimitSpec limit) =>
         GetFewestPaths(campaign, limit, FindWorstPath(campaign, limit));
 
-    internal static void Warn(Campaign campaign, BoundScenario system, SpecList? nodes, DiagnosticBag problems)
+    internal static void Warn(Campaign campaign, IReadOnlyList<SpecScalar> lines, DiagnosticBag problems)
     {
-        // A line with a pattern stands for several limits, and gets at most one warning.
-        var lines = (nodes?.Items ?? []).OfType<SpecScalar>().Where(line => !MeasureBinder.HasWildcardSubject(line))
-            .SelectMany(line => system.Groups.Expand(line, system.AttackNames), (line, _) => line);
+        // A line can stand for several limits, and gets at most one warning.
         SpecScalar? warned = null;
         foreach (var (line, limit) in lines.Zip(campaign.Limits))
         {

@@ -39,6 +39,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         ReadInstances(keys.Map(scenario, "instances"), root, groups);
         var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound, groups);
         stress.Read(keys.OptionalList(scenario, "stress"));
+        var namedCases = new NamedCaseBinder(keys, stress).Read(scenario);
         CheckColumnCollisions();
         LinkSeries();
         var ordered = AssetClassDefaults.Apply(SlotNames.Resolve(
@@ -48,7 +49,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         var correlations = new CorrelationBinder(keys).Read(keys.OptionalList(scenario, "correlations"), ordered);
         return new BoundScenario(ordered, stress.Shocks, stress.Crises, correlations, _locations, stress.Entries)
         {
-            IsValid = !Problems.HasErrors, Groups = groups, GroupEntries = entries,
+            IsValid = !Problems.HasErrors, Groups = groups, GroupEntries = entries, NamedCases = namedCases,
         };
     }
 

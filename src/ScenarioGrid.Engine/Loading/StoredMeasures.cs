@@ -42,7 +42,7 @@ internal static class StoredMeasures
         {
             var names = system.Groups.Expand(item, item.Text, system.AttackNames);
             var matches = names.SelectMany(
-                name => byOwner[NamePattern.GetOwner(name)].Where(m => NamePattern.Matches(name, all[m].Name)))
+                name => byOwner[NamePattern.GetOwner(name)].Where(m => NamePattern.Matches(name, all[m].BaseName)))
                 .ToList();
             listed.UnionWith(matches);
             if (names.Length > 0 && matches.Count == 0)

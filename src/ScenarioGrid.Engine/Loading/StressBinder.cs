@@ -36,6 +36,8 @@ internal sealed class StressBinder(
 
     private readonly Dictionary<string, SpecMap> _entries = new(StringComparer.Ordinal);
 
+    private readonly List<SpecMap> _disabled = [];
+
     /// <summary>The crisis whose events are being read, with the instances assigned to its roles.</summary>
     private ActiveCrisis? _crisis;
 
@@ -43,12 +45,19 @@ internal sealed class StressBinder(
 
     public IReadOnlyList<CrisisSpec> Crises => _crises;
 
+    /// <summary>The declared timing of every shock, attack and crisis, by name.</summary>
+    public IReadOnlyDictionary<string, StressTime> Times => _times;
+
     private DiagnosticBag Problems => keys.Problems;
 
     public void Read(SpecList? stress) => ReadAll(stress, null);
 
     /// <summary>The node that declares each shock and attack. Events of a crisis use the node of the crisis.</summary>
     public IReadOnlyDictionary<string, SpecMap> Entries => _entries;
+
+    /// <summary>Returns true if a name belongs only to an entry with <c>enabled: false</c>.</summary>
+    public bool IsDisabled(string name) => !_times.ContainsKey(name) && _disabled.SelectMany(map => map.Entries).Any(
+        entry => entry is { Key: "name" or "shock" or "attack" or "crisis", Value: SpecScalar s } && s.Text == name);
 
     /// <summary>Describes a field of <see cref="StressTime"/> as a parameter, so that sweeps can vary it.</summary>
     public static ParameterInfo GetFieldParameter(int field) => field switch
@@ -67,9 +76,18 @@ internal sealed class StressBinder(
     {
         foreach (var item in stress?.Items ?? [])
         {
-            if (keys.As<SpecMap>(item, "an entry of stress", "a map") is { } map && IsEnabled(map))
+            if (keys.As<SpecMap>(item, "an entry of stress", "a map") is not { } map)
+            {
+                continue;
+            }
+
+            if (IsEnabled(map))
             {
                 ReadEntry(map, parent);
+            }
+            else
+            {
+                _disabled.Add(map);
             }
         }
     }
@@ -327,8 +345,10 @@ internal sealed class StressBinder(
         if (parent is not null)
         {
             Problems.Add(after, "SHAPE", $"this entry is under 'with', so it already follows {parent}; remove 'after'");
+            return time;
         }
-        else if (!_times.ContainsKey(followed.Text))
+
+        if (!_times.ContainsKey(followed.Text))
         {
             Problems.Add(after, "UNKNOWN_REF", $"after {Diagnostic.Quote(followed.Text)}: no entry above has that name"
                 + Suggestion.Text(followed.Text, _times.Keys));

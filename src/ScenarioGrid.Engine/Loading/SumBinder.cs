@@ -13,10 +13,11 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="values">The reader of prices.</param>
 /// <param name="horizon">The length of a path in seconds. A price per unit of time accrues over this period.</param>
 /// <param name="all">All measures. Sums are appended to this list.</param>
+/// <param name="cases">The measures of the named cases.</param>
 /// <param name="find">Returns the index of a measure by name, or null after reporting an error.</param>
 internal sealed class SumBinder(
     BoundScenario system, KeyReader keys, ValueReader values, double horizon, List<MeasureSpec> all,
-    Func<SpecScalar, string, string, int?> find)
+    CaseMeasures cases, Func<SpecScalar, string, string, int?> find)
 {
     /// <summary>Name of the measure that totals the cost breakdown.</summary>
     private const string Total = "totalCost";
@@ -25,6 +26,9 @@ internal sealed class SumBinder(
     private static readonly string[] ReservedColumns = ["cell", "path", "settings"];
 
     private readonly HashSet<string> _invalidNames = new(StringComparer.Ordinal);
+
+    /// <summary>True while costs are read. Their terms name their cases, and other sums exist in every case.</summary>
+    private bool _readsCosts;
 
     /// <summary>Names of sums that have errors. References to them are not reported again.</summary>
     public IReadOnlySet<string> InvalidNames => _invalidNames;
@@ -66,6 +70,7 @@ internal sealed class SumBinder(
                 $"{Diagnostic.Quote(Total)} is reserved for the total of the costs; rename the sum under 'measures'");
         }
 
+        _readsCosts = true;
         Read(map);
         if (map is null || keys.Problems.Count > errorsBefore || map.Entries.Any(e => _invalidNames.Contains(e.Key)))
         {
@@ -82,7 +87,7 @@ internal sealed class SumBinder(
         if (causes.Length > 0)
         {
             Term[] costs = [.. causes.Select(cause => Scale(all[cause].Name, all[cause], factor: 1))];
-            all.Add(CreateSum(Total, all[causes[0]].Port, "total cost", costs));
+            Add(CreateSum(Total, all[causes[0]].Port, "total cost", costs));
         }
 
         return causes;
@@ -125,7 +130,16 @@ internal sealed class SumBinder(
         {
             var first = all[terms.SelectMany(t => t.Measures).Select(m => m.Measure).FirstOrDefault()];
             var label = DisplayNames.FromIdentifier(entry.Key.Replace('-', ' '));
-            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, label, terms));
+            Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, label, terms));
+        }
+    }
+
+    private void Add(MeasureSpec sum)
+    {
+        all.Add(sum);
+        if (_readsCosts)
+        {
+            cases.MarkAsCost(all.Count - 1);
         }
     }
 
@@ -234,7 +248,7 @@ internal sealed class SumBinder(
             return WithPriceUnit(new Term(name, settingUnit, [], [new PricedParameter(owner.Index, setting, factor)]));
         }
 
-        if (find(at, name, text) is not { } measure)
+        if (FindInCase(at, name, text) is not { } measure)
         {
             return null;
         }
@@ -253,6 +267,20 @@ internal sealed class SumBinder(
 
             return isUsdPrice ? term with { Unit = Usd.Info } : term;
         }
+    }
+
+    private int? FindInCase(SpecScalar at, string name, string text)
+    {
+        var (subject, namedCase) = CaseMeasures.Split(name);
+        if (namedCase is not null && !_readsCosts)
+        {
+            keys.Problems.Add(at, "EXPRESSION",
+                $"a sum has a value in each case; move 'in {namedCase}' to the limit, objective or cost that uses it");
+            return null;
+        }
+
+        var measure = find(at, subject, text);
+        return _readsCosts && measure is { } found ? cases.Select(at, found, subject, namedCase) : measure;
     }
 
     private static Term Scale(string name, MeasureSpec sum, double factor)

@@ -23,12 +23,13 @@ public sealed partial class CampaignSchema
     private const string Name = "[A-Za-z][A-Za-z0-9_-]*";
     private const string NameOrGroup = "[A-Za-z*][A-Za-z0-9_*-]*";
     private const string GroupOrSlot = NameOrGroup + @"(\.[A-Za-z0-9_-]+)*";
-    private const string SumTerm = @$"(([-0-9][^*+]*\* *)?{GroupOrSlot}|[-0-9][^*+]*)";
+    private const string InCase = $"( in {Name})?";
+    private const string SumTerm = @$"(([-0-9][^*+]*\* *)?{GroupOrSlot}{InCase}|[-0-9][^*+]*)";
     private const string NumberPattern = @"[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
     private const string NameOrSlot = Name + @"(\.[A-Za-z0-9_-]+)*";
-    private const string Sum = @$"{SumTerm}( *\+ *{SumTerm})*";
+    private const string Sum = @$"{SumTerm}(( *\+ *| +- +){SumTerm})*";
     /// <summary>A measure with its statistic, or an exact figure, which may end in any token symbol.</summary>
-    private const string Measure = Name + @"\.[^ <>]+";
+    private const string Measure = Name + @"\.[^ <>]+" + InCase;
 
     private static readonly JsonSerializerOptions Indented = new()
     {
@@ -89,7 +90,8 @@ public sealed partial class CampaignSchema
             ("costs", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
                 + "'totalCost' is the total of all entries."))),
             ("objectives", MapOf(Objective())),
-            ("limits", List(Pattern($@"{NameOrGroup}\.[^ <>]+ (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
+            ("limits", List(
+                Pattern($@"{NameOrGroup}\.[^ <>]+{InCase} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             (StoredMeasures.Key, List(Pattern($@"{NameOrGroup}(\.[^ ]+)?",
                 "A measure to store besides those that the verdict and the memo need, such as pool-*.volume."))),
         ]);
@@ -118,7 +120,7 @@ public sealed partial class CampaignSchema
         var scenario = Map(("horizon", Quantity(Second.Info)), ("tick", Quantity(Second.Info)),
             ("stressTick", Quantity(Second.Info)),
             ("instances", instances), ("correlations", List(WithRequired(correlation, "between", "correlation"))),
-            ("stress", List(Stress())));
+            ("stress", List(Stress())), (NamedCaseBinder.Key, MapOf(List(Identifier()))));
         return WithRequired(scenario, "horizon");
     }
 

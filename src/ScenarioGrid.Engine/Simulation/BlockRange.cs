@@ -24,22 +24,23 @@ public sealed record BlockRange(double[] Settings, int CasePaths, int First, int
     /// <param name="instances">The instances to bind, in tick order.</param>
     /// <param name="last">The previous block of the same case and instances, or null.</param>
     /// <param name="recordings">The store through which cases share identical work, or null.</param>
-    internal ScenarioBlock StartFirstBlock(
-        ScenarioPlan plan, Instance[] instances, ScenarioBlock? last, RecordingStore? recordings)
+    internal CaseBlocks StartFirstBlock(
+        ScenarioPlan plan, Instance[] instances, CaseBlocks? last, RecordingStore? recordings)
     {
-        var block = ScenarioFactory.StartBlock(plan, Settings, instances, First, last, CasePaths);
+        var blocks = CaseBlocks.Start(plan, Settings, instances, First, last, CasePaths);
         var isStressCase = Settings.Length > plan.Cells.Axes.Count;
-        block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
-        block.MarkReadOutputs();
+        foreach (var block in blocks.All)
+        {
+            block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
+            block.MarkReadOutputs();
+            block.Share(plan.OmitsEstimates ? null : recordings);
+        }
+
         if (plan.OmitsEstimates)
         {
             recordings?.CountUnrepeated(plan.Campaign.Name, instances.Select(instance => instance.Name));
         }
-        else
-        {
-            block.Share(recordings);
-        }
 
-        return block;
+        return blocks;
     }
 }

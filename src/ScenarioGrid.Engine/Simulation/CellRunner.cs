@@ -18,7 +18,8 @@ public sealed class CellRunner
     /// Returns the default size of a time slice in path-ticks. It takes about 50 ms, regardless of the number of
     /// instances.
     /// </summary>
-    public static long GetTimeSliceSize(ScenarioPlan plan) => 4_194_304 / Math.Max(1, plan.Campaign.Instances.Count);
+    public static long GetTimeSliceSize(ScenarioPlan plan) =>
+        4_194_304 / Math.Max(1, plan.Campaign.Instances.Count * plan.Campaign.NamedCases.Count);
 
     /// <summary>
     /// Maximum duration of a time slice. It is needed because the same work takes twenty times as long without vector
@@ -33,7 +34,7 @@ public sealed class CellRunner
     private readonly double[][] _values;
     private readonly List<CellResult> _results = [];
     private StressCaseSequence? _stressCases;
-    private ScenarioBlock? _block;
+    private CaseBlocks? _block;
     private IBlockSimulation? _requested;
     private int _blockIndex;
     private long _pathTicks;
@@ -288,9 +289,13 @@ public sealed class CellRunner
     {
         try
         {
-            var block = ScenarioFactory.StartBlock(
+            var block = CaseBlocks.Start(
                 _plan, _stressCases!.Settings, _instances, Math.Max(_blockIndex, 0), null, _stressCases.Paths);
-            block.FiniteCheckInterval = 1;
+            foreach (var ofCase in block.All)
+            {
+                ofCase.FiniteCheckInterval = 1;
+            }
+
             block.Run(_plan.Campaign.Ticks);
             return fault;
         }

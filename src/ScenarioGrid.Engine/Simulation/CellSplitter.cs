@@ -194,7 +194,7 @@ public sealed class CellSplitter(ScenarioPlan plan, double verifiedShare = 0)
 
     /// <summary>Stores the values of the block that the owner has simulated.</summary>
     /// <exception cref="ScenarioFaultException">A measure is not finite.</exception>
-    internal void CompleteOwnerBlock(ScenarioBlock block)
+    internal void CompleteOwnerBlock(CaseBlocks block)
     {
         lock (_lock)
         {

@@ -11,7 +11,7 @@ public static class PathTrace
     public const int BlockPaths = Vec.MaxWidth;
 
     /// <summary>Replays one path.</summary>
-    /// <param name="plan">The campaign's plan, with any block size.</param>
+    /// <param name="plan">The plan, with any block size. Without a named case, the first is traced.</param>
     /// <param name="cell">Number of the cell.</param>
     /// <param name="path">Number of the path.</param>
     /// <param name="after">
@@ -29,9 +29,10 @@ public static class PathTrace
         var replayPlan = new ScenarioPlan(plan.Campaign, BlockPaths);
         var instances = ScenarioFactory.CreateInstances(replayPlan);
         var settings = plan.GetTracedSettings(cell);
-        var block = ScenarioFactory.StartBlock(replayPlan, settings, instances, path / BlockPaths, last: null);
+        var block = CaseBlocks.Start(replayPlan, settings, instances, path / BlockPaths, last: null);
         var position = path % BlockPaths;
-        block.AfterTick = tick => after(instances, position, tick);
+        var traced = block.All[plan.NamedCase ?? 0];
+        traced.AfterTick = tick => after(traced.Instances, position, tick);
         block.Run(plan.Campaign.Ticks);
         var measures = plan.Campaign.Measures.Select(_ => new double[BlockPaths]).ToArray();
         block.Read(measures, 0, BlockPaths);
@@ -49,10 +50,10 @@ public static class PathTrace
         var paths = Math.Min(plan.Campaign.Paths, maxPaths);
         var values = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var instances = ScenarioFactory.CreateInstances(plan);
-        ScenarioBlock? block = null;
+        CaseBlocks? block = null;
         for (var index = 0; index * plan.BlockPaths < paths; index++)
         {
-            block = ScenarioFactory.StartBlock(plan, settings, instances, index, block);
+            block = CaseBlocks.Start(plan, settings, instances, index, block);
             block.Run(plan.Campaign.Ticks);
             var first = index * plan.BlockPaths;
             block.Read(values, first, Math.Min(plan.BlockPaths, paths - first));

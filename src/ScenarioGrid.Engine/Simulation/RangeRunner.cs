@@ -17,7 +17,7 @@ public sealed class RangeRunner(ScenarioPlan plan, BlockRange range, RecordingSt
 
     private Instance[]? _instances;
     private double[][]? _values;
-    private ScenarioBlock? _block;
+    private CaseBlocks? _block;
     private int _blockIndex = range.First;
 
     /// <summary>The blocks to simulate.</summary>

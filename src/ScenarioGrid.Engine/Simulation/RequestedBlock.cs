@@ -19,7 +19,7 @@ internal sealed class RequestedBlock : IBlockSimulation
 {
     private readonly ScenarioPlan _plan;
     private readonly BlockRequest _request;
-    private readonly ScenarioBlock _block;
+    private readonly CaseBlocks _block;
     private readonly int[] _ticks;
 
     /// <summary>The recorded values, indexed by series, time point and path.</summary>
@@ -33,17 +33,9 @@ internal sealed class RequestedBlock : IBlockSimulation
         _ticks = request.Series.Length == 0 ? [] : BlockRequest.SelectTicks(plan.Campaign.Grid);
         _series = [.. request.Series.Select(_ => CreateColumns(_ticks.Length))];
 
-        var settings = plan.Cells.Settings(0);
-        ScenarioFactory.CheckRules(plan, settings);
-        ScenarioFactory.Bind(plan, settings, instances, plan.GetPaddedPathCount(0));
-        _block = new ScenarioBlock(plan, settings, instances)
-        {
-            Substeps = request.MarketGrid is { } grid ? new MarketSubsteps(plan, grid, instances) : null,
-            CellPathCount = request.FirstPath + plan.Campaign.Paths,
-            PathNumbers = request.PathNumbers?.Select(path => (ulong)path).ToArray(),
-            AfterTick = Record,
-        };
-        _block.Start(request.FirstPath);
+        ScenarioFactory.CheckRules(plan, plan.Cells.Settings(0));
+        _block = CaseBlocks.Create(plan, instances, StartCase);
+        _block.All[^1].AfterTick = Record;
     }
 
     public bool IsDone => _block.TicksDone == _plan.Campaign.Ticks;
@@ -64,6 +56,20 @@ internal sealed class RequestedBlock : IBlockSimulation
         _block.Read(values, first: 0, _plan.Campaign.Paths);
         var columns = _request.Measures.Select(measure => values[measure]).Concat(_series.SelectMany(points => points));
         return new CellResult(Cell: 0, [], Error: null) { PathValues = [.. columns] };
+    }
+
+    private ScenarioBlock StartCase(ScenarioPlan plan, Instance[] instances)
+    {
+        var settings = plan.Cells.Settings(0);
+        ScenarioFactory.Bind(plan, settings, instances, plan.GetPaddedPathCount(0));
+        var block = new ScenarioBlock(plan, settings, instances)
+        {
+            Substeps = _request.MarketGrid is { } grid ? new MarketSubsteps(plan, grid, instances) : null,
+            CellPathCount = _request.FirstPath + plan.Campaign.Paths,
+            PathNumbers = _request.PathNumbers?.Select(path => (ulong)path).ToArray(),
+        };
+        block.Start(_request.FirstPath);
+        return block;
     }
 
     private double[][] CreateColumns(int count) =>

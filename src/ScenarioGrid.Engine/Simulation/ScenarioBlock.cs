@@ -6,7 +6,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// The simulation of one cell on one block of paths. All instances are wired together and stepped in a single loop.
+/// The simulation of one cell in one named case on one block of paths. All instances are stepped in a single loop.
 /// </summary>
 /// <remarks>
 /// Inputs share memory with the outputs they read. Values are copied only where a reader must see the previous tick's
@@ -62,7 +62,7 @@ public sealed class ScenarioBlock
         _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
         Phases = [.. wiring.Phases];
         _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
-        _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
+        _measures = [.. plan.Campaign.Measures.Select(m => !plan.Reads(m) ? null
             : CreateAccumulator(m, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
     }
 
@@ -225,6 +225,11 @@ public sealed class ScenarioBlock
     /// <exception cref="ScenarioFaultException">A lane is not finite, or an asset is not conserved.</exception>
     public void Run(int ticks)
     {
+        if (_plan is { NamedCase: null, Campaign.NamedCases.Count: > 1 })
+        {
+            throw new InvalidOperationException("A block simulates one named case. Select it with InCase.");
+        }
+
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
         {
             if (_shared is { IsActive: true })
@@ -247,7 +252,7 @@ public sealed class ScenarioBlock
     /// <summary>Number of paths in the cell. Padding paths beyond this number are simulated but ignored.</summary>
     public int CellPathCount { get; set; }
 
-    /// <summary>Writes every measure for the first paths of the block.</summary>
+    /// <summary>Writes the measures of the named case, and then all sums, for the first paths.</summary>
     /// <param name="values">The destination, with one array of per-path values for each measure.</param>
     /// <param name="first">The index in the destination of the block's first path.</param>
     /// <param name="count">The number of paths to write.</param>
@@ -296,17 +301,6 @@ public sealed class ScenarioBlock
 
     /// <summary>Returns false for a measure that <see cref="MeasuresOnlyCriteria"/> excludes.</summary>
     internal bool IsNeeded(int measure) => !MeasuresOnlyCriteria || _plan.IsUsedByCriteria[measure];
-
-    /// <summary>Writes the current value of the port behind a measure, or the weighted sum of several ports.</summary>
-    public void ReadCurrent(int measure, Span<double> paths)
-    {
-        paths.Clear();
-        var spec = _plan.Campaign.Measures[measure];
-        foreach (var (i, term) in spec.GetMeasuredTerms(measure).Index())
-        {
-            _measures[term]!.AddCurrent(paths, spec.IsSum ? spec.Factors[i] : 1);
-        }
-    }
 
     private static MeasureAccumulator CreateAccumulator(
         MeasureSpec measure, Instance[] instances, (int Instance, int Item) at)

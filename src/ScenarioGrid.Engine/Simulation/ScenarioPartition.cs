@@ -19,7 +19,7 @@ public sealed class ScenarioPartition
     private readonly int[] _ownedMeasures;
 
     /// <summary>Creates a partition at the start of a block.</summary>
-    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="plan">The plan of one named case.</param>
     /// <param name="settings">The cell's settings.</param>
     /// <param name="paths">The number of paths in the whole cell.</param>
     /// <param name="block">The index of the block.</param>
@@ -33,7 +33,7 @@ public sealed class ScenarioPartition
         _block.CellPathCount = paths;
         _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(i => GetOwner(i, parts) == part)];
         _ownedMeasures = [.. Enumerable.Range(0, plan.Campaign.Measures.Count)
-            .Where(m => !plan.Campaign.Measures[m].IsSum
+            .Where(m => plan.Reads(plan.Campaign.Measures[m])
                 && _owned.Contains(plan.WiringVariants.ResolveMeasure(plan.Campaign.Measures[m], settings).Instance))];
     }
 

@@ -100,6 +100,10 @@ public sealed class ScenarioPlan
     /// <summary>The stress case in which <see cref="PathTrace"/> replays paths, or null for the base case.</summary>
     public StressCase? TracedCase { get; init; }
 
+    /// <summary>The index of the named case whose stresses occur, or null if those of all cases do.</summary>
+    /// <remarks>The time grid and the delays follow from all stresses together, but no path is stepped so.</remarks>
+    public int? NamedCase { get; private set; }
+
     /// <summary>True if the plan is only started and never stepped, so that the length of its ticks is free.</summary>
     internal bool HasProvisionalGrid { get; init; }
 
@@ -124,6 +128,17 @@ public sealed class ScenarioPlan
         used.UnionWith([.. campaign.Measures.Where((_, m) => used.Contains(m)).SelectMany(sum => sum.Terms)]);
         return [.. campaign.Measures.Select((_, measure) => used.Contains(measure))];
     }
+
+    /// <summary>Returns the plan in which only the stresses of one named case occur.</summary>
+    public ScenarioPlan InCase(int namedCase)
+    {
+        var plan = (ScenarioPlan)MemberwiseClone();
+        plan.NamedCase = namedCase;
+        return plan;
+    }
+
+    /// <summary>Returns true if a measure is read from a port in the named case of this plan.</summary>
+    internal bool Reads(MeasureSpec measure) => !measure.IsSum && measure.Case == (NamedCase ?? 0);
 
     /// <summary>Returns the settings of a cell in <see cref="TracedCase"/>.</summary>
     public double[] GetTracedSettings(long cell) => [.. Cells.Settings(cell), .. TracedCase?.Settings ?? []];
@@ -233,6 +248,7 @@ public sealed class ScenarioPlan
             times = times.With(swept.Select(a => new ScheduleChange(a.Axis.Owner, a.Axis.Parameter, a.Value)));
         }
 
+        times = NamedCase is { } index ? times.In(Campaign.NamedCases[index]) : times;
         return Campaign.OmitsStress ? times.WithoutStress() : times;
     }
 

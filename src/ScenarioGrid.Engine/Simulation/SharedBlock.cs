@@ -43,7 +43,7 @@ internal sealed class SharedBlock
         var keys = new SharingKeys(plan, settings, plan.WiringVariants.GetWiring(settings));
         var steps = block.Phases.SelectMany(phase => phase.Instances.Select(index => (Index: index, phase.Action)));
         var actions = steps.ToLookup(step => step.Index, step => step.Action);
-        var measures = plan.Campaign.Measures.Index().Where(measure => !measure.Item.IsSum)
+        var measures = plan.Campaign.Measures.Index().Where(measure => plan.Reads(measure.Item))
             .Select(measure => (Measure: measure.Index, Lane: FindLane(measure.Item, settings)))
             .ToLookup(measure => measure.Lane.Instance);
         _owners = measures.SelectMany(group => group).ToDictionary(m => m.Measure, m => m.Lane.Instance);
@@ -144,7 +144,10 @@ internal sealed class SharedBlock
     {
         var instance = _block.Instances[index];
         var stepper = new InstanceStepper(_block, index, actions, [.. measures.Select(m => m.Measure)]);
-        return new SharedInstance(stepper, _store, _store.History.GetRate(_plan.Campaign.Name, instance.Name))
+
+        // An instance can repeat its work in one named case, and never do so in another.
+        var name = _plan.NamedCase is > 0 and var other ? $"{instance.Name} {other}" : instance.Name;
+        return new SharedInstance(stepper, _store, _store.History.GetRate(_plan.Campaign.Name, name))
         {
             Key = keys.CreateInstanceKey(index, instance, actions, [.. measures.Select(m => m.Lane)]),
             Reads = [.. keys.GetReads(index).Select(wire => GetSignal(_block.GetSourceLane(wire)))],

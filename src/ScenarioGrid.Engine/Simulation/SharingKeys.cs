@@ -32,7 +32,7 @@ internal sealed class SharingKeys(ScenarioPlan plan, double[] settings, Wiring w
         .OrderBy(lane => lane.Port).ThenBy(lane => lane.Item).ToLookup(lane => lane.Instance);
 
     private readonly ILookup<int, string> _extremes = plan.Campaign.Measures
-        .Where(measure => measure.Extreme is not null || measure.WorstHorizon is not null)
+        .Where(measure => plan.Reads(measure) && (measure.Extreme is not null || measure.WorstHorizon is not null))
         .ToLookup(
             measure => plan.WiringVariants.ResolveMeasure(measure, settings).Instance,
             measure => $"{measure.Name} {measure.Extreme} {measure.WorstHorizon}");

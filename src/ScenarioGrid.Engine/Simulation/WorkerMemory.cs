@@ -79,7 +79,7 @@ public static class WorkerMemory
         }
 
         ScenarioFactory.Bind(plan, settings, instances, Vec.MaxWidth);
-        return instances.Sum(i => i.Bytes) / Vec.MaxWidth * plan.GetPaddedPathCount(0);
+        return instances.Sum(i => i.Bytes) / Vec.MaxWidth * plan.GetPaddedPathCount(0) * plan.Campaign.NamedCases.Count;
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

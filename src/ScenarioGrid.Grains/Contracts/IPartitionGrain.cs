@@ -23,12 +23,13 @@ internal interface IPartitionGrain : IGrainWithStringKey
     /// <param name="settings">The values of the decision variables, followed by those of the uncertainties.</param>
     /// <param name="paths">Number of paths of the stress case, in all its blocks together.</param>
     /// <param name="block">The index of the block.</param>
+    /// <param name="namedCase">The index of the named case.</param>
     /// <param name="partition">The index of this partition.</param>
     /// <param name="partitionCount">Number of partitions of the scenario.</param>
     /// <returns>The silo that hosts the partition.</returns>
     [Alias("Start")]
     Task<SiloAddress> Start(
-        string campaign, string contentHash, double[] settings, int paths, int block, int partition,
+        string campaign, string contentHash, double[] settings, int paths, int block, int namedCase, int partition,
         int partitionCount);
 
     /// <summary>

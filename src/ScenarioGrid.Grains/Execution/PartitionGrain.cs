@@ -22,10 +22,10 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
         GridErrorCode.PartitionLost, $"{this.GetPrimaryKeyString()} was reactivated and has lost its state");
 
     public async Task<SiloAddress> Start(
-        string campaign, string contentHash, double[] settings, int paths, int block, int partition,
+        string campaign, string contentHash, double[] settings, int paths, int block, int namedCase, int partition,
         int partitionCount)
     {
-        var plan = await plans.GetAsync(campaign, contentHash);
+        var plan = (await plans.GetAsync(campaign, contentHash)).InCase(namedCase);
         await ComputeAsync(() =>
             _partition = new ScenarioPartition(plan, settings, paths, block, partition, partitionCount));
         _boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, partitionCount);

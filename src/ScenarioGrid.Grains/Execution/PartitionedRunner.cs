@@ -63,6 +63,8 @@ internal sealed class PartitionedRunner(
     private bool _isSampled;
     private StressCaseSequence? _stressCases;
     private int _block;
+    /// <summary>The named case in progress. Each block runs in one case after another.</summary>
+    private int _namedCase;
     /// <summary>The next tick of the current block, or -1 if the block has not been started.</summary>
     private int _tick;
 
@@ -128,6 +130,7 @@ internal sealed class PartitionedRunner(
     {
         _cell = _cells.Dequeue();
         _block = 0;
+        _namedCase = 0;
         _tick = -1;
         _stressCases = new StressCaseSequence(plan, _cell, _measureValues);
         _unverifiedHosts.Clear();
@@ -144,6 +147,7 @@ internal sealed class PartitionedRunner(
     private void EndStressCase(bool hasMore)
     {
         _block = _stressCases!.FirstBlock;
+        _namedCase = 0;
         _tick = -1;
         if (!hasMore)
         {
@@ -210,7 +214,7 @@ internal sealed class PartitionedRunner(
             await CollectMeasuresAsync();
         }
 
-        return plan.GetPaddedPathCount(Math.Min(_block, plan.Blocks - 1));
+        return plan.GetPaddedPathCount(Math.Min(_block, plan.Blocks - 1)) / plan.Campaign.NamedCases.Count;
     }
 
     private async Task StartAsync()
@@ -231,8 +235,8 @@ internal sealed class PartitionedRunner(
         {
             var number = p;
             await _partitions[p].StartAsync(grain => grain.Start(
-                reference.Campaign, reference.ContentHash, _stressCases.Settings, _stressCases.Paths, _block, number,
-                _partitions.Length));
+                reference.Campaign, reference.ContentHash, _stressCases.Settings, _stressCases.Paths, _block,
+                _namedCase, number, _partitions.Length));
         }
 
         _tick = 0;
@@ -268,11 +272,17 @@ internal sealed class PartitionedRunner(
             }
         }
 
+        _tick = -1;
+        _restarts = 0;
+        if (++_namedCase < plan.Campaign.NamedCases.Count)
+        {
+            return;
+        }
+
         var firstPath = _block * plan.BlockPaths;
         var pathCount = Math.Min(plan.BlockPaths, plan.Campaign.Paths - firstPath);
         plan.ComputeSums(_stressCases!.Settings, _measureValues, firstPath, pathCount);
         _block++;
-        _tick = -1;
-        _restarts = 0;
+        _namedCase = 0;
     }
 }

@@ -52,6 +52,11 @@ public static class SettingsText
             settings[$"{shock.Name}.target"] = string.Join(", ", shock.Targets);
         }
 
+        foreach (var named in campaign.NamedCases.Where(named => named.Name.Length > 0))
+        {
+            settings[$"off in {named.Name}"] = string.Join(", ", named.Omitted.DefaultIfEmpty("nothing"));
+        }
+
         foreach (var pair in campaign.Correlations)
         {
             settings[$"correlation of {pair.First} and {pair.Second}"] = QuantityFormat.Number(pair.Value);

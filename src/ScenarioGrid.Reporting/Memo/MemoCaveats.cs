@@ -49,7 +49,7 @@ internal static class MemoCaveats
         Add(CaveatRank.Input, [.. DescribeOracles(areRelevant: true), .. pegs[true].Take(1)]);
         Add(CaveatRank.Input, [.. DataNotes.DescribeStatedDepth(campaign), .. DataNotes.GetWarnings(campaign)]);
         Add(CaveatRank.Choice, [.. DescribeAddedDowntime(context), .. DescribeUndecidedOption(context)]);
-        Add(CaveatRank.Choice, [.. DescribeSkippedOptions(context), .. DescribeRangeEnds(context)]);
+        Add(CaveatRank.Choice, [.. DescribeSkippedOptions(context)]);
         Add(CaveatRank.Scope, [.. pegs[true].Skip(1)]);
         Add(CaveatRank.Background, [.. DescribeOracles(areRelevant: false), .. pegs[false]]);
         foreach (var note in notes.Where(note => note.Rank is not null))
@@ -140,16 +140,6 @@ internal static class MemoCaveats
         {
             var settings = MemoContext.Shorten(context.DescribeDifferences(worst, shown), maxWords: 16);
             yield return $"The worst configuration fails: {settings}. {context.DescribeTightestLimit(worst.Limits)}.";
-        }
-    }
-
-    private static IEnumerable<string> DescribeRangeEnds(MemoContext context)
-    {
-        if (context.RecommendsChange && context.Data.Recommendation is { IsProvisional: true } recommendation)
-        {
-            var labels = Prose.List(recommendation.ProvisionalAxes.Select(context.NameParameter));
-            yield return "Provisional: a better value may lie beyond the tested range "
-                + $"of {MemoContext.Shorten(labels, maxWords: 12)}.";
         }
     }
 }

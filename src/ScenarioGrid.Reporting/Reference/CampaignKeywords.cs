@@ -37,6 +37,8 @@ internal static class CampaignKeywords
             "- {at: 1h, shock: price-jump, market: eth, size: -30 %}"),
         new("scenario.stress.fixed", "Tactics of an attack that keep their values and are not searched. Use all to "
             + "replay an incident.", "fixed: [at, holdTime]"),
+        new("scenario.cases", "Named cases, each with the stress entries that occur only in it. A limit, an objective "
+            + "or a cost selects one, as in 'bridge.delayMax.p95 in busy-day < 6h'.", "busy-day: [rush]"),
         new("sweep", "Decision variables and their values. Each combination is one configuration.",
             "twap.window: [5m, 30m, 2h]"),
         new("presets", "Named groups of settings that belong together. Each preset is one configuration.",

@@ -24,6 +24,7 @@ internal static class FindingText
     {
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.RouteNotRated => (finding.Code, finding.Parent),
+        FindingCode.NarrowSweep => finding.Code,
         FindingCode.TacticError => (finding.Code, finding.Subject),
         FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
         _ => finding,
@@ -66,8 +67,23 @@ internal static class FindingText
             FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
             FindingCode.RouteNotStaged or FindingCode.RouteProfitable => RouteText.Describe(data, finding),
             FindingCode.RouteNotRated => DescribeUnratedRoutes(findings),
+            FindingCode.CoarseSweep => DescribeSuggestion(data, finding),
+            FindingCode.NarrowSweep => "A better value may lie beyond the tested range of "
+                + $"{Prose.List(findings.Select(narrow => narrow.Subject!))}.",
             _ => BlockedAttackText.GetNote(data, finding),
         };
+    }
+
+    private static Note DescribeSuggestion(ReportData data, Finding finding)
+    {
+        // A finding omits the value "none", which is not finite.
+        var axes = data.Campaign.Sweep.Axes;
+        var values = axes.Select(axis => axis.FormatValue(finding.GetFigure(axis.Name) ?? Quantity.None)).ToList();
+        var preset = string.Join(", ", axes.Zip(values, (axis, value) => $"{axis.YamlKey}: {value}"));
+        var gain = Figures.Format(Math.Round(finding.Figures["gain"], 2), Fraction.Info);
+        return new Note(
+            $"Coarse sweep: {Prose.List(values)} may be {gain} better. Not tested.",
+            $"Run again with --set 'presets.suggested={{{preset}}}'");
     }
 
     /// <summary>Returns the note on the inputs that a campaign lists as missing.</summary>

@@ -13,7 +13,7 @@ public static class HiddenLossText
     /// <summary>Returns the first finding that the other methods describe, or null.</summary>
     public static Finding? FindReason(RunAssessment assessment) => assessment.Findings.FirstOrDefault(finding =>
         finding.Code is FindingCode.HorizonTooShort or FindingCode.BufferExhausted or FindingCode.AttackNotTested
-            or FindingCode.NotChecked);
+            or FindingCode.CaseNotLimited or FindingCode.LossNotLimited or FindingCode.NotChecked);
 
     /// <summary>Returns the problem and its remedy as two clauses.</summary>
     public static string Summarise(Finding reason) => $"{DescribeProblem(reason)}; {DescribeRemedy(reason)}";
@@ -31,6 +31,8 @@ public static class HiddenLossText
     {
         FindingCode.HorizonTooShort => "the scenario ends before the losses do",
         FindingCode.BufferExhausted => "the limited fund is exhausted, and no limit covers the remaining loss",
+        FindingCode.CaseNotLimited => $"no limit on a measure applies in {reason.Subject ?? "this campaign"}",
+        FindingCode.LossNotLimited => "a loss is limited only in cases without its cause",
         FindingCode.AttackNotTested when reason.Figures.ContainsKey("horizon") =>
             $"the scenario ends before the attack {Prose.Quote(reason.Subject ?? "")} can finish",
         FindingCode.AttackNotTested =>
@@ -43,7 +45,8 @@ public static class HiddenLossText
     {
         _ when reason.GetFigure("horizon") is { } horizon =>
             $"run again with a horizon of {Continuation.FormatHorizon(horizon)}",
-        FindingCode.BufferExhausted => $"add a limit on {reason.Subject}",
+        FindingCode.CaseNotLimited => "add one",
+        FindingCode.BufferExhausted or FindingCode.LossNotLimited => $"add a limit on {reason.Subject}",
         FindingCode.AttackNotTested => $"give {reason.Subject} the opportunity, time and budget that it needs",
         _ => "run the campaign with all its checks",
     };

@@ -42,7 +42,9 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
             && m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } });
         var losses = measures.Select(
             m => new InstanceLoss(instances[m.Item.Instance], m.Item.Port, Get(m.Index, "mean"), Get(m.Index, "es99")));
-        return [.. losses.OrderByDescending(loss => loss.Mean)];
+
+        // Each loss counts in the named case in which it is largest.
+        return [.. losses.OrderByDescending(loss => loss.Mean).DistinctBy(l => (l.Instance.Name, l.Port.Name))];
     }
 
     /// <summary>Returns the indices of the instances whose losses count in a configuration.</summary>

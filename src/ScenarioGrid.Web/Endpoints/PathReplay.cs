@@ -20,8 +20,9 @@ internal static class PathReplay
     /// <param name="cell">Number of the cell.</param>
     /// <param name="path">See <see cref="PathChoice.Select"/>.</param>
     /// <param name="stressCase">The position of the stress case, or null for the base case.</param>
+    /// <param name="namedCase">The position of the named case.</param>
     /// <exception cref="RunFolderException">The replay would take too long, or the case is undefined.</exception>
-    public static PathSeries Run(RunFolder folder, long cell, string path, int? stressCase)
+    public static PathSeries Run(RunFolder folder, long cell, string path, int? stressCase, int namedCase)
     {
         ArgumentNullException.ThrowIfNull(folder);
         var campaign = StoredDecision.GetCampaign(folder, cell);
@@ -34,7 +35,7 @@ internal static class PathReplay
         }
 
         var traced = stressCase is { } index ? GetStressCase(folder, cell, index) : null;
-        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths) { TracedCase = traced };
+        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths) { TracedCase = traced }.InCase(namedCase);
         RankedPath Find(PathRank rank) => RankedPath.Find(plan, cell, rank, storedValues, paths);
         var choice = PathChoice.Select(campaign, cell, path, Find)
             ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));

@@ -32,7 +32,8 @@ internal static class ReplayRoutes
         // The path is replayed once for all users.
         var series = await cache.GetOrComputeAsync(
             run, $"path {cell} {path} {selection.Case}", caller,
-            folder => PathReplay.Run(folder, cell, path, selection.StressCase), http.RequestAborted);
+            folder => PathReplay.Run(folder, cell, path, selection.StressCase, selection.NamedCase),
+            http.RequestAborted);
         return http.Page<ReplayPage, ReplayView>(new ReplayView(selection, series));
     }
 

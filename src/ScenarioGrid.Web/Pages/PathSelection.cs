@@ -22,12 +22,21 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     /// <summary>The requested case, which may not exist. It is an index into <see cref="CaseNames"/>.</summary>
     public long Case { get; init; }
 
-    /// <summary>The names of the base case and of the stress cases.</summary>
+    /// <summary>The names of the base case and of the stress cases, in each named case.</summary>
     public IReadOnlyList<string> CaseNames { get; } =
-        ["base case", .. configurations.Campaign.StressCases.All.Select(c => c.Name)];
+    [
+        .. from named in configurations.Campaign.NamedCases
+           from name in configurations.Campaign.StressCases.All.Select(c => c.Name).Prepend("base case")
+           select named.Name.Length > 0 ? $"{named.Name}, {name}" : name,
+    ];
 
     /// <summary>The position of the selected stress case in the campaign, or null for the base case.</summary>
-    internal int? StressCase => Case > 0 ? (int)Case - 1 : null;
+    internal int? StressCase => (int)Case % CasesPerName is > 0 and var number ? number - 1 : null;
+
+    /// <summary>The position of the selected named case.</summary>
+    internal int NamedCase => (int)Case / CasesPerName;
+
+    private int CasesPerName => configurations.Campaign.StressCases.All.Count + 1;
 
     public long MaxCell => configurations.Grid.Count - 1;
 

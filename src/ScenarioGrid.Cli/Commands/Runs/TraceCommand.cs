@@ -19,6 +19,8 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 /// <summary>The <c>trace</c> command: replays one path and prints its event timeline or its values per tick.</summary>
 public static class TraceCommand
 {
+    private const string CaseHelp = "Named case of the scenario (default: the first)";
+
     public static Command Create()
     {
         var source = new Argument<string>("run|file")
@@ -50,6 +52,7 @@ public static class TraceCommand
             Description = "Print the values of this instance only",
             HelpName = "name",
         };
+        var namedCase = new Option<string?>("--case") { Description = CaseHelp, HelpName = "name" };
         var state = new Option<bool>("--state") { Description = "Include internal state and inputs" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
@@ -60,11 +63,12 @@ public static class TraceCommand
             + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 24h..25h"
             + ClusterOption.RunHelp);
         run.AddTo(command);
-        CommonOptions.AddTo(command, cell, path, ticks, instance, state, output, noColor);
+        CommonOptions.AddTo(command, cell, path, namedCase, ticks, instance, state, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
             var (plan, number, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell)!, terminal, stop);
+            plan = plan.InCase(FindCase(plan.Campaign, parsed.GetValue(namedCase)));
             var window = TickRange.Parse(parsed.GetValue(ticks), plan.Campaign.Grid);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
             var traced = await Cancellable.RunAsync(
@@ -100,6 +104,16 @@ public static class TraceCommand
         var cell = CellName.Find(folder, name);
         var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
         return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadBaseCase(folder, cell));
+    }
+
+    private static int FindCase(Campaign campaign, string? name)
+    {
+        var names = campaign.NamedCases.Select(known => known.Name).ToList();
+        var index = name is null ? 0 : names.IndexOf(name);
+        var remedy = names is [""] ? "the scenario names no cases" : $"write one of {string.Join(", ", names)}";
+        return index >= 0
+            ? index
+            : throw new CommandException(ExitCode.Usage, $"--case: there is no case '{name}'; {remedy}");
     }
 
     private static int PrintTimeline(

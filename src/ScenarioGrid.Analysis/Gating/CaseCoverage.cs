@@ -1,0 +1,157 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Analysis.Gating;
+
+/// <summary>The rule that every named case has a limit, and that a loss is limited where its causes occur.</summary>
+/// <remarks>It simulates nothing. See "Cases that test nothing" in docs/method/gate.md.</remarks>
+/// <param name="plan">The plan of the campaign.</param>
+/// <param name="settings">The settings of a configuration, followed by the values of any uncertainties.</param>
+internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
+{
+    private readonly Campaign _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign, settings);
+
+    private IReadOnlyList<NamedCase> Cases => _campaign.NamedCases;
+
+    private List<MeasureSpec> Limited =>
+        field ??= [.. _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term])];
+
+    /// <summary>The names of the measures that some attack route harms or lowers.</summary>
+    private HashSet<string> Harmed => field ??= FindHarmed();
+
+    /// <summary>Returns the first reason why the limits do not test the scenario, or null.</summary>
+    public Finding? FindGap()
+    {
+        var unlimited = new Finding(FindingCode.CaseNotLimited, FindingSeverity.Error);
+        if (_campaign.Limits.All(limit => _campaign.Measures[limit.Measure].IsSetting))
+        {
+            return unlimited;
+        }
+
+        if (Cases.Count == 1)
+        {
+            return null;
+        }
+
+        foreach (var loss in Limited)
+        {
+            if (FindUnlimitedCase(loss) is { } missing && IsLoss(loss))
+            {
+                var subject = $"{loss.BaseName} in {missing.Name}";
+                return new Finding(FindingCode.LossNotLimited, FindingSeverity.Error) { Subject = subject };
+            }
+        }
+
+        var tested = Limited.Where(measure => Cases[measure.Case].Includes(GetOwner(measure).Name));
+        var untested = Cases.Except(tested.Select(measure => Cases[measure.Case])).FirstOrDefault();
+        return untested is null ? null : unlimited with { Subject = untested.Name };
+    }
+
+    /// <summary>Returns a case with a cause of a loss that occurs in no case in which the loss is limited.</summary>
+    private NamedCase? FindUnlimitedCase(MeasureSpec loss)
+    {
+        var owner = GetOwner(loss);
+        var possible = Cases.Where(named => named.Includes(owner.Name)).ToList();
+        var limited = Cases.Where((_, index) => IsLimited(loss with { Case = index })).Intersect(possible).ToList();
+        if (limited.Count == 0)
+        {
+            return possible[0];
+        }
+
+        var sources = FindSources(owner);
+        var causes = ListCauses().Where(cause => cause.Name != owner.Name && sources.Contains(cause.Target)).ToList();
+        var thefts = causes.FindAll(cause => cause.TakesFunds);
+
+        // Another attack may have its own case. An attack that spends stolen funds needs at least one theft.
+        var isAlone = owner.Kind.IsAttack && !owner.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), inherit: true);
+        var anyOf = thefts.Count > 0 ? thefts : causes;
+        var eachOf = causes.Where(cause => cause.TakesFunds || (loss.Port.IsCreditLoss && cause.MovesPrices))
+            .Where(cause => possible.Exists(cause.OccursIn));
+        bool IsTested(Cause cause) => limited.Exists(cause.OccursIn);
+
+        var untested = eachOf.FirstOrDefault(cause => !IsTested(cause))
+            ?? (isAlone || anyOf.Exists(IsTested) ? null : anyOf.FirstOrDefault());
+        return untested is null ? null : possible.Concat(Cases).First(untested.OccursIn);
+    }
+
+    private bool IsLimited(MeasureSpec loss)
+    {
+        bool IsSame(MeasureSpec other) =>
+            other.Case == loss.Case && other.Instance == loss.Instance && other.Port.Name == loss.Port.Name;
+        return Limited.Exists(IsSame) || LossCoverage.IsLimited(_campaign, loss);
+    }
+
+    private bool IsLoss(MeasureSpec measure)
+    {
+        var port = measure.Port;
+        var isDeclared = port.HasExposure || port.IsCreditLoss || port.IsReserve || port.IsExpectedLoss
+            || port.IsLossRate || port.Peak is not null;
+        var owner = GetOwner(measure);
+        return owner.Kind.IsAttack || (isDeclared && !port.IsRunningLoss)
+            || Harmed.Contains($"{owner.Name}.{port.Name}");
+    }
+
+    private HashSet<string> FindHarmed()
+    {
+        var analysis = new ExactAnalysis(plan, settings);
+        var routes = analysis.Instances.SelectMany(instance => analysis.GetRoutes(instance.Name));
+        return [.. routes.SelectMany(route => route.Lowers.Select(low => low.Measure).Concat(route.Harms ?? []))];
+    }
+
+    /// <summary>Returns an instance and all those that it uses, however indirectly.</summary>
+    private List<InstanceSpec> FindSources(InstanceSpec owner)
+    {
+        List<InstanceSpec> sources = [owner];
+        for (var next = 0; next < sources.Count; next++)
+        {
+            sources.AddRange(ListUsed(sources[next]).Except(sources).ToList());
+        }
+
+        return sources;
+    }
+
+    private IEnumerable<Cause> ListCauses()
+    {
+        foreach (var shock in _campaign.Shocks)
+        {
+            foreach (var target in shock.Targets.Select(FindInstance))
+            {
+                var input = target.Kind.FindPort(shock.Kind.Shock!.StressInput);
+                yield return new Cause(shock.Name, target, TakesFunds: input is { StartsLoss: true });
+            }
+        }
+
+        foreach (var attack in _campaign.Instances.Where(instance => instance.Kind.IsAttack))
+        {
+            // An attacker uses a chain or a market like any other participant, unless it has no other target.
+            var used = ListUsed(attack).ToList();
+            var targets = used.FindAll(instance => instance.Kind.Family is not (Family.Markets or Family.Chains));
+            foreach (var target in targets.Count > 0 ? targets : used)
+            {
+                yield return new Cause(attack.Name, target, TakesFunds: true);
+            }
+        }
+    }
+
+    private IEnumerable<InstanceSpec> ListUsed(InstanceSpec user) =>
+        user.Slots.Values.SelectMany(names => names).Select(FindInstance);
+
+    private InstanceSpec FindInstance(string reference)
+    {
+        var name = plan.WiringVariants.ResolveInstance(reference, settings);
+        return _campaign.Instances.First(instance => instance.Name == name);
+    }
+
+    private InstanceSpec GetOwner(MeasureSpec measure) => _campaign.Instances[measure.Instance];
+
+    /// <summary>A shock or an attack, with one of the instances on which it acts.</summary>
+    private sealed record Cause(string Name, InstanceSpec Target, bool TakesFunds)
+    {
+        public bool MovesPrices => Target.Kind.Family is Family.Markets or Family.Venues or Family.Oracles;
+
+        public bool OccursIn(NamedCase namedCase) => namedCase.Includes(Name);
+    }
+}
