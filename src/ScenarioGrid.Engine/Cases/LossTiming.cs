@@ -127,6 +127,10 @@ internal sealed class LossTiming
             .Any(owner => owner.Name == spec.Name || owner.Slots.Values.Any(names => names.Contains(spec.Name)));
     }
 
+    /// <summary>Returns true if a token depends on an instance, so that a run after a pause moves its price.</summary>
+    private bool BacksToken(InstanceSpec spec) =>
+        _wired.Instances.Any(user => user.Kind.Family == Family.Markets && StressReach.Uses(user, spec));
+
     private InstanceDelays ReadDelays(InstanceSpec spec, Instance instance)
     {
         var responseTime = instance.Component.GetResponseTime(_campaign.BlockSeconds);
@@ -134,7 +138,7 @@ internal sealed class LossTiming
         var afterAttack = 0.0;
         foreach (var (parameter, delay) in spec.Kind.Parameters.Zip(GetLongestDelays(spec, instance)))
         {
-            if (parameter.LossDelay is { AffectsOnlyService: true } && !IsServiceLimited(spec))
+            if (parameter.LossDelay is { AffectsOnlyService: true } && !IsServiceLimited(spec) && !BacksToken(spec))
             {
                 continue;
             }

@@ -130,7 +130,8 @@ public static class WorstValues
         {
             var measure = measures[term];
             var port = campaign.Measures[term].Port;
-            var canRecover = port is { Aggregation: Aggregation.Mean or Aggregation.Final, CensoredWhen: null };
+            var canRecover = port is { Aggregation: Aggregation.Mean }
+                or { Aggregation: Aggregation.Final, CensoredWhen: null };
             if (!canRecover || measure.Extreme is not null)
             {
                 continue;

@@ -24,7 +24,7 @@ internal sealed class MeasureBounds(IReadOnlyList<InstanceSpec> instances, IRead
     private static Interval GetPortBounds(PortInfo port)
     {
         var isTotal = port.Aggregation == Aggregation.Total;
-        var canGrowForever = (isTotal && port.High > 0) || port.CensoredWhen is not null;
+        var canGrowForever = isTotal && port.High > 0;
         return new Interval(
             isTotal && port.Low < 0 ? double.NegativeInfinity : port.Low,
             canGrowForever ? double.PositiveInfinity : port.High);

@@ -23,6 +23,7 @@ internal sealed class MeasureAccumulator
     private readonly (Lane Lane, int Row)[] _events;
     private readonly double[] _counts;
     private readonly Lane? _ongoing;
+    private readonly double _censoredValue;
     private readonly WorstHorizon? _worstHorizon;
     private readonly double[] _worst;
     private readonly double[] _latest;
@@ -44,6 +45,7 @@ internal sealed class MeasureAccumulator
         _events = _weights is not null ? [(_weights, 0)] : [.. port.DefinedWhen.Select(o => (findLane(o.Port), o.Row))];
         _counts = _events.Length == 0 ? [] : new double[_port.Paths];
         _ongoing = port.CensoredWhen is { } ongoing ? findLane(ongoing) : null;
+        _censoredValue = port.Aggregation == Aggregation.Total ? double.PositiveInfinity : port.High;
         _worstHorizon = worstHorizon;
         _worst = worstHorizon is null ? [] : new double[_port.Paths];
         _latest = [.. _worst];
@@ -142,7 +144,7 @@ internal sealed class MeasureAccumulator
         }
     }
 
-    /// <summary>Writes the measure for the first paths of the block. A censored value is written as infinity.</summary>
+    /// <summary>Writes the measure for the first paths of the block. A censored value is its upper bound.</summary>
     /// <param name="paths">Receives one value per path.</param>
     public void Read(Span<double> paths)
     {
@@ -156,13 +158,13 @@ internal sealed class MeasureAccumulator
         values[..paths.Length].CopyTo(paths);
         for (var path = 0; path < paths.Length; path++)
         {
-            if (!HasData(path))
+            if (IsCensored(path))
+            {
+                paths[path] = _censoredValue;
+            }
+            else if (!HasData(path))
             {
                 paths[path] = double.NaN;
-            }
-            else if (IsCensored(path))
-            {
-                paths[path] = double.PositiveInfinity;
             }
             else if (_aggregation == Aggregation.Mean)
             {

@@ -292,12 +292,21 @@ public sealed class ScenarioPlan
                 var total = fixedCost;
                 for (var t = 0; t < measure.Terms.Count; t++)
                 {
-                    total += measure.Factors[t] * values[measure.Terms[t]][path];
+                    total = AddTerm(total, measure.Factors[t], values[measure.Terms[t]][path]);
                 }
 
                 values[sum][path] = total;
             }
         }
+    }
+
+    /// <summary>Adds a term to a sum. An infinite one must not give NaN, which would exclude the path.</summary>
+    private static double AddTerm(double total, double factor, double value)
+    {
+        var term = factor == 0 && double.IsInfinity(value) ? 0 : factor * value;
+        return double.IsPositiveInfinity(total) || double.IsPositiveInfinity(term)
+            ? double.PositiveInfinity
+            : total + term;
     }
 
     /// <summary>Returns the part of a sum that is the same on every path.</summary>

@@ -14,7 +14,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// The standard error is sd(max(0, value - quantile)) / (sqrt(n) * (1 - q)), where sd is the standard deviation over
 /// all paths (Hong, Hu and Liu, ACM TOMACS 24, 2014, section 3). Unlike a bootstrap, it needs only one pass and no
 /// random numbers. The interval uses Student's t with k - 1 degrees of freedom, because only the k tail paths carry
-/// information. It is unbounded if the tail has fewer than two paths or a value is infinite.
+/// information. It is unbounded if the tail has fewer than two paths.
 /// <see cref="TailMean"/> extends it for values that did not occur.
 /// </para>
 /// </remarks>
@@ -52,7 +52,7 @@ internal sealed class ExpectedShortfall(string name, decimal percent) : TailMean
         var boundary = sorted[n - whole - 1];
         var origin = double.IsFinite(boundary) ? boundary : 0;
         var sum = new CompensatedSum();
-        sum.Add((k - whole) * (boundary - origin));
+        sum.Add(k > whole ? (k - whole) * (boundary - origin) : 0);
         for (var i = n - whole; i < n; i++)
         {
             sum.Add(sorted[i] - origin);

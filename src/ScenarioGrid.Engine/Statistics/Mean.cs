@@ -3,7 +3,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <summary>Arithmetic mean with Student's t interval.</summary>
 /// <remarks>
 /// The interval is approximate, because it knows only the values that occurred. <see cref="TailMean"/> extends it for
-/// those that did not. With a single path or an infinite value, it is unbounded.
+/// those that did not. With a single path, it is unbounded.
 /// </remarks>
 [Statistic("mean")]
 public sealed class Mean() : TailMean("mean", tail: 1)

@@ -95,7 +95,9 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     {
         if (!sample.IsFinite)
         {
-            return estimate.ClampTo(sample);
+            // One infinite path makes the mean of every upper tail infinite, whatever the other paths are.
+            var isInfinite = double.IsPositiveInfinity(estimate.Value);
+            return isInfinite ? Estimate.Exact(estimate.Value, sample.Paths) : estimate.ClampTo(sample);
         }
 
         var extended = estimate with { High = ComputeHighBound(sample, 1, sample.Highest, estimate) };

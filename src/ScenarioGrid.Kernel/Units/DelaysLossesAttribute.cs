@@ -19,7 +19,7 @@ public sealed class DelaysLossesAttribute : Attribute
 
     /// <summary>
     /// True if the time costs only service, as the pause after a theft does. It is then awaited only if a limit is on
-    /// a measure other than a loss, of the instance or of one that uses it.
+    /// a measure other than a loss, of the instance or of one that uses it, or if the instance backs a token.
     /// </summary>
     public bool AffectsOnlyService { get; init; }
 }

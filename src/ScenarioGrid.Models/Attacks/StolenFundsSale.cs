@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Attacks.Parts;
 using ScenarioGrid.Models.Consistency;
+using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
@@ -21,7 +22,9 @@ namespace ScenarioGrid.Models.Attacks;
 /// profit        = (proceeds + loans) * (1 - laundering)
 /// lenderLoss    = sum over the lenders of max(loans - posted * F, 0)
 /// liquidityLoss = max(proceeds - sold * F, 0)
-/// holderLoss    = value stolen, times the diluted backing per token if the tokens were released without backing
+/// passed on     = the part of these two losses that is due to the bridge's shortfall
+/// valueStolen   = value taken, plus what is passed on if the attacker also empties the escrow
+/// holderLoss    = min(value taken * diluted backing per token, valueStolen - passed on)
 /// victimLoss    = lenderLoss + liquidityLoss + holderLoss
 /// </code>
 /// <para>
@@ -119,6 +122,12 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value stolen from the bridge that backs the token, or 0 if no bridge backs it.</summary>
     public Lane<Usd> BackingStolen { get; } = Lane.Input<Usd>("market/bridge.stolen?", fallback: 0);
 
+    /// <summary>True backing of the bridge that backs the token, or 1 if no bridge backs it.</summary>
+    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("market/bridge.backing?", fallback: 1);
+
+    /// <summary>Share of par that the bridge's shortfall leaves to a token.</summary>
+    public Lane<Fraction> DilutedBacking { get; } = Lane.Input<Fraction>("market.dilutedBacking?", fallback: 1);
+
     /// <summary>Par value of the token, or 0 if it is not pegged.</summary>
     public Lane<UsdPerToken> ParPrice { get; } = Lane.Input<UsdPerToken>("market.parPrice?", fallback: 0);
 
@@ -139,6 +148,12 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     /// <summary>Value stolen up to the last tick, or 0 before the onset.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
+
+    /// <summary>Value stolen from the bridge that backs the token up to the last tick, even before the onset.</summary>
+    public Lane<Usd> BackingStolenBefore { get; } = Lane.State<Usd>();
+
+    /// <summary>Degree to which the latest theft emptied the escrow. A later run by holders does not count.</summary>
+    public Lane<Fraction> EmptiedShare { get; } = Lane.State<Fraction>();
 
     /// <summary>Tokens stolen in the previous tick.</summary>
     public Lane<Token> TakenBefore { get; } = Lane.State<Token>();
@@ -189,6 +204,13 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
+    /// Value taken from the bridge. If the attacker also empties the escrow, it includes what lenders and buyers paid
+    /// for the worthless tokens, and so can exceed the value locked.
+    /// </summary>
+    [Peak]
+    [HasExposure] [Bounds(0)] public Lane<Usd> ValueStolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
     /// Loans in excess of the fair value of the stolen collateral, before interest and liquidations. The lenders' own
     /// badDebt also covers these loans, so do not add the two.
     /// </summary>
@@ -210,8 +232,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [HasExposure] [Bounds(0)] public Lane<Usd> HolderLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
-    /// Sum of the losses of lenders, liquidity providers and holders. It is the same money as the value stolen from the
-    /// bridge, so do not add the two.
+    /// Sum of the losses of lenders, liquidity providers and holders. It is the same money as valueStolen, so do
+    /// not add the two.
     /// </summary>
     [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -339,10 +361,23 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         // At present prices, a later move of the underlying would make the theft look smaller or larger.
         var backing = Vec.Select(IsWrapped(i), FairPrice[i] / ParPrice[i], 1);
         LenderLoss[i] = LenderOffers.GetShortfall(backing, i);
-        LiquidityLoss[i] = Vec.Max(TotalProceeds[i] - SoldValue[i] * backing, 0);
-        HolderLoss[i] = TotalStolen[i] * HolderLossShare[i];
+        LiquidityLoss[i] = GetLiquidityLoss(backing, i);
+
+        var isRobbed = BackingStolen[i] > BackingStolenBefore[i];
+        BackingStolenBefore[i] = BackingStolen[i];
+        EmptiedShare[i] = Vec.Select(isRobbed, 1 - Theft.GetContainment(BridgeBacking[i]), EmptiedShare[i]);
+
+        // Losses from a crash or a wrong oracle are no part of the theft, so they do not relieve the holders.
+        var passedOn = GetCounterpartyLoss(DilutedBacking[i], i) - GetCounterpartyLoss(backing: 1, i);
+        ValueStolen[i] = TotalStolen[i] + EmptiedShare[i] * passedOn;
+        HolderLoss[i] = Vec.Min(TotalStolen[i] * HolderLossShare[i], Vec.Max(ValueStolen[i] - passedOn, 0));
         VictimLoss[i] = LenderLoss[i] + LiquidityLoss[i] + HolderLoss[i];
     }
+
+    private Vec GetLiquidityLoss(Vec backing, int i) => Vec.Max(TotalProceeds[i] - SoldValue[i] * backing, 0);
+
+    private Vec GetCounterpartyLoss(Vec backing, int i) =>
+        LenderOffers.GetShortfall(backing, i) + GetLiquidityLoss(backing, i);
 
     /// <summary>Returns the paths on which the stolen tokens are claims on the bridge itself.</summary>
     private Mask IsWrapped(int i) => (BackingStolen[i] > 0) & (ParPrice[i] > 0);

@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;
 
@@ -114,9 +115,9 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         [DelaysNoLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(3600);
 
-        /// <summary>Duration of the pause after a theft (assumed, not calibrated).</summary>
+        /// <summary>Duration of the pause after a theft, or none if it never ends (assumed).</summary>
         [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
-        [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
+        [Bounds(0, 315_360_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>
         [DisplayName("cost of capital")]
@@ -124,7 +125,10 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     }
 
     /// <summary>Expected number of random double spends, given the pause after each.</summary>
-    public RepeatedThefts RepeatedThefts { get; } = new(p.PauseTime);
+    public RepeatedThefts RepeatedThefts { get; } = new(Closure.GetSeconds(p.PauseTime));
+
+    /// <summary>The pause after a theft, which may be permanent.</summary>
+    public Closure Closure { get; } = new(p.PauseTime);
 
     /// <summary>Delays of deposits, and their cost. The mean queue of a tick includes half of each new one.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, 0.5 * p.DepositSize);
@@ -206,13 +210,16 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> SecuredValue { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Value of deposits that are waiting because of the limit, a pause or a halt.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a deposit is credited.</summary>
     [DisplayName("time until a deposit is credited")] [MeanOver(nameof(Deposits))]
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Capital cost of deposits that are queued or await confirmation.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value taken by double spends.</summary>
@@ -261,7 +268,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         IsDraining[i] |= succeeds;
         IsExploited[i] |= succeeds;
         Stolen[i] += Vec.Where(succeeds, p.DepositLimit);
-        RandomPauseRemaining[i] = Vec.Select(succeeds, p.PauseTime, RandomPauseRemaining[i]);
+        RandomPauseRemaining[i] = Closure.Pause(i, succeeds, RandomPauseRemaining[i]);
     }
 
     private void Credit(in Tick tick, int i, Mask isOpen)
@@ -306,7 +313,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         IsDraining[i] = stolen > 0;
         IsExploited[i] |= IsDraining[i];
         Stolen[i] += stolen;
-        PauseRemaining[i] = Vec.Select(stolen > 0, p.PauseTime, PauseRemaining[i]);
+        PauseRemaining[i] = Closure.Pause(i, stolen > 0, PauseRemaining[i]);
 
         var isUndetected = tick.Uniform(NoticeDraw, i) < UndetectedProbability(i);
         var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & isUndetected;

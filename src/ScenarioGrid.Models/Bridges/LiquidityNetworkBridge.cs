@@ -89,9 +89,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         /// </summary>
         [Bounds(0, 1000)] public Quantity<PerYear> FailureRate { get; init; } = new(0.01);
 
-        /// <summary>Duration of the pause after a failure.</summary>
+        /// <summary>Duration of the pause after a failure, or none if it never ends.</summary>
         [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
-        [Bounds(0, 31_536_000)] public Quantity<Second> PauseTime { get; init; } = new(259_200);
+        [Bounds(0, 31_536_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(259_200);
 
         /// <summary>Annual cost of capital for the pool and for waiting transfers (assumed, not calibrated).</summary>
         [DisplayName("cost of capital")]
@@ -108,6 +108,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
+
+    /// <summary>The pause after a theft, which may be permanent.</summary>
+    public Closure Closure { get; } = new(p.PauseTime);
 
     /// <summary>Delays of transfers, and their cost.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, ownValue: 0);
@@ -144,13 +147,16 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Value that waits for liquidity or for the end of a stoppage.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a transfer is paid out, including confirmations, stoppages and queueing.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest delay of a transfer, including the foreseeable wait beyond the horizon.</summary>
     [DisplayName("longest delay")]
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Backing of the transferred tokens. It is always 1, because native tokens need no backing.</summary>
@@ -167,6 +173,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     /// <summary>Cumulative capital cost of transfers that are queued or await confirmation.</summary>
     [DisplayName("cost of waiting capital")]
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
@@ -209,7 +216,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         Deposited[i] = paid;
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
         PublishWaits(tick, i, demand, isOpen, isSettling);
-        PauseRemaining[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
+        PauseRemaining[i] = Closure.Pause(i, fails, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
         ExpectedLoss[i] = inTransit * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
     }

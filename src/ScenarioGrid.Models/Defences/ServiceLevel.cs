@@ -73,6 +73,12 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     /// <summary>True while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
     public FlagLaneList IsUp { get; } = FlagLane.Inputs("parts.isUp?", fallback: true);
 
+    /// <summary>True once a part has begun a pause that never ends.</summary>
+    public FlagLaneList IsClosed { get; } = FlagLane.Inputs("parts.isClosed?", fallback: false);
+
+    /// <summary>True if any part is closed, so that the outage never ends.</summary>
+    public FlagLane HasClosedPart { get; } = FlagLane.State();
+
     /// <summary>True while the price of an oracle is up to date.</summary>
     public FlagLaneList IsFresh { get; } = FlagLane.Inputs("parts.isFresh?", fallback: true);
 
@@ -125,10 +131,12 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     /// hour.
     /// </summary>
     [DisplayName("service lost")] [Bounds(0)]
+    [CensoredWhen(nameof(HasClosedPart))]
     public Lane<Second> Lost { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Time below full service.</summary>
     [DisplayName("time below full service")] [Bounds(0)]
+    [CensoredWhen(nameof(HasClosedPart))]
     public Lane<Second> DegradedTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>
@@ -174,8 +182,9 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         Vec failures = 0;
         for (var part = 0; part < PartLevel.Count; part++)
         {
-            var level = ComputePartLevel(tick, part, i);
+            var level = Vec.Where(!IsClosed[part][i], ComputePartLevel(tick, part, i));
             PartLevel[part][i] = level;
+            HasClosedPart[i] |= IsClosed[part][i];
             minLevel = Vec.Min(minLevel, level);
             HasFailed[part][i] |= level < p.Failure;
             failures += HasFailed[part][i].ToIndicator();

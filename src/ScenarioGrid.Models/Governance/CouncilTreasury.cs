@@ -64,9 +64,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         /// <summary>Expenses of the protocol. 1 USD per second is 31.5M USD a year (assumed, not calibrated).</summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Spending { get; init; } = new(1);
 
-        /// <summary>Duration of the halt after a theft (assumed, not calibrated).</summary>
+        /// <summary>Duration of the halt after a theft, or none if it never ends (assumed).</summary>
         [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
-        [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
+        [Bounds(0, 315_360_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <inheritdoc/>
         public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
@@ -90,6 +90,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Rate limits on outgoing value.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
 
+    /// <summary>The pause after a theft, which may be permanent.</summary>
+    public Closure Closure { get; } = new(p.PauseTime);
+
     /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft, p.Owner);
 
@@ -112,6 +115,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     [Outflow("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
     /// <summary>True while payments are paused.</summary>
+    [CensoredWhen(Closure.Flag)]
     [DisplayName("share of time paused")] public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Remaining value of the treasury.</summary>
@@ -120,6 +124,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
     /// <summary>Bills that wait for signatures, limits or money.</summary>
     [DisplayName("unpaid bills")] [Bounds(0)]
+    [CensoredWhen(Closure.Flag)]
     public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time for which the funds, net of unpaid bills, cover the expenses, capped at ten years.</summary>
@@ -164,7 +169,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         var target = new Theft.Target(Funds[i], OutflowLimit, isOpen, Halted.IsOn(i));
         var theft = Theft.Step(tick, i, LostQuorum.GetIntrusion(tick, i, Funds[i]), target);
         Outgoing[i] = theft.Stolen;
-        PauseRemaining[i] = Vec.Select(theft.IsStopped, p.PauseTime, PauseRemaining[i]);
+        PauseRemaining[i] = Closure.Pause(i, theft.IsStopped, PauseRemaining[i]);
         KeyHolders.RenewAll(i, theft.IsStopped);
 
         Unpaid[i] += p.Spending * tick.Seconds;

@@ -357,7 +357,7 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
     /// <param name="i">Index of the vector of paths.</param>
     private Vec InventoryLoss(bool isFinal, int i)
     {
-        var value = Inventory[i] * Loans.SaleValue(i) / Loans.Liquidators.DebtCost(i);
+        var value = Inventory[i] * Loans.RefilledValue(i) / Loans.Liquidators.DebtCost(i);
         if (isFinal)
         {
             value = Vec.Min(value, Inventory[i] * AskPrice(Loans.Price(i), _p.LiquidationFactor, _p.StoreFront));

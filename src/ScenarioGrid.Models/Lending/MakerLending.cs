@@ -242,7 +242,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         }
 
         var outcome = _forecast.Compute(Auctions, Loans, backlog, i);
-        var saleValue = Loans.SaleValue(i);
+        var saleValue = Loans.RefilledValue(i);
         var loss = Auctions.SettleAt(outcome, i).Loss;
         for (var row = 0; row <= Loans.Borrowers.Rows; row++)
         {

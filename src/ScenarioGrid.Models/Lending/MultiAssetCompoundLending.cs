@@ -127,7 +127,7 @@ internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
         {
             if ((InventoryCost[factor, i] > 0).Any)
             {
-                var value = Factors.Balances[factor].Held[i] * Factors.GetSaleRatio(factor, i) / debtPrice;
+                var value = Factors.Balances[factor].Held[i] * Factors.GetRefilledRatio(factor, i) / debtPrice;
                 value = isFinal ? Vec.Min(value, GetAsk(factor, i)) : value;
                 var loss = Vec.Max(InventoryCost[factor, i] - value, 0);
                 total += loss;

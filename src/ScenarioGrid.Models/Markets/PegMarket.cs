@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Risk;
+using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Time;
 
@@ -43,6 +44,7 @@ public enum PegBackingType
 /// <para>
 /// R starts at initialQueueShare of the supply. Sold tokens go to the venue and stay outstanding. The support is the
 /// accessible reserve or the market capitalisation of the seigniorage token, in tokens at par.
+/// While the bridge is paused, the bridged share of the supply is not redeemed.
 /// </para>
 /// <para>
 /// A theft from the bridge removes locked assets, and d is 0. If a <c>stolen-funds-sale</c> trades this token, the
@@ -206,8 +208,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Upper bound on the effect of shocks on the log of the fair price, which keeps it finite.</summary>
     private const double MaxLogShift = 100;
 
-    /// <summary>Backing of a bridge below which its attacker has met no effective limit (assumed).</summary>
-    private const double MinContainedBacking = 0.1;
+    /// <summary>Share of the initial supply below which all tokens count as redeemed.</summary>
+    private const double MinSupplyShare = 1e-9;
 
     /// <summary>Known backing of a bridge above which a shortfall is no news.</summary>
     private const double SoundBacking = 0.999;
@@ -244,6 +246,18 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     /// <summary>Backing of the bridge, including thefts that have not been detected.</summary>
     public Lane<Fraction> TrueBridgeBacking { get; } = Lane.Input<Fraction>("bridge.backing?", fallback: 1);
+
+    /// <summary>True while the bridge is paused.</summary>
+    public FlagLane BridgeIsPaused { get; } = FlagLane.Input("bridge.isPaused?", fallback: false);
+
+    /// <summary>Tokens that were claims on the bridge when it was last open.</summary>
+    public Lane<Token> BridgedSupply { get; } = Lane.State<Token>(p.BridgedShare * p.Supply);
+
+    /// <summary>Support per token, at most 1. It keeps its last value once all tokens are redeemed.</summary>
+    public Lane<Fraction> SupportRatio { get; } = Lane.State<Fraction>(1);
+
+    /// <summary>Share of par that the bridge's true shortfall leaves to a token, without any other shock.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> DilutedBacking { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Backing with which the bridge started.</summary>
     public Lane<Fraction> InitialBridgeBacking { get; } = Lane.Input<Fraction>("bridge.initialBacking?", fallback: 1);
@@ -341,7 +355,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         SeigniorageTokenSupply[i] = p.SeigniorageTokenInitialSupply;
         InitialUnderlyingPrice[i] = UnderlyingPrice[i];
         PegRatio[i] = p.Market.Spot / p.Par;
-        Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i], BridgeBacking[i]);
+        UpdateSupportRatio(i, p.Par.Value);
+        Backing[i] = SupportRatio[i] * ComputeDilutedBacking(i, BridgeBacking[i]);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -359,7 +374,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var pressure = ProcessExits(tick, i, par);
         var trueBacking = Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]);
         var knownBacking = _isClosing ? trueBacking : BridgeBacking[i];
-        Backing[i] = ComputeBacking(i, par, knownBacking);
+        UpdateSupportRatio(i, par);
+        Backing[i] = SupportRatio[i] * ComputeDilutedBacking(i, knownBacking);
 
         var reversion = p.PegReversion * _years * (1 - Run[i]);
         var reverted = -LaneMath.Expm1(-reversion);
@@ -381,7 +397,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
         var shift = LaneMath.Exp(Vec.Min(MarketPrice.LogShift[i], MaxLogShift));
         ParPrice[i] = par;
-        FairPrice[i] = par * shift * ComputeBacking(i, par, trueBacking);
+        DilutedBacking[i] = ComputeDilutedBacking(i, trueBacking);
+        FairPrice[i] = par * shift * (SupportRatio[i] * DilutedBacking[i]);
         HolderLossShare[i] = ComputeHolderLossShare(i, trueBacking);
     }
 
@@ -408,7 +425,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         Sell[i] = sold;
         SellSteady[i] = sold;
         var requested = Queue[i] + (exiting - sold);
-        var paid = Redeem(tick, i, Vec.Min(requested, p.RedemptionCapacity * _years * p.Supply), par);
+        var unbridged = Vec.Max(Supply[i] - BridgedSupply[i], 0);
+        var redeemable = Vec.Select(BridgeIsPaused[i], Vec.Min(requested, unbridged), requested);
+        var paid = Redeem(tick, i, Vec.Min(redeemable, p.RedemptionCapacity * _years * p.Supply), par);
         Redeemed[i] = paid;
         var logPar = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
         var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
@@ -416,6 +435,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         Queue[i] = Vec.Max(requested - paid, 0);
         LogPar[i] = logPar;
         Supply[i] = Holders[i] + Queue[i];
+        BridgedSupply[i] = Vec.Select(BridgeIsPaused[i], BridgedSupply[i], p.BridgedShare * Supply[i]);
         Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
         return pressure;
     }
@@ -456,17 +476,23 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     private (Vec Total, Vec Unbacked) GetShortfall(int i, Vec bridgeBacking)
     {
         var total = p.BridgedShare * (1 - Vec.Clamp(bridgeBacking, 0, 1));
-        var containment = Vec.Clamp(bridgeBacking * (1 / MinContainedBacking), 0, 1);
+        var containment = Theft.GetContainment(bridgeBacking);
         var initial = p.BridgedShare * (1 - Vec.Clamp(InitialBridgeBacking[i], 0, 1));
         return (total, Vec.Clamp(DilutingShare[i], 0, 1) * containment * Vec.Max(total - initial, 0));
     }
 
-    private Vec ComputeBacking(int i, Vec par, Vec bridgeBacking)
+    private void UpdateSupportRatio(int i, Vec par)
     {
         var support = p.BackingType == PegBackingType.Reserve
             ? AvailableReserve(i)
             : SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
+        var hasSupply = Supply[i] > MinSupplyShare * p.Supply;
+        SupportRatio[i] = Vec.Select(hasSupply, Vec.Min(support / Supply[i], 1), SupportRatio[i]);
+    }
+
+    private Vec ComputeDilutedBacking(int i, Vec bridgeBacking)
+    {
         var (shortfall, unbacked) = GetShortfall(i, bridgeBacking);
-        return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1) * (1 - (shortfall - unbacked)) / (1 + unbacked);
+        return (1 - (shortfall - unbacked)) / (1 + unbacked);
     }
 }

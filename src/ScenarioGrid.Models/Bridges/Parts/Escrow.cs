@@ -30,9 +30,9 @@ public sealed record EscrowParameters : PartParameters
     /// <summary>Bugs in the contracts.</summary>
     public BugParameters Bugs { get; init; } = new();
 
-    /// <summary>Duration of the pause after a theft (unverified).</summary>
+    /// <summary>Duration of the pause after a theft, or none if it never ends (unverified).</summary>
     [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
-    [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
+    [Bounds(0, 315_360_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
     /// <summary>
     /// Share of outgoing value in transfers so large that the daily limiter (governor) holds them for 24 h
@@ -137,6 +137,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
+    /// <summary>The pause after a theft, which may be permanent.</summary>
+    public Closure Closure { get; } = new(p.PauseTime);
+
     /// <summary>Delays of withdrawals, and their cost.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, p.TransferSize);
 
@@ -206,23 +209,28 @@ public sealed class Escrow(EscrowParameters p) : Part
     [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Time until a withdrawal arrives, including finality, signing, holds, stoppages and queueing.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest delay of a withdrawal, including the foreseeable wait beyond the horizon.</summary>
     [DisplayName("longest delay")]
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Value of withdrawals that a limit, a hold or a stoppage keeps waiting.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value of large transfers on hold.</summary>
     [Bounds(0)] public Lane<Usd> Held { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Seconds of the tick in which no transfer could leave.</summary>
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>True while the bridge is paused.</summary>
     [DisplayName("share of time paused")]
+    [CensoredWhen(Closure.Flag)]
     public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Value requested over the refill of the token bucket, or 0 without one. Above 100 %, any bucket runs dry
@@ -235,6 +243,7 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Cumulative capital cost of withdrawals that are queued, held or in transit.</summary>
     [DisplayName("cost of waiting capital")]
+    [CensoredWhen(Closure.Flag)]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cost of verifying transfers, such as keys, block headers and proofs.</summary>
@@ -359,7 +368,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>Pauses the bridge after a theft.</summary>
-    public void Pause(int i, Mask where) => PauseRemaining[i] = Vec.Select(where, p.PauseTime, PauseRemaining[i]);
+    public void Pause(int i, Mask where) => PauseRemaining[i] = Closure.Pause(i, where, PauseRemaining[i]);
 
     /// <summary>
     /// Processes the tick's transfers on paths where they can be verified. Arrivals use one random draw.

@@ -38,14 +38,14 @@ internal readonly record struct AuctionOutcome(Vec Price, Vec GasCost = default,
 /// </remarks>
 internal sealed class AuctionForecast(Auctions.Parameters p, Liquidators.Parameters keepers)
 {
-    /// <summary>Returns the expected outcome. Its price is at most the present sale value of a token.</summary>
+    /// <summary>Returns the expected outcome. Its price is at most that of the refilled venue.</summary>
     public AuctionOutcome Compute(Auctions auctions, Loans loans, in AuctionBacklog backlog, int i)
     {
         var bids = GetRefilledBids(loans, i);
         var outcome = p.Auction == AuctionKind.Flip
             ? ComputeEnglish(auctions.Duration, loans.Liquidators, backlog, bids, i)
             : ComputeDutch(auctions.GetSteps(p.Tail), loans, backlog, bids, i);
-        return outcome with { Price = Vec.Min(outcome.Price, loans.SaleValue(i)) };
+        return outcome with { Price = Vec.Min(outcome.Price, loans.RefilledValue(i)) };
     }
 
     private static ExpectedBids GetRefilledBids(Loans loans, int i)

@@ -92,6 +92,9 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     public Vec GetSaleValue(int i) =>
         Vec.Min(Valuation.SaleValue(Sales, OraclePrice[i], i), Valuation.MarketPrice(OraclePrice[i], i));
 
+    /// <summary>Returns the price at which unsold collateral is valued, relative to the book's.</summary>
+    public Vec GetRefilledRatio(int i) => Valuation.RefilledValue(Sales, OraclePrice[i], i) * TokensPerUnit[i];
+
     /// <summary>Settles earlier orders and returns keepers' profit.</summary>
     public Vec Settle(int i)
     {

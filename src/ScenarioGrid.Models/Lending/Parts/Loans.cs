@@ -133,6 +133,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// </remarks>
     public Vec SaleValue(int i) => Vec.Min(Valuation.SaleValue(Liquidators.Sales, OraclePrice[i], i), MarketPrice(i));
 
+    /// <summary>Returns the dollars per token at which unsold collateral is valued.</summary>
+    public Vec RefilledValue(int i) => Valuation.RefilledValue(Liquidators.Sales, OraclePrice[i], i);
+
     /// <summary>Returns the total debt of borrowers and attackers.</summary>
     public Vec TotalDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
 
@@ -571,15 +574,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         }
     }
 
-    /// <summary>Values open positions and keepers' unsettled sales at the sale price at the end of the run.</summary>
+    /// <summary>Values open positions and keepers' unsettled sales at the end of the run.</summary>
     private void MarkToMarket(Vec inventoryLoss, int i)
     {
         var debtUnitPrice = DebtUnitPrice(i);
-        var value = SaleValue(i);
-        var salePrice = value / debtUnitPrice;
+        var salePrice = RefilledValue(i) / debtUnitPrice;
         AttackBadDebt[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
         RecordUnrealisedLoss(Shortfall(salePrice, i) + inventoryLoss, i);
-        Liquidators.MarkToMarket(value, i);
+        Liquidators.MarkToMarket(SaleValue(i), i);
     }
 
     /// <summary>Adds the interest on retained bad debt to that debt.</summary>

@@ -503,12 +503,12 @@ internal sealed class MultiAssetLoans : LoanMarket
         return Vec.Max(debt, 0);
     }
 
-    /// <summary>Values open positions at the end of the run, with their collateral at the sale price.</summary>
+    /// <summary>Values open positions at the end of the run, as if the venues had refilled.</summary>
     private void MarkToMarket(Vec inventoryLoss, int i)
     {
         for (var factor = 0; factor < _collateralRatios.Length; factor++)
         {
-            _collateralRatios[factor] = PriceFactors.GetSaleRatio(factor, i);
+            _collateralRatios[factor] = PriceFactors.GetRefilledRatio(factor, i);
         }
 
         var loss = Vec.Zero;

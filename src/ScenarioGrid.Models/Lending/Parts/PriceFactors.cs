@@ -191,9 +191,8 @@ internal sealed class PriceFactors : Part
         return limit;
     }
 
-    /// <summary>Returns the price that a forced seller of a factor can expect, relative to the book's.</summary>
-    public Vec GetSaleRatio(int factor, int i) =>
-        factor == _dollar ? 1 : Markets[factor].GetSaleValue(i) * Markets[factor].TokensPerUnit[i];
+    /// <summary>Returns the price of a factor once its venue has refilled, relative to the book's.</summary>
+    public Vec GetRefilledRatio(int factor, int i) => factor == _dollar ? 1 : Markets[factor].GetRefilledRatio(i);
 
     /// <summary>Reads the venues' depths, and sets the amounts that keepers can spend in their rounds.</summary>
     /// <remarks>Call it before the first trade of a vector and tick.</remarks>

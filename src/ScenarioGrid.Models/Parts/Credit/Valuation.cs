@@ -43,4 +43,16 @@ public sealed class Valuation(
     /// <summary>Returns the dollars per token that a forced seller can expect at a venue.</summary>
     public Vec SaleValue(Orders<Token> venue, Vec oraclePrice, int i) =>
         venue.IsSpotStale(i).Any ? venue.ValuationPrice(i, MarketPrice(oraclePrice, i)) : venue.Spot[i];
+
+    /// <summary>Returns the sale value once the venue has refilled, which is at most the market price.</summary>
+    /// <remarks>
+    /// The market price includes the lasting impact of sales. The spot price counts if the venue never refills, or if
+    /// no market is connected, because the oracle may then track the wrong asset.
+    /// </remarks>
+    public Vec RefilledValue(Orders<Token> venue, Vec oraclePrice, int i)
+    {
+        var marketPrice = MarketPrice(oraclePrice, i);
+        var refills = (NamedMarketPrice[i] > 0) & (venue.RefillTime[i] < Tick.SecondsPerYear);
+        return Vec.Select(refills, marketPrice, Vec.Min(SaleValue(venue, oraclePrice, i), marketPrice));
+    }
 }

@@ -11,7 +11,7 @@ public sealed class Waterfall : Part
 
     /// <summary>
     /// Cumulative losses in excess of the debtors' margin or collateral, regardless of who bears them. At the end of
-    /// the run it includes open positions, valued at the venue price.
+    /// the run it includes open positions, valued at the venue price. For loans, that is the price after a refill.
     /// </summary>
     [Peak(nameof(PeakBadDebt))] [CreditLoss]
     [BorneBy("the protocol's reserves and then its depositors", "peakBadDebt", "shortfallShare", "badDebtRealised",

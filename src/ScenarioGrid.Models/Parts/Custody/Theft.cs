@@ -28,6 +28,9 @@ public sealed class Theft(DetectionParameters p, OwnerParameters owner) : Part
 {
     private const int DetectionDraw = 51;
 
+    /// <summary>Backing of a bridge below which its attacker has met no effective limit (assumed).</summary>
+    private const double MinContainedBacking = 0.1;
+
     /// <summary>Funds stolen so far.</summary>
     public StolenFunds StolenFunds { get; } = new();
 
@@ -83,6 +86,9 @@ public sealed class Theft(DetectionParameters p, OwnerParameters owner) : Part
     /// </remarks>
     public Vec GetLimitedLoss(OutflowLimit limit, Vec value, double detectionTimes = 1) =>
         Vec.Min(value, limit.MaxBucketOutflow(detectionTimes * p.DetectionTime + p.ResponseTime));
+
+    /// <summary>Returns 1 if a limit has contained a theft, falling to 0 as the theft takes all backing.</summary>
+    internal static Vec GetContainment(Vec backing) => Vec.Clamp(backing * (1 / MinContainedBacking), 0, 1);
 
     /// <summary>Starts new thefts. Returns the seconds of the tick that pass before each theft is active.</summary>
     private Vec Launch(in Tick tick, int i, in Intrusion intrusion, Mask canWithdraw)
