@@ -60,7 +60,7 @@ scenario:
       dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
     guard: {kind: pause-guard, market: merton, governance: dao, targets: aave}
     steward: {kind: risk-steward, venue: constant, lenders: aave}
-    watch: {kind: outflow-guard, watched: treasury, targets: treasury}
+    watch: {kind: outflow-guard, watched: treasury, targets: treasury, amount: 1M USD}
     signers: {kind: multisig-bridge, chain: chain, host: region, limit: both,
       dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
     messages: {kind: optimistic-bridge, chain: chain, limit: both,

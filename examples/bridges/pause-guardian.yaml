@@ -2,9 +2,9 @@
 version: 1
 campaign: pause-guardian
 description: >-
-  How sensitive must an outflow alarm be to contain the theft of a bridge's keys, given that false alarms have a cost
-  too? Guardians pause the bridge when its outflow is abnormally high. A low alarm threshold stops the theft early but
-  often blocks customers. Guardians in a single time zone are cheaper, but the theft can start while they are asleep.
+  At which amount must an outflow alarm ring to contain the theft of a bridge's keys, given that false alarms have a
+  cost too? A low amount stops the theft early, but bursts of honest withdrawals also reach it. Guardians in a single
+  time zone are cheaper, but the theft can start while they are asleep. The withdrawals are generated, not real.
 seed: 20220323
 paths: 256
 scenario:
@@ -25,9 +25,8 @@ scenario:
       bucketCapacity: 5M USD
       bucketRate: 1000 USD/s
       detectionTime: 6d
-      outflow: 300 USD/s
-      inflow: 300 USD/s
-      transferSize: 50k USD
+      # A generated record with realistic bursts: 1M USD on a mean day, and 18M on the busiest.
+      transfers: data/transfers.csv
     owner: {kind: security-council, signers: 12, threshold: 9}
     guard: {kind: outflow-guard, watched: bridge, targets: bridge, reaction: 1h, hold: 12h}
   stress:
@@ -40,15 +39,16 @@ measures:
 uncertainties:
   guard.reaction: [3h]
 sweep:
-  guard.threshold: [4, 25, 100]
+  guard.amount: [2M USD, 7M USD, 20M USD]
   guard.regions: [1, 3]
-current: {guard.threshold: 4, guard.regions: 1}
+current: {guard.amount: 2M USD, guard.regions: 1}
 objectives:
   cost: minimise cost.mean
   false-pauses: {report: guard.falsePauses.mean}
 limits:
   # This is 10 % of the value locked.
   - bridge.stolen.p95 < 30M USD
+  - guard.falsePauses.mean < 1
 labels:
-  guard.threshold: Alarm threshold
+  guard.amount: Alarm amount
   guard.regions: Guardians' time zones

@@ -22,10 +22,9 @@ scenario:
       keyCompromise: 0.1 /yr          # breaches of each operator
       keyRotation: 4 /yr              # replacements of a breached operator's keys
       availability: 95 %              # the share of time that a signer is online
-      outflow: 4M USD/d               # REPLACE: the mean withdrawals, from the escrow's transfers
-      inflow: 4M USD/d                # Equal flows keep the balance level.
+      outflow: 1M USD/d               # REPLACE: the mean withdrawals, or use 'init bridge --transfers FILE'
+      inflow: 1M USD/d                # Equal flows keep the balance level.
       limit: token-bucket             # The contract applies this limit. A lost quorum bypasses a governor.
-      bucketRate: 10M USD/d           # REPLACE: the rate at which the limit refills, above the mean withdrawals
       detectionTime: 3h               # REPLACE: the mean time to notice a theft, from your drills (Ronin: 6 days)
       council: owner                  # Without this line, the signers own the contracts and can remove the limit.
     owner:
@@ -35,17 +34,21 @@ scenario:
       upgradeDelay: 0s                # REPLACE: the delay of the fastest upgrade, including emergency upgrades
       missProbability: 100 %          # With a delay, lower this chance that nobody stops an upgrade only on evidence.
   stress:                             # honest withdrawals; the limits on losses need no simulated theft
-    - {name: rush, at: 10d, shock: bridge-run, bridge: bridge, multiple: 6, for: 1d}
+    # REPLACE: the multiple is your busiest day over your mean day. Four recorded flows had 2, 12, 20 and 23.
+    - {name: rush, at: 10d, shock: bridge-run, bridge: bridge, multiple: 20, for: 1d}
 current:
   bridge.bucketCapacity: 300M USD     # REPLACE: the most that can leave at once, which is tvl without a limit
+  bridge.bucketRate: 10M USD/d        # REPLACE: the rate at which the limit refills, above the mean withdrawals
   owner.threshold: 2                  # REPLACE: the signatures that an upgrade requires
 sweep:                                # REPLACE: the alternatives to compare
   bridge.bucketCapacity: [5M USD, 20M USD, 300M USD]
+  bridge.bucketRate: [5M USD/d, 10M USD/d]
   owner.threshold: [2, 4]
 uncertainties:                        # stress cases, in which the limits must hold too
   owner.keyCompromise: [0.2 /yr]
 labels:
   bridge.bucketCapacity: Outflow limit
+  bridge.bucketRate: Refill
   owner.threshold: Signatures for an upgrade
 objectives:                           # These are only reported. The cost is that of the whole horizon.
   wait: {report: bridge.delayMax.p90}

@@ -23,7 +23,7 @@ scenario:
     token: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 200k token,
             pegReversion: 10k /yr, runSpeed: 0 /yr, impactDepth: 5M USD}
     guard: {kind: outflow-guard, watched: bridge, targets: bridge, freezes: [lend-*], sampleInterval: 5m,
-            averagingPeriod: 8h, threshold: 50, hold: 1d, regions: 3}
+            hold: 1d, regions: 3}
 
     # Each chain has four venues and two lenders, which share a router. One lender values the token at its exchange
     # rate to ETH and so ignores a depeg. The other follows the market price and liquidates.

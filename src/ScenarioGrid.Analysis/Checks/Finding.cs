@@ -59,6 +59,7 @@ public enum FindingCode
     Draft,
     ChangeNotTested,
     BufferExhausted,
+    DataMissing,
     NotChecked,
 
     /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>

@@ -6,6 +6,9 @@ public enum PassCheck
     /// <summary>The scenario lets every attack take effect.</summary>
     Attacks,
 
+    /// <summary>No limit holds merely because synthetic inputs replace the data that its measure needs.</summary>
+    Data,
+
     /// <summary>No limit holds merely because a fund has nothing left to pay.</summary>
     Buffers,
 

@@ -27,7 +27,7 @@ internal sealed class PassCheckStep : IDecisionStep
     /// <summary>The checks for losses that the scenario hides. They share their simulations.</summary>
     public static PassCheckStep HiddenLosses { get; } = new(
         "hidden losses",
-        [new AttackCheck(), new BufferCheck(), new HorizonCheck(), new PeakCheck(), new RouteCheck()],
+        [new AttackCheck(), new DataCheck(), new BufferCheck(), new HorizonCheck(), new PeakCheck(), new RouteCheck()],
         FindShownCells);
 
     /// <summary>The test on fresh paths.</summary>

@@ -131,6 +131,9 @@ public sealed class ComponentKind
     /// <summary>True if the parameter record implements <see cref="IAttackRoutes"/>.</summary>
     public bool HasAttackRoutes => Records.Implements<IAttackRoutes>();
 
+    /// <summary>True if the parameter record implements <see cref="IRequiredData"/>.</summary>
+    public bool HasRequiredData => Records.Implements<IRequiredData>();
+
     private ParameterRecords Records => _members.Value.Records;
 
     /// <summary>Returns the port with the given name, or null if there is none.</summary>

@@ -77,7 +77,8 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
             InitialRoutes.List<LightClientBridge>(self, started => started.ListRoutes(self));
 
         /// <inheritdoc/>
-        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            [.. UpgradeOwner.GetFigures(self, this), Escrow.CreateFalseDataLoss()];
     }
 
     /// <summary>Locked value and transfers.</summary>
@@ -106,6 +107,10 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        Escrow.WithdrawalDemand.GetTickLimits();
 
     protected override void Start(in Tick tick, int i)
     {

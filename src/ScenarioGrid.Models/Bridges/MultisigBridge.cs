@@ -74,6 +74,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
             ExactFigure.ForAnnualLoss(() => GetRoutes(self)),
             ExactFigure.ForQuorumLoss(
                 () => InitialRoutes.Start<MultisigBridge>(self)?.LostQuorum.GetSlowlyDetectedLoss(Escrow.Tvl)),
+            Escrow.CreateFalseDataLoss(),
         ];
     }
 
@@ -99,6 +100,10 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        Escrow.WithdrawalDemand.GetTickLimits();
 
     protected override void Start(in Tick tick, int i)
     {

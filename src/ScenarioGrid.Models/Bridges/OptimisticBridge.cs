@@ -82,7 +82,8 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
             InitialRoutes.List<OptimisticBridge>(self, started => started.ListRoutes(self));
 
         /// <inheritdoc/>
-        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);
+        public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
+            [.. UpgradeOwner.GetFigures(self, this), Escrow.CreateFalseDataLoss()];
     }
 
     /// <summary>Disputes over messages in the challenge window.</summary>
@@ -107,6 +108,10 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double? GetExposure(Lane? loss, double horizon) => Escrow.GetExposure(loss, horizon);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        Escrow.WithdrawalDemand.GetTickLimits();
 
     protected override void Start(in Tick tick, int i)
     {

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Consistency;
@@ -14,6 +15,11 @@ internal sealed class LimiterSizesStatedAttribute : ConsistencyRuleAttribute
             Limiter.Both => ["bucketCapacity", "bucketRate", "dailyLimit"],
             _ => [],
         };
+
+        if (sizes.Contains("dailyLimit") && instance.Kind.Data.Any(data => data is TransferRecord))
+        {
+            sizes = [.. sizes, "largeTransfer"];
+        }
 
         var missing = sizes.Where(size => !instance.IsStated(size)).ToList();
         if (missing.Count > 0)

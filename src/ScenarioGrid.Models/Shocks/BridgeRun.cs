@@ -8,7 +8,10 @@ namespace ScenarioGrid.Models.Shocks;
 /// <code>
 /// factor(t) = multiple^severity while t &lt; for, then 1
 /// </code>
-/// <para>The shock multiplies the requested withdrawals. The bridge determines how much of them is paid.</para>
+/// <para>
+/// The shock multiplies the requested withdrawals. The bridge determines how much of them is paid. If it replays
+/// recorded transfers, the shock adds factor - 1 times their mean instead.
+/// </para>
 /// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
 /// <example><code>

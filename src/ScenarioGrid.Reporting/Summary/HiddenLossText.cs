@@ -13,7 +13,7 @@ public static class HiddenLossText
     /// <summary>Returns the first finding that the other methods describe, or null.</summary>
     public static Finding? FindReason(RunAssessment assessment) => assessment.Findings.FirstOrDefault(finding =>
         finding.Code is FindingCode.HorizonTooShort or FindingCode.BufferExhausted or FindingCode.AttackNotTested
-            or FindingCode.NotChecked);
+            or FindingCode.DataMissing or FindingCode.NotChecked);
 
     /// <summary>Returns the problem and its remedy as two clauses.</summary>
     public static string Summarise(Finding reason) => $"{DescribeProblem(reason)}; {DescribeRemedy(reason)}";
@@ -31,6 +31,7 @@ public static class HiddenLossText
     {
         FindingCode.HorizonTooShort => "the scenario ends before the losses do",
         FindingCode.BufferExhausted => "the limited fund is exhausted, and no limit covers the remaining loss",
+        FindingCode.DataMissing => "a limit cannot be tested without recorded data",
         FindingCode.AttackNotTested when reason.Figures.ContainsKey("horizon") =>
             $"the scenario ends before the attack {Prose.Quote(reason.Subject ?? "")} can finish",
         FindingCode.AttackNotTested =>
@@ -44,6 +45,7 @@ public static class HiddenLossText
         _ when reason.GetFigure("horizon") is { } horizon =>
             $"run again with a horizon of {Continuation.FormatHorizon(horizon)}",
         FindingCode.BufferExhausted => $"add a limit on {reason.Subject}",
+        FindingCode.DataMissing => $"name a file in {reason.Subject}, or remove that limit",
         FindingCode.AttackNotTested => $"give {reason.Subject} the opportunity, time and budget that it needs",
         _ => "run the campaign with all its checks",
     };

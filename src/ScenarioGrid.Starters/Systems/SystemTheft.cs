@@ -50,8 +50,9 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
 
         yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the attacker";
         yield return "# To add a guardian who freezes the token at the lenders, uncomment this and set the reaction.";
+        yield return "# It reacts once the bridge detects the theft. Add an amount for an alarm on the outflow too.";
         yield return $"# {Bridge.Name}-guard: {{kind: outflow-guard, watched: {Bridge.Name}, reaction: 1h, hold: 1d, "
-            + $"sampleInterval: 6m, averagingPeriod: 8h, threshold: 50, freezes: [{LenderNames}]}}";
+            + $"sampleInterval: 6m, freezes: [{LenderNames}]}}";
     }
 
     public IEnumerable<string> FormatStress()

@@ -6,12 +6,14 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Runs;
+using ScenarioGrid.Starters.Bridges;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Options;
 using ScenarioGrid.Starters.Perpetuals;
@@ -46,6 +48,12 @@ internal sealed class InitCommand
     private readonly Option<string> _markets = new("--markets")
     {
         Description = "Markets for the price factors of the book, as 'calibrate --out' writes them",
+        HelpName = "file",
+    };
+
+    private readonly Option<string> _transfers = new("--transfers")
+    {
+        Description = "Withdrawals for the template bridge to replay, with the columns time and amount in USD",
         HelpName = "file",
     };
 
@@ -124,6 +132,7 @@ internal sealed class InitCommand
         _book.AddAsOptionsTo(command);
         _system.AddTo(command);
         command.Options.Add(_desk.Quotes);
+        command.Options.Add(_transfers);
         command.SetAction(RunAsync);
         return command;
     }
@@ -135,6 +144,11 @@ internal sealed class InitCommand
         if (name is not null && !ExampleCampaigns.Names.Contains(name))
         {
             throw new CommandException(ExitCode.NotFound, TemplateChoice.DescribeUnknown(name, parsed.GetCatalog()));
+        }
+
+        if (parsed.GetValue(_transfers) is { } transfers)
+        {
+            return await WriteForBridgeAsync(parsed, name, transfers);
         }
 
         if (_desk.IsGiven(parsed))
@@ -316,6 +330,25 @@ internal sealed class InitCommand
         return WriteStarter(parsed, text, advice: null, paths);
     }
 
+    private async Task<int> WriteForBridgeAsync(ParseResult parsed, string? name, string path)
+    {
+        const string Bridge = "bridge";
+        CommonOptions.Require(name == Bridge, "--transfers needs the template bridge: init bridge --transfers FILE");
+        var unused = parsed.CommandResult.Command.Options.Except([_transfers, _folder])
+            .FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false });
+        CommonOptions.Require(unused is null, $"{unused?.Name} does not apply to a bridge (--transfers); remove it");
+        CommonOptions.Require(File.Exists(path), $"--transfers: there is no file {Diagnostic.Quote(path)}");
+
+        var problems = new DiagnosticBag();
+        var record = TransferReader.Read(path, problems) ?? throw new CommandException(problems);
+        Terminal.WriteWarnings(problems.Warnings);
+        var folder = parsed.GetValue(_folder)!;
+        var template = Encoding.UTF8.GetString(ExampleCampaigns.Read(Bridge));
+        var text = BridgeStarter.Create(template, record, GetLocalName(path, folder));
+        await RequireValidAsync(text, [folder, Path.Combine(path, "..")], parsed);
+        return WriteStarter(parsed, text, advice: null, [path], mark: "REPLACE");
+    }
+
     private string? GetMarkets(ParseResult parsed)
     {
         var markets = parsed.GetValue(_markets);
@@ -325,19 +358,20 @@ internal sealed class InitCommand
 
     /// <summary>Writes a generated campaign, and copies those of its input files that are outside its folder.</summary>
     private int WriteStarter(
-        ParseResult parsed, string text, string? advice, List<string> paths, params string[] addedByCaller)
+        ParseResult parsed, string text, string? advice, List<string> paths, string[]? added = null,
+        string mark = "ASSUMED")
     {
         var folder = parsed.GetValue(_folder)!;
         var copies = paths.Zip(GetLocalNames(paths, folder), (Path, Name) => (Path, Name))
             .Where(file => Path.GetFullPath(file.Path) != Path.GetFullPath(Path.Combine(folder, file.Name))).ToList();
-        var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(f => f.Name).Concat(addedByCaller));
+        var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(f => f.Name).Concat(added ?? []));
         copies.ForEach(file => File.Copy(file.Path, Path.Combine(folder, file.Name)));
         if (advice is not null)
         {
             Terminal.WriteError(advice);
         }
 
-        Terminal.WriteError($"next: replace the values marked ASSUMED, then: {ShellCommand.Format(["run", campaign])}");
+        Terminal.WriteError($"next: replace the values marked {mark}, then: {ShellCommand.Format(["run", campaign])}");
         return ExitCode.Ok;
     }
 

@@ -16,7 +16,9 @@ internal sealed record DataKey(string Name, string Description, params string[] 
 /// <remarks>A method that reads an option returns null if the option is not set, or after reporting an error.</remarks>
 internal sealed class DataFileKeys
 {
-    private const int MaxRows = 1_000_000;
+    /// <summary>The largest number of rows in a file.</summary>
+    public const int MaxRows = 1_000_000;
+
     private const string ColumnsKey = "columns";
     private const string IgnoreKey = "ignoreColumns";
 

@@ -14,6 +14,7 @@ internal static class DataFormatCatalog
         new FittedSurfaceFormat(),
         new OptionDeskFormat(),
         new FundHoldingsFormat(),
+        new TransferRecordFormat(),
     ];
 
     /// <summary>Returns the format of an input, or null if its type is not supported.</summary>

@@ -56,6 +56,9 @@ public sealed partial class TimeFormat
     /// <summary>Returns the format of ISO 8601 dates with an optional time and offset.</summary>
     public static TimeFormat Iso() => WithClock(DatePatterns[0]);
 
+    /// <summary>Returns the format of Unix times, whose unit follows from their size.</summary>
+    internal static TimeFormat Unix() => new(UnixNames[0], []);
+
     /// <summary>Returns the formats that a file may have.</summary>
     /// <param name="dateFormat">The user's choice, or null for all formats that are detected.</param>
     public static List<TimeFormat> Candidates(string? dateFormat)
@@ -63,7 +66,7 @@ public sealed partial class TimeFormat
         if (dateFormat is null)
         {
             var digitsOnly = DigitPatterns.Select(pattern => new TimeFormat(pattern, [pattern]));
-            return [new TimeFormat(UnixNames[0], []), .. DatePatterns.Select(WithClock), .. digitsOnly];
+            return [Unix(), .. DatePatterns.Select(WithClock), .. digitsOnly];
         }
 
         var unit = Array.IndexOf(UnixNames, dateFormat);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Services;
@@ -19,7 +20,7 @@ public enum LossAllocation
 }
 
 /// <summary>Parameters of <see cref="Escrow"/>.</summary>
-public sealed record EscrowParameters : PartParameters
+public sealed record EscrowParameters : PartParameters, IDataDependentParameters, IConstrainedParameters
 {
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimitParameters Limits { get; init; } = new();
@@ -40,6 +41,16 @@ public sealed record EscrowParameters : PartParameters
     /// </summary>
     [DisplayName("share of large transfers")]
     [Bounds(0, 1)] public Quantity<Fraction> LargeShare { get; init; } = new(0.2);
+
+    /// <summary>
+    /// File of recorded withdrawals, with the columns time and amount in USD, which replace the synthetic ones. It sets
+    /// the defaults of outflow, inflow and transferSize. Another outflow scales its amounts.
+    /// </summary>
+    public TransferRecord? Transfers { get; init; }
+
+    /// <summary>Size from which the governor holds a recorded transfer for 24 h. It replaces largeShare.</summary>
+    [DisplayName("size of a large transfer")]
+    [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> LargeTransfer { get; init; } = new(Quantity.None);
 
     /// <summary>Value locked at the start. The claims on the other chain are worth tvl / initialBacking.</summary>
     [DisplayName("value locked")]
@@ -77,6 +88,50 @@ public sealed record EscrowParameters : PartParameters
     /// <summary>Annual cost of capital for value waiting in transfers (unverified).</summary>
     [DisplayName("cost of capital")]
     [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
+
+    /// <summary>Factor by which the recorded amounts are multiplied.</summary>
+    internal double RecordScale => Outflow.Value / Transfers?.MeanRate ?? 1;
+
+    /// <inheritdoc/>
+    public void Adapt(ParameterChanges changes)
+    {
+        if (Transfers is { } record)
+        {
+            changes.SetDefault("outflow", record.MeanRate);
+            changes.SetDefault("inflow", record.MeanRate);
+            changes.SetDefault("transferSize", Math.Max(record.Total / record.Transfers.Count, 1));
+            changes.Exclude("largeShare", "largeTransfer selects the recorded transfers that are held");
+        }
+    }
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive() => Transfers is null || !Limits.HasGovernor
+        ? [("largeTransfer", "name a file in transfers and set limit to governor or both")]
+        : [];
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Message)> GetWarnings()
+    {
+        var oversized = Transfers?.Transfers.Count(row => row.Amount * RecordScale > Limits.BucketCapacity);
+        if (Limits.HasBucket && oversized > 0)
+        {
+            var capacity = FormattableString.Invariant($"{Limits.BucketCapacity.Value:N0} USD");
+            yield return ("bucketCapacity", $"a capacity of {capacity} is below {oversized} of the recorded transfers. "
+                + "They are paid in parts, but CCIP's limiter rejects them; raise the capacity if yours does");
+        }
+    }
+
+    /// <summary>Creates the figure of the amount that false messages from the source chain take.</summary>
+    internal ExactFigure CreateFalseDataLoss()
+    {
+        const string Definition = "The amount that false messages from a faulty source chain take at once, within the "
+            + "outflow limits. Their rate is unknown, so the annual loss omits them.";
+        double? Compute() => Math.Min(Tvl, new OutflowLimit(Limits).MaxInstantOutflow());
+        return new ExactFigure("falseDataLoss", "loss to false source data", Usd.Info, Definition, Compute) { Low = 0 };
+    }
 }
 
 /// <summary>
@@ -85,7 +140,7 @@ public sealed record EscrowParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// Deposits and withdrawal requests arrive in Poisson numbers. Requests are capped at the minted value that is not yet
+/// Deposits arrive in Poisson numbers. Requests for withdrawals are capped at the minted value that is not yet
 /// requested. Claims minted for deposits that a reorg removes after confirmation are still paid. Until a theft is
 /// detected, the known backing is that from before the theft.
 /// </para>
@@ -124,6 +179,9 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Bugs in the contracts.</summary>
     public ContractBugs ContractBugs { get; } = new(p.Bugs);
+
+    /// <summary>Requests for withdrawals.</summary>
+    public WithdrawalDemand WithdrawalDemand { get; } = new(p);
 
     /// <summary>Normal-sized transfers requested in the last 24 hours.</summary>
     public DayWindow RecentRequests { get; } = new();
@@ -252,6 +310,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     public void Start(in Tick tick, int i)
     {
         ContractBugs.Start(tick, i);
+        WithdrawalDemand.Start(tick, i);
         Confirmations.Observe(i, chainIsUp: true);
         UsualRollupFinality[i] = RollupFinality[i];
         Locked[i] = p.Tvl;
@@ -389,11 +448,11 @@ public sealed class Escrow(EscrowParameters p) : Part
         Ready[i] += Large.RemoveExpired(i);
         var coveredShare = InsuranceCover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
         var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
-        var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
-        var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
+        var multiple = demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
+        var demand = WithdrawalDemand.Draw(tick, i, multiple, arrivals.Uniform1);
         var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
-        var requested = Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested);
-        var notHeld = Enqueue(i, requested);
+        var requested = Vec.Min(demand.Value, notRequested);
+        var notHeld = Enqueue(i, requested, demand.LargeShare);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
         Mask fitsBucket = OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
         var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
@@ -440,7 +499,8 @@ public sealed class Escrow(EscrowParameters p) : Part
         if (OutflowLimit.HasGovernor)
         {
             var held = hold.Value + 0.5 * (Held[i] + Large.Sum[i]);
-            hold = new Waits.Hold(hold.MinWait + GetGovernorWait(i), held, p.LargeShare, HoldHours * Hour);
+            var minWait = hold.MinWait + GetGovernorWait(i);
+            hold = new Waits.Hold(minWait, held, WithdrawalDemand.LargeShare, HoldHours * Hour);
         }
 
         var waits = Waits.Step(tick, i, demand, service, hold);
@@ -481,7 +541,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>Queues the tick's requests, and returns the value of those that are not held as large.</summary>
-    private Vec Enqueue(int i, Vec requested)
+    private Vec Enqueue(int i, Vec requested, Vec largeShare)
     {
         if (!OutflowLimit.HasGovernor)
         {
@@ -489,7 +549,7 @@ public sealed class Escrow(EscrowParameters p) : Part
             return requested;
         }
 
-        var large = requested * p.LargeShare;
+        var large = requested * largeShare;
         var small = requested - large;
         Ready[i] += Large.Add(i, large);
         RecentRequests.Add(i, small);

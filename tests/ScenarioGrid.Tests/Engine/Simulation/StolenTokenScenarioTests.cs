@@ -55,7 +55,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
             multi: {kind: cdp-lending, oracles: {WRAPPED: rate}, routers: {WRAPPED: south-pool}, attackAsset: WRAPPED,
                     positions: {file: positions.csv, assets: assets.csv}, supplyCap: 50M USD, policy: top-up}
             guard: {kind: outflow-guard, watched: bridge, freezes: [pair, multi], sampleInterval: 1m, reaction: 1d,
-                    averagingPeriod: 10m}
+                    amount: 100k USD}
           stress:
             - {name: forgery, at: 10m, shock: host-takeover, host: nodes}
             - {name: keys, at: 10m, shock: key-compromise, target: bridge, severity: 0}

@@ -17,7 +17,8 @@ scenario:
                availability: 100 %}
     bridge-calm: {}
     bridge-robbed: {}
-    guard-*: {kind: outflow-guard, threshold: 50, reaction: 2h, hold: 3d, regionCost: 3k USD/d, pauseCost: 20k USD/h}
+    guard-*: {kind: outflow-guard, amount: 20M USD, reaction: 2h, hold: 3d, regionCost: 3k USD/d,
+              pauseCost: 20k USD/h}
     guard-calm: {watched: bridge-calm, targets: bridge-calm}
     guard-robbed: {watched: bridge-robbed, targets: bridge-robbed}
   stress:

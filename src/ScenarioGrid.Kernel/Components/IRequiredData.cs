@@ -1,0 +1,10 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>The parameter record of a kind with a measure that is no evidence without the user's data.</summary>
+public interface IRequiredData
+{
+    /// <summary>Returns the missing key, such as "bridge.transfers", or null if a limit can be tested.</summary>
+    /// <param name="self">The instance that has these parameters.</param>
+    /// <param name="measure">The name of the instance's port that the limit reads.</param>
+    string? FindMissingData(IWiredInstance self, string measure);
+}
