@@ -13,7 +13,8 @@ public static class HiddenLossText
     /// <summary>Returns the first finding that the other methods describe, or null.</summary>
     public static Finding? FindReason(RunAssessment assessment) => assessment.Findings.FirstOrDefault(finding =>
         finding.Code is FindingCode.HorizonTooShort or FindingCode.BufferExhausted or FindingCode.AttackNotTested
-            or FindingCode.CaseNotLimited or FindingCode.LossNotLimited or FindingCode.NotChecked);
+            or FindingCode.CaseNotLimited or FindingCode.LossNotLimited or FindingCode.DataMissing
+            or FindingCode.NotChecked);
 
     /// <summary>Returns the problem and its remedy as two clauses.</summary>
     public static string Summarise(Finding reason) => $"{DescribeProblem(reason)}; {DescribeRemedy(reason)}";
@@ -33,6 +34,7 @@ public static class HiddenLossText
         FindingCode.BufferExhausted => "the limited fund is exhausted, and no limit covers the remaining loss",
         FindingCode.CaseNotLimited => $"no limit on a measure applies in {reason.Subject ?? "this campaign"}",
         FindingCode.LossNotLimited => "a loss is limited only in cases without its cause",
+        FindingCode.DataMissing => "a limit cannot be tested without recorded data",
         FindingCode.AttackNotTested when reason.Figures.ContainsKey("horizon") =>
             $"the scenario ends before the attack {Prose.Quote(reason.Subject ?? "")} can finish",
         FindingCode.AttackNotTested =>
@@ -47,6 +49,7 @@ public static class HiddenLossText
             $"run again with a horizon of {Continuation.FormatHorizon(horizon)}",
         FindingCode.CaseNotLimited => "add one",
         FindingCode.BufferExhausted or FindingCode.LossNotLimited => $"add a limit on {reason.Subject}",
+        FindingCode.DataMissing => $"name a file in {reason.Subject}, or remove that limit",
         FindingCode.AttackNotTested => $"give {reason.Subject} the opportunity, time and budget that it needs",
         _ => "run the campaign with all its checks",
     };
