@@ -78,9 +78,9 @@ labels:
 
 # These limits were chosen to show the trade-off with a clear margin.
 limits:
-  - thief.victimLoss.p95 in theft < 15M USD         # security
-  - lender.badDebt.p95 in theft < 1.2M USD          # security
-  - bridge.delayMax.p95 in busy-day < 6h            # scalability
+  - thief.victimLoss.p95 in theft < 14M USD         # security
+  - lender.badDebt.p95 in theft < 1M USD            # security
+  - bridge.delayMax.p95 in busy-day < 7h            # scalability
 
 # Of the configurations within the limits, the one with the lowest cost per year is recommended.
 costs:

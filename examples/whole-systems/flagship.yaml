@@ -13,17 +13,17 @@ scenario:
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
     # The outflow limit refills by 36M USD an hour, so stolen keys take more than the limit until the guardian acts.
-    bridge*: {kind: multisig-bridge, tvl: 400M USD, signers: 9, threshold: 6, limit: token-bucket,
-              bucketRate: 10k USD/s, detectionTime: 3h}
-    bridge: {chain: main, market: eth, council: owner}
+    # A monitor that matches releases with deposits is assumed to notice a theft in 5 minutes. An alarm on volume would
+    # not serve, because an honest rush empties the bucket as the thief does. After a theft, the bridge stays closed.
+    bridge: {kind: multisig-bridge, chain: main, market: eth, council: owner, tvl: 400M USD, outflow: 100 USD/s,
+             signers: 9, threshold: 6, limit: token-bucket, bucketRate: 10k USD/s, detectionTime: 5m, pauseTime: none}
     # The limit binds the signers only because others own the contracts. The owner's keys could still take everything.
     owner: {kind: security-council, signers: 7, threshold: 4, upgradeDelay: 0s}
-    # A theft pauses the bridge, so the queue of honest users is measured on a copy that is not attacked.
-    bridge-copy: {outflow: 100 USD/s, immutable: true}
     token: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 200k token,
-            pegReversion: 10k /yr, runSpeed: 0 /yr, impactDepth: 5M USD}
-    guard: {kind: outflow-guard, watched: bridge, targets: bridge, freezes: [lend-*], sampleInterval: 5m,
-            hold: 1d, regions: 3}
+            pegReversion: 10k /yr, impactDepth: 5M USD}
+    # The guardian who closes the bridge also freezes the lenders.
+    guard: {kind: outflow-guard, watched: bridge, freezes: [lend-*], sampleInterval: 5m, reaction: 0s, hold: 1d,
+            regions: 3}
 
     # Each chain has four venues and two lenders, which share a router. One lender values the token at its exchange
     # rate to ETH and so ignores a depeg. The other follows the market price and liquidates.
@@ -87,36 +87,39 @@ scenario:
   stress:
     # Real quorums have fallen together, so the keys are stolen whatever the threshold.
     - {name: keys, at: 1h, shock: key-compromise, target: bridge}
-    - {name: theft, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,
-       lenders: [lend-*], fixed: at}
+    - {name: thief, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: exit, pace: 100k USD/s,
+       lenders: [lend-*]}
     # Honest users withdraw 72M USD in half an hour.
-    - {name: rush, at: 1h, shock: bridge-run, bridge: bridge-copy, multiple: 400, for: 30m}
+    - {name: rush, at: 1h, shock: bridge-run, bridge: bridge, multiple: 400, for: 30m}
+  cases:
+    theft: [keys, thief]
+    busy-day: [rush]
 sweep:
-  bridge*.bucketCapacity: [20M USD, 60M USD, 150M USD]
+  bridge.bucketCapacity: [20M USD, 45M USD, 60M USD, 150M USD]
   lend-*.supplyCap: [20M USD, 35M USD, 60M USD]
-  guard.reaction: [15m, 2h]
-current: {bridge*.bucketCapacity: 150M USD, lend-*.supplyCap: 35M USD, guard.reaction: 2h}
+  bridge.responseTime: [15m, 2h]
+current: {bridge.bucketCapacity: 150M USD, lend-*.supplyCap: 35M USD, bridge.responseTime: 2h}
 labels:
-  bridge*.bucketCapacity: Outflow limit
+  bridge.bucketCapacity: Outflow limit
   lend-*.supplyCap: Supply cap of each lender
-  guard.reaction: Guardian delay
+  bridge.responseTime: Guardian delay
 measures:
   bad-debt: lend-*.badDebt
-  guardian-delay: guard.reaction
+  guardian-delay: bridge.responseTime
 # Costs per year. The attack is assumed to occur once in twenty years, and lower caps to cost income.
 costs:
-  expected-lender-loss: 5 % * theft.lenderLoss
-  expected-liquidity-loss: 5 % * theft.liquidityLoss
-  expected-holder-loss: 5 % * theft.holderLoss
-  lost-loans: 3M USD + -0.5 % * lend-*.supplyCap
+  expected-lender-loss: 5 % * thief.lenderLoss
+  expected-liquidity-loss: 5 % * thief.liquidityLoss
+  expected-holder-loss: 5 % * thief.holderLoss
+  lost-loans: 3M USD - 0.5 % * lend-*.supplyCap
 objectives:
   cost: minimise totalCost.mean
   delay: {maximise: guardian-delay.mean, worth: 200k USD per 1h}
-  holders: minimise theft.holderLoss.mean
-  liquidity-providers: minimise theft.liquidityLoss.mean
+  holders: minimise thief.holderLoss.mean
+  liquidity-providers: minimise thief.liquidityLoss.mean
 limits:
   # A fifth of the value locked, and 2 % of it.
-  - theft.victimLoss.p95 < 80M USD
-  - bad-debt.p95 < 8M USD
+  - thief.victimLoss.p95 in theft < 80M USD
+  - bad-debt.p95 in theft < 8M USD
   # The limit clears a queue of this size in 17 minutes.
-  - bridge-copy.queue.p50 < 10M USD
+  - bridge.queue.p50 in busy-day < 10M USD

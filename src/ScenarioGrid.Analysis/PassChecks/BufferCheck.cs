@@ -47,11 +47,11 @@ internal sealed class BufferCheck : IPassCheck
                 }
 
                 var owner = campaign.Instances[payment.Instance].Name;
-                var remainders = buffer.Remainders.Select(port => campaign.IndexOfMeasure($"{owner}.{port}", payment.Case));
+                var remainders = buffer.Remainders.Select(port => campaign.IndexInCase($"{owner}.{port}", payment.Case));
                 int[] uncovered = [.. remainders.Where(measure => measure >= 0 && !IsLimited(measure))];
                 if (uncovered.Length > 0)
                 {
-                    var balance = campaign.IndexOfMeasure($"{owner}.{buffer.Balance}", payment.Case);
+                    var balance = campaign.IndexInCase($"{owner}.{buffer.Balance}", payment.Case);
                     yield return new LimitedBuffer(index, balance < 0 ? null : balance, uncovered);
                 }
             }

@@ -252,7 +252,7 @@ public sealed record Campaign
         select index;
 
     /// <summary>Returns the index of a measure in one named case, or -1.</summary>
-    public int IndexOfMeasure(string name, int namedCase) =>
+    public int IndexInCase(string name, int namedCase) =>
         FindInCases(name).FirstOrDefault(index => Measures[index].Case == namedCase, -1);
 
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>

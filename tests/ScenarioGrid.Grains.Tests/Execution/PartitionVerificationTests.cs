@@ -45,6 +45,40 @@ public sealed class PartitionVerificationTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Named_cases_have_the_same_bits_on_three_silos(bool isPartitioned)
+    {
+        const string Cases = """
+            version: 1
+            campaign: cases
+            paths: 16
+            scenario:
+              horizon: 3h
+              tick: 10m
+              stressTick: 10m
+              instances:
+                eth: {kind: gbm-market}
+                bridge: {kind: multisig-bridge, market: eth, limit: token-bucket, bucketCapacity: 1M USD,
+                  bucketRate: 9 USD/s}
+              stress:
+                - {name: keys, at: 1h, shock: key-compromise, target: bridge}
+                - {name: rush, at: 1h, shock: bridge-run, bridge: bridge, multiple: 120, for: 1h}
+              cases: {theft: [keys], busy-day: [rush]}
+            costs: {both: bridge.stolen in theft + bridge.queue in busy-day}
+            """;
+        await using var cluster = await StartAsync(silos: 3, share: 0, _ => { });
+        var client = new CampaignClient(cluster.Service, Caller.Local);
+
+        var submitted = await client.SubmitAsync(new(Cases, 8, IsPartitioned: isPartitioned) { FollowUp = "none" });
+        var status = await client.FollowAsync(submitted.Campaign, new ReplacingSink(), null, default);
+
+        var expected = CellResult.Hash(CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(Cases))));
+        Assert.Equal((expected, 0), (status.ResultHash, status.Failed));
+    }
+
+    [Theory]
+    [Trait("Length", "Long")]
     [InlineData(false), InlineData(true)]
     public async Task A_silo_that_computes_its_partitions_wrongly_is_outvoted(bool reportsFault)
     {

@@ -11,7 +11,7 @@ public sealed class WorkTests : IDisposable
     private readonly TempFolder _folder = new();
 
     public static TheoryData<string> Examples =>
-        ["lending/cap-increase", .. Template.All.Select(template => $"templates/{template.Name}")];
+        ["whole-systems/balance", "lending/cap-increase", .. Template.All.Select(t => $"templates/{t.Name}")];
 
     public void Dispose() => _folder.Dispose();
 
