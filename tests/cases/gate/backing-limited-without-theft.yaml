@@ -18,4 +18,4 @@ scenario:
     theft: [keys]
 limits:
   - bridge.backing.p50 in busy-day > 99 %
-  - bridge.queue.p75 in theft < 100M USD
+  - bridge.runningCost.p75 in theft < 1M USD

@@ -18,4 +18,4 @@ scenario:
     theft: [keys]
 limits:
   - bridge.stolen.p75 in busy-day < 1M USD
-  - bridge.queue.p75 in theft < 100M USD
+  - bridge.runningCost.p75 in theft < 1M USD
