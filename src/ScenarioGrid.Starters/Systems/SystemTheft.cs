@@ -12,6 +12,9 @@ namespace ScenarioGrid.Starters.Systems;
 /// <param name="Lenders">The lenders that list the token.</param>
 internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, SystemLender[] Lenders)
 {
+    /// <summary>The mean outflow of this time gave about six false pauses a year on four recorded flows.</summary>
+    private const double AlarmSeconds = 6.5 * 86_400;
+
     /// <summary>The name of the stress entry that gives the attacker control.</summary>
     public string Breach => $"{Bridge.Name}-breach";
 
@@ -50,9 +53,9 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
 
         yield return $"{Router}: {{kind: optimal-router, venues: [{string.Join(", ", venues)}]}}  # for the attacker";
         yield return "# To add a guardian who freezes the token at the lenders, uncomment this and set the reaction.";
-        yield return "# It reacts once the bridge detects the theft. Add an amount for an alarm on the outflow too.";
+        yield return "# The alarm's amount should exceed most bursts of honest withdrawals.";
         yield return $"# {Bridge.Name}-guard: {{kind: outflow-guard, watched: {Bridge.Name}, reaction: 1h, hold: 1d, "
-            + $"sampleInterval: 6m, freezes: [{LenderNames}]}}";
+            + $"sampleInterval: 6m, amount: {FormatAlarmAmount()}, freezes: [{LenderNames}]}}";
     }
 
     public IEnumerable<string> FormatStress()
@@ -68,5 +71,11 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
         yield return $"    - {{at: 1h, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
             + $"market: {Token.Market},";
         yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
+    }
+
+    private string FormatAlarmAmount()
+    {
+        var outflow = Bridge.Instance.Values.ElementAtOrDefault(Bridge.Instance.Kind.IndexOf("outflow"));
+        return outflow * AlarmSeconds >= 1 ? Dollars(outflow * AlarmSeconds) : "none";
     }
 }

@@ -14,9 +14,6 @@ public class WorkedCaseTests
         .GetFiles(Folder, "*.yaml", SearchOption.AllDirectories)
         .ToDictionary(path => Path.GetRelativePath(Folder, path), path => new Lazy<WorkedCase>(() => new(path)));
 
-    /// <summary>The deciding measures without worked cases. docs/validation.md lists them too.</summary>
-    private static readonly string[] Exceptions = ["outflow-guard.falsePauses"];
-
     public static TheoryData<string> Names => [.. Cases.Keys];
 
     [Theory]
@@ -29,6 +26,8 @@ public class WorkedCaseTests
     [InlineData("bridges/slow-refill", RunStatus.Fail)]
     [InlineData("bridges/held-transfers", RunStatus.Fail)]
     [InlineData("bridges/halt-with-a-fast-refill", RunStatus.Fail)]
+    [InlineData("bridges/recorded-burst", RunStatus.Fail)]
+    [InlineData("bridges/recorded-burst-fits", RunStatus.Pass)]
     [InlineData("governance/low-quorum", RunStatus.Pass)]
     [InlineData("governance/quorum-above-turnout", RunStatus.Fail)]
     [InlineData("governance/unreachable-quorum", RunStatus.Fail)]
@@ -50,7 +49,7 @@ public class WorkedCaseTests
 
         var lacking = deciding.Where(measure => !AreComplete([.. answers[measure]])).Select(m => m.ToString()).ToList();
 
-        Assert.True(lacking.ToHashSet().SetEquals(Exceptions), $"These lack cases: {string.Join(", ", lacking)}");
+        Assert.True(lacking.Count == 0, $"These lack cases: {string.Join(", ", lacking)}");
     }
 
     [Fact]

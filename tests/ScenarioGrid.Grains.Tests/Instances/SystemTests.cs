@@ -231,7 +231,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     public async Task The_commented_guardian_stops_loans_against_a_slow_theft()
     {
         await AddSmallSystemAsync("token-bucket, bucketCapacity: 2M USD, bucketRate: 500 USD/s, detectionTime: 1d, "
-            + "responseTime: 1d, immutable: true");
+            + "responseTime: 1d, immutable: true, outflow: 200k USD/d");
         var text = (await _system.WriteAsync())!.Replace("pace: 1M", "pace: 0");
 
         var open = await BindBaseAsync(text);

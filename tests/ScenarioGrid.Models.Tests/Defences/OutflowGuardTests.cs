@@ -8,62 +8,57 @@ public class OutflowGuardTests
 
     private static readonly OutflowGuard.Parameters InstantResponse = new()
     {
-        AveragingPeriod = new(200 * Hour), Responders = new() { Reaction = new(0), Hold = new(3 * Hour) },
+        Amount = new(10_000), Responders = new() { Reaction = new(0), Hold = new(3 * Hour) },
     };
 
-    [Fact]
-    public void A_theft_of_ten_standard_deviations_pauses_at_once_and_is_not_a_false_alarm()
+    [Theory]
+    [InlineData(9000, 0, 0, 0)]
+    [InlineData(11_000, 0, 1, 1)]
+    [InlineData(11_000, 5000, 1, 0)]
+    public void An_outflow_above_the_amount_causes_a_pause_that_is_false_without_a_theft(
+        double outflow, double stolen, double pauses, double falsePauses)
     {
-        var (guard, harness) = WarmUp(InstantResponse);
-        harness.Set(guard.Outgoing, 2000).Set(guard.BridgeStolen, 1000).Step();
-        Assert.Equal((1, 0), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
-        harness.Set(guard.Outgoing, 1000).Set(guard.BridgeIsPaused, 1).Step(3);
+        var (guard, harness) = Start(InstantResponse);
+        harness.Set(guard.Outgoing, outflow).Set(guard.BridgeStolen, stolen).Step();
+        Assert.Equal((pauses, falsePauses), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
+        harness.Set(guard.Outgoing, 0).Step(3);
         Assert.Equal(0, guard.Responders.IsPaused.Span[0]);
     }
 
-    [Fact]
-    public void A_burst_of_legitimate_transfers_causes_a_false_alarm()
+    [Theory]
+    [InlineData(6600, 0)]
+    [InlineData(6800, 1)]
+    public void An_outflow_counts_with_37_percent_after_one_window(double second, double pauses)
     {
-        var (guard, harness) = WarmUp(InstantResponse);
-        harness.Set(guard.Outgoing, 2000).Step();
-        Assert.Equal((1, 1), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
+        // Of 9,000 USD, 3,300 remain after six hours.
+        var (guard, harness) = Start(InstantResponse);
+        harness.Set(guard.Outgoing, 9000).Step();
+        harness.Set(guard.Outgoing, 0).Step(5);
+        harness.Set(guard.Outgoing, second).Step();
+        Assert.Equal(pauses, guard.Responders.Pauses.Span[0]);
     }
 
     [Fact]
-    public void The_backlog_after_a_pause_raises_no_alarm_but_a_later_theft_does()
+    public void No_outflow_raises_an_alarm_by_default()
     {
-        var (guard, harness) = WarmUp(InstantResponse);
-        harness.Set(guard.Outgoing, 0).Set(guard.BridgeIsPaused, 1).Step(4);
-        harness.Set(guard.Outgoing, 5000).Set(guard.BridgeIsPaused, 0).Step();
+        var (guard, harness) = Start(new() { Responders = InstantResponse.Responders });
+        harness.Set(guard.Outgoing, 1e12).Step();
         Assert.Equal(0, guard.Responders.Pauses.Span[0]);
-        harness.Set(guard.Outgoing, 5000).Step();
-        Assert.Equal(1, guard.Responders.Pauses.Span[0]);
-    }
-
-    [Fact]
-    public void A_theft_of_one_standard_deviation_per_tick_is_detected_after_about_ten_ticks()
-    {
-        // The published average run length is 10.4 at a threshold of 5. Here the noise alternates in sign and cancels
-        // out.
-        var (guard, harness) = WarmUp(InstantResponse);
-        var ticks = 0;
-        for (; guard.Responders.Pauses.Span[0] == 0 && ticks < 100; ticks++)
-        {
-            harness.Set(guard.Outgoing, ticks % 2 == 0 ? 1200 : 1000).Step();
-        }
-
-        Assert.InRange(ticks, 8, 16);
     }
 
     [Theory]
-    [InlineData(4, 8760 / 335.37)]
-    [InlineData(5, 8760 / 930.89)]
-    public void The_false_alarm_rate_matches_published_tables(double threshold, double expected)
+    [InlineData(20_000, 0, 0)]
+    [InlineData(31_000, 0, 1)]
+    [InlineData(20_000, 20_000, 1)]
+    public void The_queue_of_a_pause_raises_no_alarm_and_hides_no_other_outflow(
+        double outflow, double stolen, double pauses)
     {
-        // The published two-sided run lengths are 167.68 and 465.44 ticks, and the one-sided ones are twice as long. A
-        // year has 8760 ticks.
-        var (guard, _) = WarmUp(InstantResponse with { Threshold = new(threshold) });
-        Assert.Equal(expected, guard.FalseAlarms.Span[0], tolerance: 0.01 * expected);
+        var (guard, harness) = Start(InstantResponse);
+        harness.Set(guard.BridgeIsPaused, 1).Set(guard.BridgeQueue, 50_000).Step();
+        harness.Set(guard.BridgeIsPaused, 0).Set(guard.BridgeQueue, 20_000).Set(guard.Outgoing, 30_000).Step();
+        Assert.Equal(0, guard.Responders.Pauses.Span[0]);
+        harness.Set(guard.Outgoing, outflow).Set(guard.BridgeStolen, stolen).Step();
+        Assert.Equal(pauses, guard.Responders.Pauses.Span[0]);
     }
 
     [Theory]
@@ -73,7 +68,7 @@ public class OutflowGuardTests
     {
         List<double> PauseTimes(int parts)
         {
-            var guard = new OutflowGuard(InstantResponse with { Threshold = new(2) });
+            var guard = new OutflowGuard(InstantResponse with { Amount = new(6000) });
             var harness = new Harness(guard, seconds: Hour / parts).Start();
             var random = new Random(1);
             List<double> times = [];
@@ -90,16 +85,9 @@ public class OutflowGuardTests
         Assert.Equal(PauseTimes(1), PauseTimes(ticksPerHour));
     }
 
-    /// <summary>Returns a guard that has observed an outflow of 1000 per tick, plus or minus 100.</summary>
-    private static (OutflowGuard Guard, Harness Harness) WarmUp(OutflowGuard.Parameters p)
+    private static (OutflowGuard Guard, Harness Harness) Start(OutflowGuard.Parameters p)
     {
         var guard = new OutflowGuard(p);
-        var harness = new Harness(guard, seconds: Hour).Start();
-        for (var tick = 0; tick < 200; tick++)
-        {
-            harness.Set(guard.Outgoing, tick % 2 == 0 ? 1100 : 900).Step();
-        }
-
-        return (guard, harness);
+        return (guard, new Harness(guard, seconds: Hour).Start());
     }
 }

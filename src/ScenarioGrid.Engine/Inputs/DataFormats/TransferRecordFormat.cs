@@ -57,7 +57,7 @@ internal sealed class TransferRecordFormat : IDataFormat
         ];
         var gaps = transfers.Zip(transfers.Skip(1), (earlier, later) => later.Time - earlier.Time);
         var gapDays = (int)(gaps.DefaultIfEmpty().Max() / TransferRecord.DaySeconds);
-        return new DataSummary("one history of transfers, whose own uncertainty the intervals omit", figures)
+        return new DataSummary("one history of transfers (the intervals omit its uncertainty)", figures)
         {
             Warnings = gapDays > MaxGapDays
                 ? [$"{gapDays} days in a row have no transfer, and are replayed as calm days; check the dates"]

@@ -11,7 +11,7 @@ public class StrictSafeguardTests
     /// <summary>The current settings of each template, which a proposal must repeat.</summary>
     private static readonly Dictionary<string, string[]> Current = new()
     {
-        ["bridge"] = ["bridge.bucketCapacity: 300M USD", "owner.threshold: 2"],
+        ["bridge"] = ["bridge.bucketCapacity: 300M USD", "bridge.bucketRate: 10M USD/d", "owner.threshold: 2"],
         ["rollup"] = ["rollup.window: 7d", "rollup.watchers: 1"],
         ["governance"] = ["dao.quorum: 400k tokens", "dao.timelock: 2d"],
     };

@@ -67,7 +67,10 @@ internal static class HostSystems
             ["exit: {kind: optimal-router, venues: [pool]}", "traders: {kind: order-flow, market: eth, router: exit}"],
         ["sharded-chain"] = ["chain: {kind: sharded-chain}", $"victim: {{{Loans}, chain: chain}}"],
         ["outflow-guard"] =
-            ["bridge: {kind: multisig-bridge}", "guard: {kind: outflow-guard, watched: bridge, targets: [victim]}"],
+        [
+            "bridge: {kind: multisig-bridge}",
+            "guard: {kind: outflow-guard, watched: bridge, targets: [victim], amount: 25M USD}",
+        ],
         ["pause-guard"] = ["guard: {kind: pause-guard, market: eth, targets: [victim]}"],
         ["risk-steward"] = ["steward: {kind: risk-steward, lenders: [victim], venue: pool}"],
         ["service-level"] = ["service: {kind: service-level, parts: [feed, pool]}"],
