@@ -57,7 +57,18 @@ public sealed class TransferRecord : IInputData
         Enumerable.Range(0, Days).Max(day => SumBefore((day + 1) * DaySeconds) - SumBefore(day * DaySeconds));
 
     /// <summary>Returns the sum of the transfers before a time, which may lie in a repetition of the record.</summary>
-    public double SumBefore(double time)
+    public double SumBefore(double time) => SumFirst(CountBefore(time));
+
+    /// <summary>Returns the sum of the first rows of the repeating record.</summary>
+    public double SumFirst(long rows) =>
+        rows == 0 ? 0 : rows / _transfers.Length * Total + _amountsBefore[rows % _transfers.Length];
+
+    /// <summary>Returns the time of a row of the repeating record.</summary>
+    public double GetTime(long row) =>
+        row / _transfers.Length * Days * DaySeconds + _transfers[row % _transfers.Length].Time;
+
+    /// <summary>Returns the number of rows of the repeating record before a time.</summary>
+    public long CountBefore(double time)
     {
         var repetitions = Math.Floor(time / (Days * DaySeconds));
         var remainder = time - repetitions * Days * DaySeconds;
@@ -78,6 +89,6 @@ public sealed class TransferRecord : IInputData
             }
         }
 
-        return repetitions * Total + _amountsBefore[low];
+        return (long)repetitions * _transfers.Length + low;
     }
 }

@@ -32,7 +32,7 @@ public static class BridgeStarter
         const string Rate = "bridge.bucketRate";
         lines.RemoveRange(Find("stress:"), Find("current:") - Find("stress:"));
         lines.RemoveAt(Find("inflow:"));
-        Replace("tick:", "tick: 1h", "A longer tick would hide a part of each wait.");
+        Replace("tick:", "tick: 1h", "A longer tick would hide short queues.");
         Replace("outflow:", $"transfers: {Quote(file)}", "honest withdrawals, so remove any theft from the file");
         Replace($"{Rate}:", $"{Rate}: {rates[1]}", "REPLACE: the rate at which the limit refills");
         Replace($"{Capacity}: [", $"{Capacity}: [{string.Join(", ", sizes)}]", "0.5, 1 and 2 times the busiest day");

@@ -64,7 +64,7 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
     [InlineData("nomad-deposits", 7.7e6, 3.85e6)]
     [InlineData("ronin-usdc-deposits", 2.6e6, 1.3e6)]
     [InlineData("celer-ethereum-to-bnb", 1.5e6, 1.5e6)]
-    public void The_longest_wait_is_within_a_tick_of_a_queue_of_single_transfers(
+    public void The_longest_wait_is_within_a_minute_of_a_queue_of_single_transfers(
         string name, double capacity, double dailyRefill)
     {
         var rows = Read(name);
@@ -74,10 +74,24 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
         var exact = Enumerable.Range(0, days).Max(day => FollowQueue(twice, day * Day, capacity, dailyRefill));
         string[] safe = ["paths=512", "bridge.bugRate=0 /yr", "bridge.commonCause=0 /yr"];
 
-        var queueing = Replay(capacity, dailyRefill, "p99", safe) - Replay(1e9, 1e9, "p50", safe);
+        var transit = Replay(1e9, 1e9, "p50", safe);
 
-        output.WriteLine($"replay: {queueing / Hour} h; single transfers: {exact / Hour} h");
-        Assert.Equal(exact, queueing, tolerance: Hour);
+        foreach (var minutes in new[] { 60, 240 })
+        {
+            var queueing = Replay(capacity, dailyRefill, "p99", [.. safe, $"scenario.tick={minutes}m"]) - transit;
+            output.WriteLine($"{minutes} min: {queueing / Hour} h; single transfers: {exact / Hour} h");
+            Assert.Equal(exact, queueing, tolerance: 60);
+        }
+    }
+
+    [SkippableFact]
+    public async Task A_limit_less_than_a_tick_below_the_true_wait_fails()
+    {
+        // Single transfers wait 7.9 hours with their transit, but hourly sums would wait less than 7.
+        Write(Read(Nomad));
+        string[] bucket = ["bridge.limit=token-bucket", "bridge.bucketCapacity=15M USD", "bridge.bucketRate=15M USD/d"];
+
+        Assert.Equal(RunStatus.Fail, await AssessAsync(Load("limits: [bridge.delayMax.p90 < 7h]", bucket)));
     }
 
     [SkippableTheory]

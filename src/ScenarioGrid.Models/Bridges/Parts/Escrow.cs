@@ -455,6 +455,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         var notHeld = Enqueue(i, requested, demand.LargeShare);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
         Mask fitsBucket = OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
+        var burstWait = MeetBurst(tick, i, openingQueue, joined, Vec.Where(up, notHeld * demand.RecordedShare));
         var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
@@ -473,6 +474,7 @@ public sealed class Escrow(EscrowParameters p) : Part
             LongestStall = signers?.LongestStall[i] ?? Vec.Zero,
         };
         PublishWaits(tick, i, new Waits.Demand(requested, joined, Ready[i] + AwaitingLimiter[i]), service);
+        DelayMax[i] = Vec.Max(DelayMax[i], service.TransitTime + burstWait);
 
         // The halt also held up the value that was already in transit, which the queue does not contain.
         var heldUp = Vec.Where(isRunning, requested * Vec.Max(RollupFinality[i] - UsualRollupFinality[i], 0));
@@ -510,6 +512,21 @@ public sealed class Escrow(EscrowParameters p) : Part
         Delay[i] = waits.Delay;
         DelayMax[i] = waits.LongestDelay;
         LivenessCost[i] += waits.Cost;
+    }
+
+    /// <summary>Discards the refill that came too early for recorded transfers. Returns their longest wait.</summary>
+    private Vec MeetBurst(in Tick tick, int i, Vec openingQueue, Vec joined, Vec recorded)
+    {
+        if (!p.Limits.HasBucket || p.Transfers is null)
+        {
+            return 0;
+        }
+
+        double capacity = p.Limits.BucketCapacity;
+        var deficit = capacity - OutflowLimit.BucketAllowance(i, time: 0, tick.Seconds) + openingQueue;
+        var burst = WithdrawalDemand.FollowBucket(tick, i, deficit, recorded, joined - recorded);
+        OutflowLimit.Tokens[i] -= burst.LostRefill;
+        return Vec.Clamp((burst.PeakDeficit - capacity) / Math.Max(p.Limits.BucketRate, 1e-9), 0, Tick.SecondsPerYear);
     }
 
     /// <summary>Returns the time until the governor releases the last transfer in its queue.</summary>

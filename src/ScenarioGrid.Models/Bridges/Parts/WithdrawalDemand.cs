@@ -12,12 +12,16 @@ namespace ScenarioGrid.Models.Bridges.Parts;
 /// </code>
 /// <para>
 /// Each path starts on a random day of the record, and continues with the first day after the last. The days keep their
-/// order, because long queues build over several. A run adds to a recorded peak, and does not multiply it.
+/// order, because long queues build over several. A run adds to a recorded peak, and does not multiply it. A token
+/// bucket meets each recorded transfer at its own time within the tick.
 /// </para>
 /// </remarks>
 public sealed class WithdrawalDemand(EscrowParameters p) : Part
 {
     private const int StartDraw = 7700;
+
+    /// <summary>The most arrivals that a bucket follows in a tick. More rows arrive in groups.</summary>
+    private const int MaxArrivals = 64;
 
     private readonly TransferRecord? _large =
         p.Limits.HasGovernor ? p.Transfers?.Filter(row => row.Amount * p.RecordScale >= p.LargeTransfer) : null;
@@ -31,7 +35,7 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
     /// <summary>Returns the longest tick at which a replay resolves the waits at an outflow limit.</summary>
     public IEnumerable<TickLimit> GetTickLimits() =>
         p.Transfers is not null && (p.Limits.HasBucket || p.Limits.HasGovernor)
-            ? [new(3600, "a tick hides up to its own length of the wait of a recorded transfer")]
+            ? [new(3600, "a longer tick hides the queue of a recorded burst")]
             : [];
 
     /// <summary>Chooses the day on which each path starts.</summary>
@@ -43,24 +47,69 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
         }
     }
 
-    /// <summary>Returns the value requested in a tick, and the share of it that a governor holds.</summary>
+    /// <summary>Returns the requests of a tick.</summary>
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>
     /// <param name="multiple">Demand as a multiple of its normal level.</param>
     /// <param name="uniform">The variate for the number of synthetic requests.</param>
-    public (Vec Value, Vec LargeShare) Draw(in Tick tick, int i, Vec multiple, Vec uniform)
+    public Requests Draw(in Tick tick, int i, Vec multiple, Vec uniform)
     {
         var normalCount = p.Outflow * tick.Seconds / p.TransferSize;
         if (p.Transfers is not { } record)
         {
-            return (Counts.Poisson(normalCount * multiple, uniform) * p.TransferSize, LargeShare);
+            return new Requests(Counts.Poisson(normalCount * multiple, uniform) * p.TransferSize, LargeShare, 0);
         }
 
         var scale = Vec.Min(multiple, 1) * p.RecordScale;
         var added = Counts.Poisson(normalCount * Vec.Max(multiple - 1, 0), uniform) * p.TransferSize;
-        var value = scale * Replay(tick, i, record) + added;
+        var recorded = scale * Replay(tick, i, record);
+        var value = recorded + added;
         var large = _large is null ? Vec.Zero : scale * Replay(tick, i, _large) + added * LargeShare;
-        return (value, Vec.Min(large, value) / Vec.Max(value, 1e-300));
+        var divisor = Vec.Max(value, 1e-300);
+        return new Requests(value, Vec.Min(large, value) / divisor, recorded / divisor);
+    }
+
+    /// <summary>Follows a token bucket through the recorded times of a tick, by Lindley's recursion.</summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="openingDeficit">Value missing from the bucket at the start, plus the queue.</param>
+    /// <param name="recorded">Value that reaches the bucket at the recorded times.</param>
+    /// <param name="other">Value that reaches it at an even rate.</param>
+    /// <returns>The refill that a full bucket lost before the last transfer, and the largest deficit.</returns>
+    public (Vec LostRefill, Vec PeakDeficit) FollowBucket(
+        in Tick tick, int i, Vec openingDeficit, Vec recorded, Vec other)
+    {
+        Span<double> lost = stackalloc double[Vec.Width];
+        Span<double> peak = stackalloc double[Vec.Width];
+        lost.Clear();
+        peak.Clear();
+        for (var path = 0; path < Vec.Width; path++)
+        {
+            if (recorded[path] <= 0 || p.Transfers is not { } record)
+            {
+                continue;
+            }
+
+            var time = RecordStart[i][path] + tick.Start;
+            var first = record.CountBefore(time);
+            var end = record.CountBefore(RecordStart[i][path] + tick.End);
+            var groupSize = (end - first + MaxArrivals - 1) / MaxArrivals;
+            var scale = recorded[path] / (record.SumFirst(end) - record.SumFirst(first));
+            var netRate = p.Limits.BucketRate - other[path] / tick.Seconds;
+            var deficit = openingDeficit[path];
+            for (var row = first; row < end; row += groupSize)
+            {
+                var arrival = record.GetTime(row);
+                var amount = record.SumFirst(Math.Min(row + groupSize, end)) - record.SumFirst(row);
+                deficit -= netRate * (arrival - time);
+                lost[path] += Math.Max(-deficit, 0);
+                deficit = Math.Max(deficit, 0) + scale * amount;
+                peak[path] = Math.Max(peak[path], deficit);
+                time = arrival;
+            }
+        }
+
+        return (Vec.Load(lost, 0), Vec.Load(peak, 0));
     }
 
     private Vec Replay(in Tick tick, int i, TransferRecord record)
@@ -74,4 +123,10 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
 
         return Vec.Max(Vec.Load(amounts, 0), 0);
     }
+
+    /// <summary>The requests of one tick.</summary>
+    /// <param name="Value">Value requested.</param>
+    /// <param name="LargeShare">Share of it that a governor holds.</param>
+    /// <param name="RecordedShare">Share of it that comes from the record.</param>
+    public readonly record struct Requests(Vec Value, Vec LargeShare, Vec RecordedShare);
 }

@@ -45,7 +45,7 @@ public sealed class TemplateTests : IDisposable
         Assert.Empty((await ConsoleRun.RunAsync("validate", Campaign)).Expect(ExitCode.Ok).ErrorLines);
         var lines = await File.ReadAllLinesAsync(Campaign);
         Assert.InRange(lines.Length, 1, 70);
-        Assert.InRange(lines.Count(line => line.Contains("# REPLACE", StringComparison.Ordinal)), 5, 16);
+        Assert.InRange(lines.Count(line => line.Contains("# REPLACE", StringComparison.Ordinal)), 5, 17);
         Assert.Contains(lines, line => line.StartsWith("draft: true", StringComparison.Ordinal));
         Assert.True(File.Exists(_folder[lines[0].Split('=')[1]]), lines[0]);
     }

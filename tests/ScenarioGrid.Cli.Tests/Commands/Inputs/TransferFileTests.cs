@@ -30,7 +30,22 @@ public sealed class TransferFileTests : IDisposable
     public void Every_escrow_bridge_queues_the_part_of_a_transfer_above_its_bucket(string kind)
     {
         Write($"kind: {kind}, {Bucket}");
-        File.AppendAllText(Campaign, "\n# shortage: bridge.queue 3800000 4000000");
+        File.AppendAllText(Campaign, "\n# shortage: bridge.queue 3990000 4000000");
+
+        Assert.All(new WorkedCase(Campaign).Run(), row => Assert.InRange(row.Mean, row.Answer.Low, row.Answer.High));
+    }
+
+    [Theory]
+    [InlineData(1, "1h")]
+    [InlineData(1000, "1h")]
+    [InlineData(10, "12h")]
+    public void A_burst_waits_as_long_in_any_number_of_rows_and_at_any_tick(int count, string tick)
+    {
+        // The 4M above the capacity wait for a day, and finality and signatures take about 16 minutes.
+        var burst = string.Concat(Enumerable.Repeat($"2030-01-10T10:30Z,{12_000_000 / count}\n", count));
+        Write($"{Multisig}, keyCompromise: 0 /yr, commonCause: 0 /yr", "2030-01-01,1\n" + burst);
+        var text = File.ReadAllText(Campaign).Replace("tick: 1h", $"tick: {tick}", StringComparison.Ordinal);
+        File.WriteAllText(Campaign, text + "\n# shortage: bridge.delayMax 87200 87600");
 
         Assert.All(new WorkedCase(Campaign).Run(), row => Assert.InRange(row.Mean, row.Answer.Low, row.Answer.High));
     }
@@ -89,7 +104,7 @@ public sealed class TransferFileTests : IDisposable
 
     [Theory]
     [InlineData("bridge.bucketCapacity=1.5M USD", "below 2 of")]
-    [InlineData("scenario.tick=4h", "recorded transfer;")]
+    [InlineData("scenario.tick=4h", "recorded burst;")]
     [InlineData("paths=8", "busiest day  12M USD")]
     public async Task Validate_describes_the_record_and_its_limits(string setting, string expected)
     {
@@ -124,8 +139,8 @@ public sealed class TransferFileTests : IDisposable
 
         var local = await RunAsync("run", "local");
         var remote = await RunAsync("submit", "remote", "--cluster", cluster.Address);
-        (await ConsoleRun.RunAsync(["instance", "push", "ours", Campaign, "--instance", "bridge", .. state]))
-            .Expect(ExitCode.Ok);
+        string[] push = ["instance", "push", "ours", Campaign, "--instance", "bridge", "--time", "now", .. state];
+        (await ConsoleRun.RunAsync(push)).Expect(ExitCode.Ok);
         Write("from: ours");
         File.Delete(_folder["t.csv"]);
         var registered = await RunAsync("run", "registered", state);

@@ -1,6 +1,6 @@
 # How long does a recorded transfer of 12M USD wait at a bucket of 8M?
 # The 4M above the capacity wait a day at 4M a day, although the mean flow is only 1.6M a day.
-# shortage: bridge.delayMax 81000 93600
+# shortage: bridge.delayMax 86400 88200
 version: 1
 campaign: recorded-burst
 seed: 1
