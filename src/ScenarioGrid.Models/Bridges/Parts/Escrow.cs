@@ -48,7 +48,7 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     /// </summary>
     public TransferRecord? Transfers { get; init; }
 
-    /// <summary>Size from which the governor holds a recorded transfer for 24 h. It replaces largeShare.</summary>
+    /// <summary>Size from which the governor holds a recorded transfer for 24 h. With none, it holds nothing.</summary>
     [DisplayName("size of a large transfer")]
     [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> LargeTransfer { get; init; } = new(Quantity.None);
 
