@@ -33,9 +33,13 @@ scenario:
     - {at: 10d, shock: chain-halt, chain: ethereum, for: 5h}
     # The theft starts at midnight, eight hours before guardians in a single time zone start work.
     - {name: keys, at: 26d, shock: key-compromise, target: bridge}
-measures:
+  cases:
+    theft: [keys]
+    ordinary-month: []
+costs:
   # The keys are stolen in about 0.4 % of all months. The cost of the guard includes its false pauses.
-  cost: 0.4 % * bridge.stolen + guard.guardCost
+  expected-loss: 0.4 % * bridge.stolen in theft
+  guard-cost: guard.guardCost in ordinary-month
 uncertainties:
   guard.reaction: [3h]
 sweep:
@@ -43,12 +47,12 @@ sweep:
   guard.regions: [1, 3]
 current: {guard.amount: 2M USD, guard.regions: 1}
 objectives:
-  cost: minimise cost.mean
-  false-pauses: {report: guard.falsePauses.mean}
+  cost: minimise totalCost.mean
+  false-pauses: {report: guard.falsePauses.mean in ordinary-month}
 limits:
   # This is 10 % of the value locked.
-  - bridge.stolen.p95 < 30M USD
-  - guard.falsePauses.mean < 1
+  - bridge.stolen.p95 in theft < 30M USD
+  - guard.falsePauses.mean in ordinary-month < 1
 labels:
   guard.amount: Alarm amount
   guard.regions: Guardians' time zones

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Tests;
 /// <summary>Tests of the README's example, which balances a theft against the waits of honest users.</summary>
 public class MainExampleTests
 {
-    private const int LossLimit = 0;
+    private const int BadDebtLimit = 1;
     private const int WaitLimit = 2;
 
     private static readonly string Text =
@@ -38,7 +38,7 @@ public class MainExampleTests
         Assert.Equal(RunStatus.Pass, result.Assessment.Status);
         Assert.Equal([12e6, 10e6], chosen.Settings);
         Assert.Equal(Verdict.Fail, Find(8e6, 10e6).Limits[WaitLimit].Verdict);
-        Assert.Equal(Verdict.Fail, Find(16e6, 10e6).Limits[LossLimit].Verdict);
+        Assert.Equal(Verdict.Fail, Find(16e6, 10e6).Limits[BadDebtLimit].Verdict);
         Assert.True(Find(12e6, 5e6).Objectives[0].Value > chosen.Objectives[0].Value);
     }
 

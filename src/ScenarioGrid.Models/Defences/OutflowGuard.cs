@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// <para>
 /// Bursts of honest withdrawals raise the alarm too, and synthetic transfers have none. With an amount, a limit on
-/// falsePauses is therefore tested only if the bridge replays a file of <c>transfers</c>.
+/// pauses, falsePauses or guardCost is therefore tested only if the bridge replays a file of <c>transfers</c>.
 /// </para>
 /// <para>
 /// A guard that freezes lenders also raises the alarm at every sample at which the bridge is publicly known to lack
@@ -86,7 +86,8 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
         {
             var watched = self.GetTargets("watched")[0];
             var hasRecord = watched.Kind.Data.Any(data => data is TransferRecord);
-            return measure == "falsePauses" && WatchesVolume && !hasRecord ? $"{watched.Name}.transfers" : null;
+            var countsFalseAlarms = measure is "falsePauses" or "pauses" or "guardCost";
+            return countsFalseAlarms && WatchesVolume && !hasRecord ? $"{watched.Name}.transfers" : null;
         }
     }
 
