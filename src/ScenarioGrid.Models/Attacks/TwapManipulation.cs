@@ -33,7 +33,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>
 /// The attack starts if cost minus gain is below maxLoss and the capital is within the budget. The attacker takes the
 /// loan and abandons the collateral if the loan exceeds the collateral's fair value. The request is sent with the last
-/// purchase (bundled) or in the tick after the hold, and the amount granted is known two ticks later. After the hold,
+/// purchase (bundled) or in the block after the hold, and the amount granted is known two ticks later. After the hold,
 /// the attacker collects the position gain and sells the tokens bought. If an exchange in the slot <c>perpetuals</c>
 /// opens positions at the oracle price, the attacker also opens the largest position that it allows and pays its fee
 /// twice. Positions also gain from the push's lasting impact on the market, but the plan does not count on that.
@@ -505,7 +505,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
             return;
         }
 
-        var hold = ManipulationRounds.Advance(tick, i);
+        var hold = ManipulationRounds.Advance(tick, i, RequestDelay(i));
         SpotManipulation.Settle(tick, i, price, ManipulationRounds.FollowsPush(tick, i), venue);
         var venues = ManipulationRounds.RoundVenues[i];
         if (starts.Any)
@@ -520,8 +520,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
 
         var ticksAfterPayoff = ManipulationRounds.TicksAfterPayoff(tick, i);
         var isVisible = ManipulationRounds.IsActive(i) & (ticksAfterPayoff <= 1);
-        var isGranted = Vec.Equal(ticksAfterPayoff, RequestDelay + StrategicDefault.DelayTicks);
-        Borrow(i, price, Vec.Equal(ticksAfterPayoff, RequestDelay), isGranted, venue);
+        var ticksAfterRequest = ManipulationRounds.TicksAfterRequest(tick, i);
+        var isGranted = Vec.Equal(ticksAfterRequest, StrategicDefault.DelayTicks);
+        Borrow(i, price, Vec.Equal(ticksAfterRequest, 0), isGranted, venue);
         SettleExternalPosition(i, price, Vec.Equal(ticksAfterPayoff, 1));
         if (p.Repeat && ManipulationRounds.HasWaited(tick, i, 0).Any)
         {
@@ -538,8 +539,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     /// <summary>The multiple that gives the direction of the push, and its size if that is fixed.</summary>
     internal double TargetMultiple => p.TargetMultiple;
 
-    /// <summary>Ticks from the last push to the request for the loan.</summary>
-    private int RequestDelay => p.Bundled ? 0 : 1;
+    /// <summary>Returns the time from the last push to the request for the loan.</summary>
+    private Vec RequestDelay(int i) => p.Bundled ? 0 : SpotManipulation.BlockSeconds(i);
 
     /// <summary>Returns the planned length of the hold, before it is rounded to blocks.</summary>
     private Vec HoldSeconds(int i)
@@ -589,7 +590,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     /// <summary>Returns the paths on which the first push began too late for the loan to arrive.</summary>
     private Mask IsUnfinished(in Tick tick, int i) => ManipulationRounds.IsActive(i)
         & (ManipulationRounds.Rounds[i] <= 1)
-        & (ManipulationRounds.TicksAfterPayoff(tick, i) < RequestDelay + StrategicDefault.DelayTicks);
+        & (ManipulationRounds.TicksAfterRequest(tick, i) < StrategicDefault.DelayTicks);
 
     /// <summary>Returns the market price, or the spot price before the attack if there is no market.</summary>
     private Vec FairPrice(int i)
@@ -639,7 +640,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
 
         // It is too late to start. The horizon is reported as the blocker, unless there was enough time at the onset
         // and something else still deters the attacker.
-        var duration = simulatedHold + TargetFeed.GetPublicationDelay(tick, i) + (RequestDelay + 1) * tick.NextSeconds;
+        var loanTicks = p.Bundled ? 1 : 1 + CountSteps(RequestDelay(i), tick.NextSeconds);
+        var duration = simulatedHold + TargetFeed.GetPublicationDelay(tick, i) + loanTicks * tick.NextSeconds;
         var lastStart = tick.Horizon + TimeTolerance - duration;
         var isDeterred = (blocker > (int)AttackBlocker.NoOpportunity) & (Onset + tick.Seconds <= lastStart);
         blocker = Vec.Select((tick.End > lastStart) & !isDeterred, (int)AttackBlocker.Horizon, blocker);

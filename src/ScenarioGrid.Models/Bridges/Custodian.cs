@@ -90,6 +90,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         [Bounds(0, 1000)] public Quantity<PerYear> LeakRate { get; init; } = new(0.5);
     }
 
+    /// <summary>The claim on an insurer for the customers' loss.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>Price of the asset in which the misappropriated funds are invested.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
@@ -103,9 +106,12 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [HasExposure] [Bounds(0)] public Lane<Usd> Misappropriated { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Liabilities minus assets, whether or not the shortfall has been detected.</summary>
-    [BorneBy("customers", "lost")] [Peak]
+    [BorneBy("customers", "lost", "linked.unpaid")] [Peak]
     [DisplayName("customers' money missing")]
     [HasExposure] [Bounds(0)] public Lane<Usd> ReserveShortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Largest reserveShortfall so far.</summary>
+    public Lane<Usd> PeakShortfall { get; } = Lane.State<Usd>();
 
     /// <summary>Probability that the next proof reveals the shortfall.</summary>
     [DisplayName("probability that a proof reveals the shortfall")]
@@ -116,7 +122,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public FlagLane IsDetected { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
-    [BorneBy("customers", "reserveShortfall", "isDetected")] [Peak(nameof(ReserveShortfall))]
+    [BorneBy("customers", "reserveShortfall", "isDetected", "linked.unpaid")] [Peak(nameof(ReserveShortfall))]
     [Loss] [DisplayName("customers' money lost")]
     [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -168,6 +174,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         Misappropriated[i] = Vec.Where(!isDetected, Misappropriated[i]);
         ReserveShortfall[i] = Vec.Max(p.Liabilities - SafeFunds[i] - Misappropriated[i], 0);
         Lost[i] = Vec.Where(IsDetected[i], ReserveShortfall[i]);
+        PeakShortfall[i] = Vec.Max(PeakShortfall[i], ReserveShortfall[i]);
+        InsuranceCover.Claim(i, tick.IsLast ? ReserveShortfall[i] : Lost[i]);
+        InsuranceCover.ErasedShortfall[i] = tick.IsLast ? PeakShortfall[i] - ReserveShortfall[i] : 0;
         Backing[i] = 1 - Vec.Min(ReserveShortfall[i] / p.Liabilities, 1);
         KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Liabilities, 1);
     }

@@ -133,6 +133,9 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <summary>Delays of deposits, and their cost. The mean queue of a tick includes half of each new one.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, 0.5 * p.DepositSize);
 
+    /// <summary>The claim on an insurer for reversed deposits.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>True while the chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
@@ -223,7 +226,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value taken by double spends.</summary>
-    [BorneBy("the exchange", "expectedLoss", "isExploited", "linked.victimLoss")] [Cumulative]
+    [BorneBy("the exchange", "expectedLoss", "linked.unpaid", "isExploited", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -235,7 +238,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     public FlagLane IsExploited { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Value of deposits that were double spent during an accidental fork.</summary>
-    [BorneBy("the exchange", "expectedLoss")] [Cumulative]
+    [BorneBy("the exchange", "expectedLoss", "linked.unpaid")] [Cumulative]
     [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
     public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -252,6 +255,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         var theftsPerSecond = EstimateRisk(tick, i, isOpen & ChainIsUp[i]);
         ExpectedLoss[i] += scenarioLoss;
         DrawTheft(tick, i, Vec.Where(RandomPauseRemaining[i] <= 0, theftsPerSecond));
+        InsuranceCover.Claim(i, Stolen[i] + ReorgLoss[i]);
         Credit(tick, i, isOpen & ChainIsUp[i] & (RandomPauseRemaining[i] <= 0));
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         RandomPauseRemaining[i] = Vec.Max(RandomPauseRemaining[i] - tick.Seconds, 0);

@@ -118,6 +118,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Funds lost to settlement failures.</summary>
     public StolenFunds StolenFunds { get; } = new();
 
+    /// <summary>The claim on an insurer for the providers' losses.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>True while the source chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
@@ -212,6 +215,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         var left = Vec.Max(Liquid[i] + settled - paid * (1 - p.Fee), 0);
         var reorgLoss = Confirmations.ApplyReorg(i, isOpen, left);
         Liquid[i] = left - reorgLoss;
+        InsuranceCover.Claim(i, StolenFunds.Stolen[i] + Confirmations.ReorgLoss[i]);
 
         Deposited[i] = paid;
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;

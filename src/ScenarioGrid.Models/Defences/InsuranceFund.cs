@@ -26,6 +26,10 @@ namespace ScenarioGrid.Models.Defences;
 /// independent of each other and of the price. Simulated results that are worse than these values indicate correlated
 /// losses.
 /// </para>
+/// <para>
+/// The fund pays after a protocol's own reserves. At an exchange, it reimburses traders after any deleveraging, so the
+/// exchange's measures of loss are before this cover. Each protocol can have only one such fund.
+/// </para>
 /// <para>The fund rebalances to its token share in every tick, without price impact.</para>
 /// <para>
 /// Sources: the Cramér-Lundberg model for the ruin probability, following Asmussen and Albrecher, "Ruin Probabilities"
@@ -43,7 +47,7 @@ namespace ScenarioGrid.Models.Defences;
 [Component("insurance-fund", Family.Defences)]
 [RequiresAnySlot("covered")]
 [NeedsSlot("tokenShare", "market", "the fund's token would never fall")]
-[Slot("covered", "Protocols whose losses the fund pays.")]
+[Slot("covered", "Lenders, exchanges, bridges or other protocols whose losses the fund pays.")]
 [Slot("market", "Market of the token in which the fund holds the tokenShare of its capital.")]
 [MainParameters(
     "capital", "limit", "tokenShare", "capitalCost", "ruinTarget", "claimRate", "meanClaim", "loading", "tokenCost")]
@@ -94,7 +98,10 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     }
 
     /// <summary>Shortfall of each protocol's users.</summary>
-    public LaneList<Usd> Shortfalls { get; } = Lane.Inputs<Usd>("covered.shortfall");
+    [ExclusiveReader] public LaneList<Usd> Shortfalls { get; } = Lane.Inputs<Usd>("covered.shortfall");
+
+    /// <summary>Further shortfall of each protocol had its open losses stayed at their peak.</summary>
+    public LaneList<Usd> ErasedShortfalls { get; } = Lane.Inputs<Usd>("covered.erasedShortfall?", fallback: 0);
 
     /// <summary>Price of the token that the fund holds.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
@@ -139,8 +146,11 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// <summary>Users' remaining shortfall after the fund has paid.</summary>
     [BorneBy("the insured users", "linked.badDebt", "linked.peakBadDebt", "linked.shortfallShare", "linked.haircut",
         "linked.uninsuredLoss", "linked.stolen", "linked.lossRate", "linked.expectedLoss")]
-    [DisplayName("loss that users bear")] [Bounds(0)] [Peak] [CreditLoss]
+    [DisplayName("loss that users bear")] [Bounds(0)] [Peak(nameof(PeakUnpaid))] [CreditLoss]
     [HasExposure] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Value of unpaid had the protocols' open losses stayed at their peaks.</summary>
+    public Lane<Usd> PeakUnpaid { get; } = Lane.Output<Usd>();
 
     /// <summary>Return that capital providers require on the remaining capital.</summary>
     [DisplayName("cost of capital")] [Bounds(0)]
@@ -243,6 +253,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         }
 
         Unpaid[i] = Vec.Max(shortfall - paid, 0);
+        PeakUnpaid[i] = Unpaid[i] + GetUncoveredErasedLoss(i);
         IsRuined[i] |= due > available;
         CapitalCost[i] = Funds[i] * (_requiredReturn * tick.Years);
         CoverCost[i] = Premium[i] + CapitalCost[i];
@@ -269,6 +280,20 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         }
 
         return Vec.Where(Funds[i] > 0, covered / Math.Max(PaidTo.Count, 1));
+    }
+
+    /// <summary>Returns the losses that a recovery has erased, less what the fund could still pay for them.</summary>
+    private Vec GetUncoveredErasedLoss(int i)
+    {
+        Vec erased = 0;
+        Vec due = 0;
+        for (var protocol = 0; protocol < ErasedShortfalls.Count; protocol++)
+        {
+            erased += ErasedShortfalls[protocol][i];
+            due += Vec.Min(ErasedShortfalls[protocol][i], RemainingCover[protocol][i]);
+        }
+
+        return erased - Vec.Min(due, Funds[i]);
     }
 
     /// <summary>Returns the amount that a protocol can claim now.</summary>

@@ -96,6 +96,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft, p.Owner);
 
+    /// <summary>The claim on an insurer for the value stolen.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>Price of the asset, or 1 for a treasury held in dollars. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
@@ -169,6 +172,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         var target = new Theft.Target(Funds[i], OutflowLimit, isOpen, Halted.IsOn(i));
         var theft = Theft.Step(tick, i, LostQuorum.GetIntrusion(tick, i, Funds[i]), target);
         Outgoing[i] = theft.Stolen;
+        InsuranceCover.Claim(i, Theft.StolenFunds.Stolen[i]);
         PauseRemaining[i] = Closure.Pause(i, theft.IsStopped, PauseRemaining[i]);
         KeyHolders.RenewAll(i, theft.IsStopped);
 

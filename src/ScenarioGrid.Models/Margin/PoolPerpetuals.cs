@@ -215,6 +215,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         public bool FillCaps { get; init; }
     }
 
+    /// <summary>The claim on an insurer for the profits that the pool cannot pay.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>Oracle price at which positions open and close.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
@@ -312,7 +315,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [Bounds(0)] public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>
-    [BorneBy("profitable traders")] [Peak(nameof(PeakUnpaid))] [CreditLoss]
+    [BorneBy("profitable traders", "linked.unpaid")] [Peak(nameof(PeakUnpaid))] [CreditLoss]
     [Loss] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Highest sum so far of the unpaid profits and the open profits that exceed the pool.</summary>
@@ -471,6 +474,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
             Unpaid[i] += Vec.Max(-equity, 0);
         }
 
+        InsuranceCover.Claim(i, Unpaid[i]);
+        InsuranceCover.ErasedShortfall[i] = tick.IsLast ? Vec.Max(PeakUnpaid[i] - Unpaid[i], 0) : 0;
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);
         ProviderLoss[i] = 1 - Vec.Max(equity, 0) / _initialEquity;
     }

@@ -310,6 +310,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         HedgeFlow[i] = Vec.Abs(tokensBought) * OptionAccounts.MarketPrice(i);
         OptionAccounts.PublishFund(i);
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
+        OptionAccounts.InsuranceCover.Claim(i, uninsuredLoss);
         Haircut[i] = Vec.Clamp(uninsuredLoss / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
         var makerEquity = Vec.Zero;
         for (var a = 0; a < Maintenance.Rows; a++)

@@ -21,6 +21,9 @@ public sealed class ManipulationRounds : Part
     /// <summary>Index of the last tick before the oracle shows the target price, or -1 until that tick.</summary>
     public Lane<Count> PayoffTick { get; } = Lane.State<Count>(-1);
 
+    /// <summary>Index of the tick in which the loan is requested, or -1 until that tick.</summary>
+    public Lane<Count> RequestTick { get; } = Lane.State<Count>(-1);
+
     /// <summary>Time from the onset until the attacker began to wait for the current round.</summary>
     public Lane<Second> WaitDelay { get; } = Lane.State<Second>();
 
@@ -69,13 +72,19 @@ public sealed class ManipulationRounds : Part
     }
 
     /// <summary>Advances the round by a tick, and returns the pushes of that tick.</summary>
-    public PriceHold Advance(in Tick tick, int i)
+    /// <param name="tick">The tick.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="requestDelay">Time from the pay-off to the loan. Any delay takes at least a tick.</param>
+    public PriceHold Advance(in Tick tick, int i, Vec requestDelay)
     {
         var nextEnd = tick.End + tick.NextSeconds + TimeTolerance;
         var holds = IsActive(i) & (LastHoldTick[i] < 0);
         LastHoldTick[i] = Vec.Select(holds & (SimulatedEnd[i] <= nextEnd), tick.Index, LastHoldTick[i]);
         var awaitsPayoff = IsActive(i) & (PayoffTick[i] < 0);
         PayoffTick[i] = Vec.Select(awaitsPayoff & (PayoffTime[i] <= nextEnd), tick.Index, PayoffTick[i]);
+        var awaitsRequest = IsActive(i) & (RequestTick[i] < 0) & (!awaitsPayoff | (requestDelay <= 0));
+        var requests = awaitsRequest & (PayoffTime[i] + requestDelay <= nextEnd);
+        RequestTick[i] = Vec.Select(requests, tick.Index, RequestTick[i]);
         return new PriceHold(holds, Vec.Min(PlannedEnd[i] - tick.End, tick.NextSeconds));
     }
 
@@ -86,8 +95,13 @@ public sealed class ManipulationRounds : Part
     /// <summary>Returns the number of ticks since the pay-off tick, or -1 before it.</summary>
     public Vec TicksAfterPayoff(in Tick tick, int i) => Vec.Select(PayoffTick[i] >= 0, tick.Index - PayoffTick[i], -1);
 
+    /// <summary>Returns the number of ticks since the request for the loan, or -1 before it.</summary>
+    public Vec TicksAfterRequest(in Tick tick, int i) =>
+        Vec.Select(RequestTick[i] >= 0, tick.Index - RequestTick[i], -1);
+
     /// <summary>Returns the paths on which the pay-off has been collected and a further time has passed.</summary>
     public Mask HasWaited(in Tick tick, int i, Vec seconds) => (TicksAfterPayoff(tick, i) >= ClosingTicks)
+        & (TicksAfterRequest(tick, i) >= StrategicDefault.DelayTicks)
         & (tick.End + tick.NextSeconds >= PayoffTime[i] + seconds - TimeTolerance);
 
     /// <summary>
@@ -114,6 +128,7 @@ public sealed class ManipulationRounds : Part
         StartTick[i] = Vec.Select(restarts, -1, StartTick[i]);
         LastHoldTick[i] = Vec.Select(restarts, -1, LastHoldTick[i]);
         PayoffTick[i] = Vec.Select(restarts, -1, PayoffTick[i]);
+        RequestTick[i] = Vec.Select(restarts, -1, RequestTick[i]);
         WaitDelay[i] = Vec.Select(restarts, timeSinceOnset, WaitDelay[i]);
         EarlierGain[i] = Vec.Select(restarts, gain, EarlierGain[i]);
         EarlierCost[i] = Vec.Select(restarts, cost, EarlierCost[i]);

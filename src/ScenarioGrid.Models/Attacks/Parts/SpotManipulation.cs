@@ -429,7 +429,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         }
 
         TargetBook.WashTradeMove[i] = pushesBook.Any ? Vec.Where(pushesBook, LaneMath.Log(SpotMultiple[i])) : 0;
-        var unwinds = acts & !hold.IsActive;
+
+        // The accepted impact applies per block, however many ticks a block has.
+        var unwinds = acts & !hold.IsActive & Recovery.EndsBlock(tick, BlockSeconds(i));
         var depth = unwinds.Any ? GetUnwindDepth(tick, i, price, venue) : default;
         var unwound = Vec.Where(unwinds, Vec.Min(depth.Total, AmountToUnwind(i, price, venue)));
         spent += isUpward ? 0 : unwound;

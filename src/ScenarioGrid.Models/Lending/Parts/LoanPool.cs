@@ -321,6 +321,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         var tokenPrice = HasBackstopTokens ? TokenPrice(priceRatio) : 0;
         var loss = Waterfall.PublishPeakDraw(Insurance[i] + Stake[i] * tokenPrice, i);
         PeakMinted[i] = Minted[i] + Waterfall.Pay(ref loss, MintLeft[i] * tokenPrice);
+        InsuranceCover.ErasedShortfall[i] = loss;
         Waterfall.Pay(ref loss, Vec.Max(InsuranceCover.CoverLeft[i] - InsuranceCover.Shortfall[i], 0));
         PeakUninsuredLoss[i] = UninsuredLoss[i] + loss;
         PeakHaircut[i] = AddToHaircut(Haircut[i], loss, Deposits[i] * debtUnitPrice);

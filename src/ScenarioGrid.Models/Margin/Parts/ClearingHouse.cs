@@ -189,6 +189,7 @@ public sealed class ClearingHouse : Part
         var (equity, openLoss) = Accounts.PublishMeasures(i);
         LossAllocation.PublishMeasures(equity, openLoss, i);
         var prices = tick.IsLast ? CloseBooks(i) : Accounts.MarketPrices;
+        LossAllocation.InsuranceCover.Claim(i, LossAllocation.GetTradersLoss(i));
         if (tick.IsLast || _p.Backstop.InitialBackstop > 0)
         {
             Backstop.PublishMeasures(prices, i);

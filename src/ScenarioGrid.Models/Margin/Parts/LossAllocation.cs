@@ -14,7 +14,8 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// <para>
 /// Auto-deleveraging closes bankrupt legs against the profitable ones of the same factor, in order of rank, at the
 /// price where their equity is 0. A socialised loss takes the same share of every row's profit, and takers bear any
-/// remainder.
+/// remainder. An <c>insurance-fund</c> that covers the exchange reimburses these three losses afterwards, so it does
+/// not prevent deleveraging.
 /// </para>
 /// </remarks>
 /// <param name="accounts">Accounts of the exchange.</param>
@@ -25,6 +26,9 @@ public sealed class LossAllocation(Accounts accounts) : Part
         Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
 
+    /// <summary>The claim on an insurer for the bad debt that traders and takers bear.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>Balance of the insurance fund.</summary>
     [PaidFrom("insuranceFund", "backstopLoss", "adlLoss", "socialisedLoss", "unpaidLoss")]
     [Reserve] [Balance("usd")] [Bounds(0)] [CreditLoss]
@@ -32,7 +36,8 @@ public sealed class LossAllocation(Accounts accounts) : Part
 
     /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
     [CreditLoss]
-    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional")] [Peak(nameof(PeakAdlLoss))]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional", "linked.unpaid")]
+    [Peak(nameof(PeakAdlLoss))]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -40,7 +45,8 @@ public sealed class LossAllocation(Accounts accounts) : Part
     public Lane<Usd> PeakAdlLoss { get; } = Lane.Output<Usd>();
 
     /// <summary>Bad debt deducted pro rata from all profitable traders, apart from their adlLoss.</summary>
-    [BorneBy("profitable traders", "badDebt", "peakBadDebt")] [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
+    [BorneBy("profitable traders", "badDebt", "peakBadDebt", "linked.unpaid")]
+    [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -51,7 +57,8 @@ public sealed class LossAllocation(Accounts accounts) : Part
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
     /// liquidated positions.
     /// </summary>
-    [BorneBy("the counterparties of liquidations", "badDebt", "peakBadDebt")] [Cumulative] [CreditLoss]
+    [BorneBy("the counterparties of liquidations", "badDebt", "peakBadDebt", "linked.unpaid")]
+    [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>
@@ -213,15 +220,19 @@ public sealed class LossAllocation(Accounts accounts) : Part
     internal void PublishMeasures(Vec positiveEquity, Vec openLoss, int i)
     {
         Waterfall.RecordPeak(openLoss, i);
-        var uninsuredLoss = AdlLoss[i] + SocialisedLoss[i] + UnpaidLoss[i];
+        var uninsuredLoss = GetTradersLoss(i);
         Haircut[i] = Vec.Where(uninsuredLoss > 0, uninsuredLoss / (uninsuredLoss + positiveEquity));
     }
+
+    /// <summary>Returns the bad debt that the insurance fund and the vault have not paid.</summary>
+    internal Vec GetTradersLoss(int i) => AdlLoss[i] + SocialisedLoss[i] + UnpaidLoss[i];
 
     /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>
     internal void PublishPeaks(int i)
     {
         Waterfall.RecordPeak(openLoss: 0, i);
         var tradersLoss = Vec.Max(Waterfall.PublishPeakDraw(InsuranceFund[i], i) - Waterfall.Fund[i], 0);
+        InsuranceCover.ErasedShortfall[i] = tradersLoss;
         PeakAdlLoss[i] = AdlLoss[i] + tradersLoss;
         PeakSocialisedLoss[i] = SocialisedLoss[i] + tradersLoss;
     }

@@ -61,6 +61,9 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
 
     public Valuation Valuation { get; } = new("surface/market.price");
 
+    /// <summary>The claim on an insurer for the bad debt that the own fund does not pay.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>Price at which the exchange values accounts.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
@@ -109,7 +112,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
-    [BorneBy("solvent traders", "badDebt", "peakBadDebt")] [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
+    [BorneBy("solvent traders", "badDebt", "peakBadDebt", "linked.unpaid")]
+    [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -118,7 +122,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
 
     /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
     [CreditLoss]
-    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional")] [Peak(nameof(PeakAdlLoss))]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional", "linked.unpaid")]
+    [Peak(nameof(PeakAdlLoss))]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -218,6 +223,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public void PublishPeaks(int i)
     {
         var tradersLoss = Waterfall.PublishPeakDraw(InsuranceFund[i], i);
+        InsuranceCover.ErasedShortfall[i] = tradersLoss;
         PeakAdlLoss[i] = AdlLoss[i] + tradersLoss;
         PeakSocialisedLoss[i] = SocialisedLoss[i] + tradersLoss;
     }

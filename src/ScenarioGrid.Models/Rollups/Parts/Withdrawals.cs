@@ -75,6 +75,9 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     private double _exitShare;
     private double _feePerSecond;
 
+    /// <summary>The claim on an insurer for the value stolen.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
     /// <summary>Multiplier on the withdrawal rate, used to model a run on the rollup.</summary>
     public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
 
@@ -145,7 +148,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
 
     /// <summary>Value stolen so far.</summary>
     [Cumulative]
-    [BorneBy("the rollup's users", "expectedLoss", "fraudAccepted", "linked.stolen", "linked.victimLoss")]
+    [BorneBy("the rollup's users", "expectedLoss", "fraudAccepted", "linked.stolen", "linked.victimLoss",
+        "linked.unpaid")]
     [Bounds(0)] [Loss] [DisplayName("value stolen")]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -243,7 +247,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         return stolen;
     }
 
-    /// <summary>Publishes the withdrawal delay and the fees for fast exits.</summary>
+    /// <summary>Publishes the claim on an insurer, the withdrawal delay and the fees for fast exits.</summary>
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>
     /// <param name="requested">Value requested in the tick.</param>
@@ -251,6 +255,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <param name="rootInterval">Time between state roots.</param>
     public void Publish(in Tick tick, int i, Vec requested, Vec wait, Vec rootInterval)
     {
+        InsuranceCover.Claim(i, Stolen[i]);
         var backlogTime = Backlog[i] * (1 / p.ExitCapacity);
         WithdrawalDelay[i] = wait + backlogTime;
         FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);

@@ -35,6 +35,22 @@ public class PriceAttackScenarioTests
     }
 
     [Fact]
+    public void A_loan_in_the_next_block_is_no_larger_if_a_block_has_several_ticks()
+    {
+        var text = TestCampaigns.ReadCase("relations/lenders-twap")
+            .Replace("window: 5m", "window: 1m", StringComparison.Ordinal)
+            .Replace("next-tick", "next-tick, refillTime: 0s", StringComparison.Ordinal)
+            .Replace("debt: 10M", "debt: 100M", StringComparison.Ordinal)
+            .Replace("holdTime: 5m", "holdTime: 1m, bundled: false, repeat: false", StringComparison.Ordinal);
+
+        var blocks = CampaignRun.Means(text)("thief.victimLoss");
+        var quarters = CampaignRun.Means(text.Replace("12s", "3s", StringComparison.Ordinal))("thief.victimLoss");
+
+        Assert.True(blocks > 1e6);
+        Assert.Equal(blocks, quarters, 0.03 * blocks);
+    }
+
+    [Fact]
     public void A_larger_budget_never_lowers_the_loss_from_one_round_and_later_rounds_add_to_it()
     {
         const string Attack = "lending: lender, collateral: 5M USD";
