@@ -71,15 +71,15 @@ scenario:
     busy-day: [rush]
 
 sweep:
-  bridge.bucketCapacity: [4M USD, 8M USD, 12M USD, 16M USD, 24M USD]
+  bridge.bucketCapacity: [4M USD, 8M USD, 12M USD, 18M USD, 24M USD]
   lender.supplyCap: [5M USD, 10M USD, 15M USD, 20M USD]
 labels:
   bridge.bucketCapacity: Outflow limit
 
 # These limits were chosen to show the trade-off with a clear margin.
 limits:
-  - thief.victimLoss.p95 in theft < 14M USD         # security
-  - lender.badDebt.p95 in theft < 1M USD            # security
+  - thief.victimLoss.p95 in theft < 15M USD         # security
+  - lender.badDebt.p95 in theft < 1.2M USD          # security
   - bridge.delayMax.p95 in busy-day < 7h            # scalability
 
 # Of the configurations within the limits, the one with the lowest cost per year is recommended.

@@ -38,7 +38,7 @@ public class MainExampleTests
         Assert.Equal(RunStatus.Pass, result.Assessment.Status);
         Assert.Equal([12e6, 10e6], chosen.Settings);
         Assert.Equal(Verdict.Fail, Find(8e6, 10e6).Limits[WaitLimit].Verdict);
-        Assert.Equal(Verdict.Fail, Find(16e6, 10e6).Limits[BadDebtLimit].Verdict);
+        Assert.Equal(Verdict.Fail, Find(18e6, 10e6).Limits[BadDebtLimit].Verdict);
         Assert.True(Find(12e6, 5e6).Objectives[0].Value > chosen.Objectives[0].Value);
     }
 

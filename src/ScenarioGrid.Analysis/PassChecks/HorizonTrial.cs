@@ -104,7 +104,13 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         var spec = Case.GetLimit(Campaign, limit);
         double GetAccrual(double atHorizon, double atEnd)
         {
+            // A random theft can close a bridge forever. Such a path shows nothing about the stress, and is left out.
             var growth = atEnd - atHorizon;
+            if (double.IsPositiveInfinity(growth) && Array.Exists(control.After.PathValues[limit], double.IsFinite))
+            {
+                return double.NaN;
+            }
+
             return double.IsFinite(growth) && (IsSum(limit) || spec.AdverseSign * growth > 0) ? growth : 0;
         }
 
