@@ -8,8 +8,8 @@ paths: 128
 
 scenario:
   horizon: 6h
-  tick: 10m
-  stressTick: 1m
+  tick: 10m                    # the time step
+  stressTick: 1m               # the time step around shocks and attacks
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
     chain: {kind: proof-of-stake-chain, market: eth}
@@ -26,7 +26,7 @@ scenario:
       limit: token-bucket      # Withdrawals drain a bucket, and wait while it is empty.
       bucketRate: 24M USD/d
       detectionTime: 30m
-      pauseTime: none          # After a theft, it stays closed.
+      pauseTime: none          # The pause after a theft has no end.
     token:
       kind: peg-market
       bridge: bridge
@@ -36,7 +36,7 @@ scenario:
       supply: 30k token
       pegReversion: 10k /yr    # The price follows the backing within about an hour.
 
-    # The token trades in three pools. A router balances each order among them.
+    # The token trades in three pools, which share the settings of pool-*. A router balances each order among them.
     pool-*: {kind: constant-product-venue, chain: chain, market: token, refillTime: 5m}
     pool-a: {liquidity: 8M USD}
     pool-b: {liquidity: 4M USD}
@@ -57,10 +57,11 @@ scenario:
       liquidationBonus: 2 %
       cohorts: 8               # Eight groups of borrowers hold up to three times their debt as collateral.
       ratioHigh: 3
-      ratioDecay: 2
+      ratioDecay: 2            # Most of the debt is in the groups with the least collateral.
 
   stress:
     - {name: keys, at: 1h, shock: key-compromise, target: bridge}
+    # The thief sells through the router, and borrows from every lender that accepts the token.
     - {name: thief, at: 1h, attack: stolen-funds-sale, target: bridge, market: token, venue: router, pace: 100k USD/s}
     # Honest users withdraw 20M USD, which is 120 times their usual rate, as in Nomad's busiest four hours.
     - {name: rush, at: 1h, shock: bridge-run, bridge: bridge, multiple: 120, for: 4h}
@@ -71,20 +72,22 @@ scenario:
     busy-day: [rush]
 
 sweep:
+  # The size of the bucket, which is the most that can leave at once.
   bridge.bucketCapacity: [4M USD, 8M USD, 12M USD, 18M USD, 24M USD]
+  # Honest borrowers fill the cap. To be cautious, the thief can still use today's room under it.
   lender.supplyCap: [5M USD, 10M USD, 15M USD, 20M USD]
 labels:
   bridge.bucketCapacity: Outflow limit
 
 # These limits were chosen to show the trade-off with a clear margin.
 limits:
-  - thief.victimLoss.p95 in theft < 15M USD         # security
+  - thief.victimLoss.p95 in theft < 15M USD         # security: holders, pools and the lender together
   - lender.badDebt.p95 in theft < 1.2M USD          # security
   - bridge.delayMax.p95 in busy-day < 7h            # scalability
 
 # Of the configurations within the limits, the one with the lowest cost per year is recommended.
 costs:
   expected-loss: 5 % * thief.victimLoss in theft    # one theft in twenty years
-  lost-income: 600k USD - 3 % * lender.supplyCap    # capital efficiency: the income that a cap below 20M forgoes
+  lost-income: 600k USD - 3 % * lender.supplyCap    # capital efficiency: 3 % of what the cap lacks to 20M USD
 
 store: []                                           # Keep only the measures that the decision needs.

@@ -3,9 +3,8 @@ version: 1
 campaign: flagship
 description: >-
   Which outflow limit, supply caps and guardian delay contain the theft of a bridge's keys at the lowest cost, without
-  queueing honest withdrawals? All inputs are invented. Costs are per year, and weight the losses by 5 %. One bridged
-  token is collateral at ten lenders and trades at twenty venues on five chains. The attacker sells or pledges unbacked
-  tokens wherever they yield most.
+  long waits for honest users? All inputs and limits are invented. One bridged token is collateral at ten lenders and
+  trades at twenty venues on five chains. The attacker sells or pledges unbacked tokens wherever they yield most.
 seed: 20260418
 paths: 256
 scenario:
@@ -32,7 +31,7 @@ scenario:
     feed: {kind: push-feed, market: token}
     pool-*: {kind: constant-product-venue, market: token, refillTime: 5m}
     router-*: {kind: optimal-router, market: token}
-    lend-*: {kind: cdp-lending, borrowed: eth, initialUtilisation: 40 %, supplyCap: 35M USD, cohorts: 8,
+    lend-*: {kind: cdp-lending, borrowed: eth, initialUtilisation: 40 %, supplyCap: 30M USD, cohorts: 8,
              ratioDecay: 2, ratioHigh: 3, depositRunSpeed: 1000 /yr, initialInsuranceFund: 1M USD, policy: top-up}
     lend-*-rate: {oracle: rate, liquidationThreshold: 93 %, liquidationBonus: 2 %}
     lend-*-feed: {oracle: feed, liquidationThreshold: 80 %, liquidationBonus: 7 %}
@@ -96,9 +95,11 @@ scenario:
     busy-day: [rush]
 sweep:
   bridge.bucketCapacity: [20M USD, 45M USD, 60M USD, 150M USD]
-  lend-*.supplyCap: [20M USD, 35M USD, 60M USD]
+  # Honest borrowers fill each cap, and the thief can still use today's room under it. Ten full caps and the pools must
+  # fit into the token's supply of 400M USD.
+  lend-*.supplyCap: [20M USD, 25M USD, 30M USD]
   bridge.responseTime: [15m, 2h]
-current: {bridge.bucketCapacity: 150M USD, lend-*.supplyCap: 35M USD, bridge.responseTime: 2h}
+current: {bridge.bucketCapacity: 150M USD, lend-*.supplyCap: 30M USD, bridge.responseTime: 2h}
 labels:
   bridge.bucketCapacity: Outflow limit
   lend-*.supplyCap: Supply cap of each lender
@@ -107,11 +108,12 @@ measures:
   bad-debt: lend-*.badDebt
   guardian-delay: bridge.responseTime
 # Costs per year. The attack is assumed to occur once in twenty years, and lower caps to cost income.
+# They omit thefts through the owner and through bugs, which the attack routes in the report show.
 costs:
   expected-lender-loss: 5 % * thief.lenderLoss
   expected-liquidity-loss: 5 % * thief.liquidityLoss
   expected-holder-loss: 5 % * thief.holderLoss
-  lost-loans: 3M USD - 0.5 % * lend-*.supplyCap
+  lost-loans: 1.5M USD - 0.5 % * lend-*.supplyCap
 objectives:
   cost: minimise totalCost.mean
   delay: {maximise: guardian-delay.mean, worth: 200k USD per 1h}
@@ -121,5 +123,4 @@ limits:
   # A fifth of the value locked, and 2 % of it.
   - thief.victimLoss.p95 in theft < 80M USD
   - bad-debt.p95 in theft < 8M USD
-  # The limit clears a queue of this size in 17 minutes.
-  - bridge.queue.p50 in busy-day < 10M USD
+  - bridge.delayMax.p95 in busy-day < 45m

@@ -36,6 +36,11 @@ public static class CampaignOverrides
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         var synonyms = new ParameterSynonyms(root, catalog);
         root = synonyms.Replace(problems);
+        if (!root.TryGet("presets", out _) && overrides.Any(o => o.StartsWith("presets.", StringComparison.Ordinal)))
+        {
+            changes["presets"] = new SpecMap(null, "presets", Option, 1, 1);
+        }
+
         foreach (var text in overrides)
         {
             var equals = text.IndexOf('=', StringComparison.Ordinal);
