@@ -99,7 +99,7 @@ public class StatisticsTests
     }
 
     [Fact]
-    public void Infinite_values_rank_normally_in_quantiles_and_make_means_unbounded()
+    public void Infinite_values_rank_normally_in_quantiles_and_make_means_infinite()
     {
         double[] values = [.. Enumerable.Range(0, 990).Select(i => (double)i),
             .. Enumerable.Repeat(double.PositiveInfinity, 10)];
@@ -107,9 +107,9 @@ public class StatisticsTests
         Assert.Equal(499, StatisticCatalog.Find("p50")!.Evaluate(sample).Value);
         Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("p99.5")!.Evaluate(sample).Value);
         Assert.Equal(
-            Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Evaluate(sample));
+            Estimate.Exact(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Evaluate(sample));
         Assert.Equal(
-            Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Evaluate(sample));
+            Estimate.Exact(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Evaluate(sample));
         Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("sd")!.Evaluate(sample).Value);
         Assert.Equal(0.999, StatisticCatalog.Find("prob")!.Evaluate(sample).Value);
     }

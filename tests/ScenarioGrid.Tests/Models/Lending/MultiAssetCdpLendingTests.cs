@@ -23,8 +23,8 @@ public class MultiAssetCdpLendingTests
 
     [Theory]
     [InlineData(0.9, 140_000)]
-    [InlineData(0.4, 240_000)]
-    public void Open_collateral_is_valued_at_the_lower_of_the_venue_and_the_market(double venue, double badDebt)
+    [InlineData(0.4, 140_000)]
+    public void Open_collateral_is_valued_as_if_the_venue_had_refilled(double venue, double badDebt)
     {
         var rig = new MultiAssetRig(new PositionBook(Assets, [Long]), ticks: 1);
 

@@ -92,10 +92,10 @@ public class CoupledTheftTests
     [Fact]
     public void The_peak_of_a_real_fall_remains_after_the_recovery()
     {
-        // The oracle ignores the fall, so nothing is liquidated. Collateral of at most 9M USD keeps 1 % of its value.
+        // The oracle ignores the fall, so nothing is liquidated. The full cap of 9M USD keeps 1 % of its value.
         var mean = Run("scenario.stress=[{at: 1h, shock: price-jump, market: token, size: -99 %, recovery: 10m}]");
 
-        Assert.InRange(mean("lender.peakBadDebt"), 2.8e6, 3e6);
+        Assert.Equal(mean("lender.debt") - 90e3, mean("lender.peakBadDebt"), 20e3);
         Assert.Equal(0, mean("lender.badDebt"));
     }
 
