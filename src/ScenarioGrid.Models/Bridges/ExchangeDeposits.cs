@@ -116,7 +116,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(3600);
 
         /// <summary>Duration of the pause after a theft, or none if it never ends (assumed).</summary>
-        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
+        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)] [RiskTerm(Looser.Neither)]
         [Bounds(0, 315_360_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>

@@ -90,7 +90,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [Bounds(0, 1000)] public Quantity<PerYear> FailureRate { get; init; } = new(0.01);
 
         /// <summary>Duration of the pause after a failure, or none if it never ends.</summary>
-        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
+        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)] [RiskTerm(Looser.Neither)]
         [Bounds(0, 31_536_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(259_200);
 
         /// <summary>Annual cost of capital for the pool and for waiting transfers (assumed, not calibrated).</summary>

@@ -65,7 +65,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Spending { get; init; } = new(1);
 
         /// <summary>Duration of the halt after a theft, or none if it never ends (assumed).</summary>
-        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
+        [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)] [RiskTerm(Looser.Neither)]
         [Bounds(0, 315_360_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <inheritdoc/>

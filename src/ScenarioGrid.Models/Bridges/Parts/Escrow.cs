@@ -31,7 +31,7 @@ public sealed record EscrowParameters : PartParameters
     public BugParameters Bugs { get; init; } = new();
 
     /// <summary>Duration of the pause after a theft, or none if it never ends (unverified).</summary>
-    [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)]
+    [DelaysLosses(FollowsAttack = true, AffectsOnlyService = true)] [RiskTerm(Looser.Neither)]
     [Bounds(0, 315_360_000, AllowsNone = true)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
     /// <summary>
