@@ -50,7 +50,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         return untested is null ? null : unlimited with { Subject = untested.Name };
     }
 
-    /// <summary>Returns a case with a cause of a loss that occurs in no case in which the loss is limited.</summary>
+    /// <summary>Returns a case whose causes of a loss occur in no case in which the loss is limited, or null.</summary>
     private NamedCase? FindUnlimitedCase(MeasureSpec loss)
     {
         var owner = GetOwner(loss);
@@ -63,18 +63,22 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
 
         var sources = FindSources(owner);
         var causes = ListCauses().Where(cause => cause.Name != owner.Name && sources.Contains(cause.Target)).ToList();
-        var thefts = causes.FindAll(cause => cause.TakesFunds);
 
-        // Another attack may have its own case. An attack that spends stolen funds needs at least one theft.
-        var isAlone = owner.Kind.IsAttack && !owner.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), inherit: true);
-        var anyOf = thefts.Count > 0 ? thefts : causes;
-        var eachOf = causes.Where(cause => cause.TakesFunds || (loss.Port.IsCreditLoss && cause.MovesPrices))
-            .Where(cause => possible.Exists(cause.OccursIn));
-        bool IsTested(Cause cause) => limited.Exists(cause.OccursIn);
+        // Causes can amplify each other, so those of one case must also occur together in a limited case.
+        var followsPrices = loss.Port.IsCreditLoss || !causes.Exists(cause => cause.TakesFunds);
+        var major = causes.FindAll(cause => cause.TakesFunds || (followsPrices && cause.MovesPrices));
+        bool Contains(NamedCase whole, NamedCase part) => major.TrueForAll(c => c.OccursIn(whole) || !c.OccursIn(part));
+        if (possible.Find(named => !limited.Exists(tested => Contains(tested, named))) is { } harsher)
+        {
+            return harsher;
+        }
 
-        var untested = eachOf.FirstOrDefault(cause => !IsTested(cause))
-            ?? (isAlone || anyOf.Exists(IsTested) ? null : anyOf.FirstOrDefault());
-        return untested is null ? null : possible.Concat(Cases).First(untested.OccursIn);
+        // An attack is its own cause, unless it only spends stolen funds.
+        var isOwnCause = owner.Kind.IsAttack && !owner.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true);
+        var needed = causes.FindAll(cause => cause.TakesFunds) is [_, ..] thefts ? thefts : causes;
+        return isOwnCause || needed.Count == 0 || needed.Exists(cause => limited.Exists(cause.OccursIn))
+            ? null
+            : Cases.First(needed[0].OccursIn);
     }
 
     private bool IsLimited(MeasureSpec loss)

@@ -5,6 +5,7 @@ public interface IRequiredData
 {
     /// <summary>Returns the missing key, such as "bridge.transfers", or null if a limit can be tested.</summary>
     /// <param name="self">The instance that has these parameters.</param>
-    /// <param name="measure">The name of the instance's port that the limit reads.</param>
-    string? FindMissingData(IWiredInstance self, string measure);
+    /// <param name="owner">The instance that the limit measures, which may be another one.</param>
+    /// <param name="measure">The port that the limit reads.</param>
+    string? FindMissingData(IWiredInstance self, IWiredInstance owner, PortInfo measure);
 }

@@ -21,7 +21,8 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// <para>
 /// Bursts of honest withdrawals raise the alarm too, and synthetic transfers have none. With an amount, a limit on
-/// pauses, falsePauses or guardCost is therefore tested only if the bridge replays a file of <c>transfers</c>.
+/// the pauses, their cost or the waits that they cause is therefore tested only if the bridge replays
+/// a file of <c>transfers</c>.
 /// </para>
 /// <para>
 /// A guard that freezes lenders also raises the alarm at every sample at which the bridge is publicly known to lack
@@ -82,11 +83,14 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
             WatchesVolume ? [] : [("window", "set amount")];
 
         /// <inheritdoc/>
-        public string? FindMissingData(IWiredInstance self, string measure)
+        public string? FindMissingData(IWiredInstance self, IWiredInstance owner, PortInfo measure)
         {
             var watched = self.GetTargets("watched")[0];
             var hasRecord = watched.Kind.Data.Any(data => data is TransferRecord);
-            var countsFalseAlarms = measure is "falsePauses" or "pauses" or "guardCost";
+            var countsFalseAlarms = owner == self
+                ? measure.Name is "falsePauses" or "pauses" or "guardCost"
+                : self.GetTargets("targets").Contains(owner)
+                    && (measure.CensoredWhen is not null || measure.Name == "isPaused");
             return countsFalseAlarms && WatchesVolume && !hasRecord ? $"{watched.Name}.transfers" : null;
         }
     }

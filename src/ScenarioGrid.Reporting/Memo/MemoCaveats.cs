@@ -72,7 +72,7 @@ internal static class MemoCaveats
         { Code: FindingCode.PeakExceedsLimit or FindingCode.TimeStepChangesTactic } => CaveatRank.Contradiction,
         { Code: FindingCode.RouteNotStaged or FindingCode.RouteProfitable } => CaveatRank.Contradiction,
         { Code: FindingCode.ConfigurationNotEvaluated or FindingCode.ObjectiveNotSupported } => CaveatRank.Choice,
-        { Code: FindingCode.CoarseSweep or FindingCode.NarrowSweep } => CaveatRank.Choice,
+        { Code: FindingCode.CoarseSweep or FindingCode.NarrowSweep } => CaveatRank.Scope,
         _ => CaveatRank.Unchecked,
     };
 

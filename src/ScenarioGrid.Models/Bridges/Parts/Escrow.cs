@@ -79,7 +79,7 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     /// <summary>Rule that allocates the shortfall after a theft.</summary>
     public LossAllocation LossAllocation { get; init; }
 
-    /// <summary>Mean size of a transfer (unverified). A token bucket with less capacity pays none.</summary>
+    /// <summary>Mean size of a transfer (unverified). Without a record, a smaller token bucket pays none.</summary>
     [Bounds(1, 1e12)] public Quantity<Usd> TransferSize { get; init; } = new(20_000);
 
     /// <summary>Confirmation rule for deposits on the source chain.</summary>
@@ -463,7 +463,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         var requested = Vec.Min(demand.Value, notRequested);
         var notHeld = Enqueue(i, requested, demand.LargeShare);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
-        Mask fitsBucket = OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
+        Mask fitsBucket = p.Transfers is not null || OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
         var burstWait = MeetBurst(tick, i, openingQueue, joined, Vec.Where(up, notHeld * demand.RecordedShare));
         var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);

@@ -64,7 +64,7 @@ public class DecisionMemoTests
             GetRow(memo.Impact));
         Assert.Contains("at least 14M USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Contains("30M USD (25 %)", memo.Parameters.Notes[0].Text, StringComparison.Ordinal);
-        Assert.Contains(memo.Caveats, note => note.Text.StartsWith("Provisional", StringComparison.Ordinal));
+        Assert.Contains(memo.Caveats, note => note.Text.StartsWith("A better", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -285,7 +285,7 @@ public class DecisionMemoTests
 
         Assert.Equal(3, memo.Caveats.Count);
         Assert.Matches("Another tactic.*downtime", string.Concat(memo.Caveats));
-        Assert.Matches("Provisional.*Not tested.*Validation", string.Concat(memo.Appendix));
+        Assert.Matches("A better.*Not tested.*Validation", string.Concat(memo.Appendix));
     }
 
     [Theory]
