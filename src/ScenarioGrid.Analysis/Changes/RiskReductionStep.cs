@@ -43,8 +43,8 @@ internal sealed class RiskReductionStep : IDecisionStep
         var changes = SettingChange.FindAll(state.Campaign, current.Settings, proposal.Settings);
         changes.RemoveAll(change => check.Untested.Contains(new(change.Index, UntestedReason.NoEffect)));
         var cases = new PairedCases(state, proposal, runner);
-        var lowersRisk = IsEligible(state, current, proposal, changes)
-            && new CaseCoverage(new ScenarioPlan(state.Campaign), proposal.Settings).FindGap() is null
+        var isCovered = new CaseCoverage(new ScenarioPlan(state.Campaign), proposal.Settings).FindGap() is null;
+        var lowersRisk = isCovered && IsEligible(state, current, proposal, changes)
             && !FigureShift.ListForProposal(cases, changes[0]).Any(shift => shift.RaisesAnnualLoss())
             && changes.Exists(change => new ChangeEffect(cases.Campaign, change, cases).HasEffect())
             && LowersRisk(state, proposal, changes, cases);

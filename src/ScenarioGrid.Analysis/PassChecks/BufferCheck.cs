@@ -47,11 +47,12 @@ internal sealed class BufferCheck : IPassCheck
                 }
 
                 var owner = campaign.Instances[payment.Instance].Name;
-                var remainders = buffer.Remainders.Select(port => campaign.IndexInCase($"{owner}.{port}", payment.Case));
+                int Find(string port) => campaign.IndexInCase($"{owner}.{port}", payment.Case);
+                var remainders = buffer.Remainders.Select(Find);
                 int[] uncovered = [.. remainders.Where(measure => measure >= 0 && !IsLimited(measure))];
                 if (uncovered.Length > 0)
                 {
-                    var balance = campaign.IndexInCase($"{owner}.{buffer.Balance}", payment.Case);
+                    var balance = Find(buffer.Balance);
                     yield return new LimitedBuffer(index, balance < 0 ? null : balance, uncovered);
                 }
             }

@@ -117,10 +117,12 @@ public sealed partial class CampaignSchema
         var correlation = Map(
             ("between", List(Identifier())),
             ("correlation", new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 }));
+        var correlations = List(WithRequired(correlation, "between", "correlation"));
+        var cases = MapOf(List(Identifier()));
         var scenario = Map(("horizon", Quantity(Second.Info)), ("tick", Quantity(Second.Info)),
             ("stressTick", Quantity(Second.Info)),
-            ("instances", instances), ("correlations", List(WithRequired(correlation, "between", "correlation"))),
-            ("stress", List(Stress())), (NamedCaseBinder.Key, MapOf(List(Identifier()))));
+            ("instances", instances), ("correlations", correlations),
+            ("stress", List(Stress())), (NamedCaseBinder.Key, cases));
         return WithRequired(scenario, "horizon");
     }
 

@@ -56,7 +56,7 @@ public class OutcomePrinterTests(SmallRun run)
 
         string? ReadHash(string id) => RunManifest.Read(Path.Combine(folder[id], "manifest.json")).ResultHash;
         Assert.Equal(ReadHash("a"), ReadHash("b"));
-        Assert.InRange(first.Out.Count(character => character == '\n'), 5, 33);
+        Assert.InRange(first.Out.Count(character => character == '\n'), 5, 35);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.Inputs;
-using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Time;
