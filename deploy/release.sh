@@ -104,7 +104,6 @@ add_licences() {
   local cache pack folder
   cp LICENSE THIRD-PARTY.md "$1"
   mkdir "$1/licences"
-  cp src/ScenarioGrid.Reporting/Drawing/Arimo-OFL.txt "$1/licences"
   cache=$(dotnet nuget locals global-packages --list --force-english-output | sed -n 's/^global-packages: //p')
   grep -oP '"runtimepack\.\K[^"/]+/[^"]+' "$1/ScenarioGrid.Cli.deps.json" | sort -u | while read -r pack; do
     folder=$1/licences/${pack%.Runtime.*}

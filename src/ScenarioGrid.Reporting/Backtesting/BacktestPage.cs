@@ -1,15 +1,12 @@
-using System.Text;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html;
-using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Html.Sections;
 
 namespace ScenarioGrid.Reporting.Backtesting;
 
 /// <summary>A backtest as one self-contained HTML file.</summary>
-public sealed class BacktestPage : IDocumentView
+public sealed class BacktestPage : HtmlDocument
 {
     private const string Definitions = "Coverage counts the events whose actual amount is within the 5-95 % range. "
         + "Ratio is the predicted amount divided by the actual one. CRPS is the continuous ranked probability score. "
@@ -21,20 +18,20 @@ public sealed class BacktestPage : IDocumentView
     public BacktestPage(BacktestSummary summary, IEnumerable<Diagnostic> warnings)
     {
         ArgumentNullException.ThrowIfNull(summary);
-        List<FiguresView> sections =
+        List<ReportSection> sections =
         [
-            new("warnings", "Warnings", "Warnings") { Sentences = [.. warnings.Select(warning => warning.ToString())] },
+            new("warnings", "Warnings") { Sentences = [.. warnings.Select(warning => warning.ToString())] },
         ];
         var campaigns = summary.BadDebt.Select(score => score.Replay.Campaign).ToList();
         if (summary.Liquidations is { } result)
         {
             var text = new BacktestText(result);
-            sections.Insert(0, new("scores", "Scores", "Scores")
+            sections.Insert(0, new("scores", "Scores")
             {
                 Sentences = text.Conclusion, Note = Definitions, Tables = [text.Scores],
             });
             sections.Add(
-                new("events", "Events", "Events") { Chart = BacktestChart.Create(result), Tables = [text.Events] });
+                new("events", "Events") { Charts = [BacktestChart.Create(result)], Tables = [text.Events] });
             campaigns.Add(result.Campaign);
         }
 
@@ -42,31 +39,13 @@ public sealed class BacktestPage : IDocumentView
         {
             var text = new BadDebtText(summary.BadDebt);
             sections.Insert(
-                0, new("bad-debt", "Bad debt", "Bad debt") { Sentences = text.Notes, Tables = text.Tables });
+                0, new("bad-debt", "Bad debt") { Sentences = text.Notes, Tables = text.Tables });
         }
 
-        Sections = sections.FindAll(section => section.HasContent);
-        var charts = sections.Select(section => section.Chart).OfType<Chart>();
-        Charts = new ChartSet(new ChartData([], [], [], null), [], [.. charts]);
+        Sections = sections;
         Name = $"Backtest of {summary.Name}";
         var samples = campaigns.Select(
             campaign => FormattableString.Invariant($"{campaign.Paths:N0} paths per event, seed {campaign.Seed}"));
         Facts = string.Join(", or ", samples.Distinct());
     }
-
-    public string Name { get; }
-
-    public string Description => "";
-
-    public string Facts { get; }
-
-    public required string EngineVersion { get; init; }
-
-    public ChartSet Charts { get; }
-
-    public IReadOnlyList<SectionView> Sections { get; }
-
-    /// <summary>Writes the HTML.</summary>
-    public void Write(Stream to) =>
-        to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, IDocumentView>(this)));
 }

@@ -1,13 +1,19 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>Serialises report objects as JSON that is safe to embed in HTML.</summary>
+/// <summary>Serialises the data of scripts as JSON that is safe to embed in HTML.</summary>
 internal static class ChartJson
 {
-    /// <summary>Camel case without indentation. The default encoder escapes markup characters.</summary>
-    public static JsonSerializerOptions Options { get; } = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
+    /// <summary>The default encoder escapes markup characters.</summary>
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+    };
 
-    /// <summary>Serialises a report object to a string.</summary>
     public static string Serialise(object value) => JsonSerializer.Serialize(value, Options);
 }

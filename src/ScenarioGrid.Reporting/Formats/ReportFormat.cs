@@ -18,9 +18,6 @@ public abstract class ReportFormat
     /// <summary>The name of the file in the run folder, such as "report.html".</summary>
     public abstract string FileName { get; }
 
-    /// <summary>True if the file only illustrates other reports, so that a run is complete without it.</summary>
-    public virtual bool IsIllustration => false;
-
     /// <summary>Writes the report and leaves the stream open.</summary>
     public abstract void Write(ReportData data, Stream to);
 }

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Parquet.Schema;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
-using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
@@ -29,10 +28,8 @@ public static class RunWriter
         }
 
         var data = new ReportData(outcome);
-        var warnings = ReportFormats.All.Values.Where(format => format.IsIllustration)
-            .Select(format => WriteIllustration(folder.FullPath, format, data)).OfType<string>().ToList();
-        AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome, warnings));
-        foreach (var format in ReportFormats.All.Values.Where(format => !format.IsIllustration))
+        AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));
+        foreach (var format in ReportFormats.All.Values)
         {
             AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
         }
@@ -46,26 +43,6 @@ public static class RunWriter
         {
             AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
         }
-    }
-
-    /// <summary>Writes an image. If it cannot be drawn, removes any older image and returns a warning.</summary>
-    internal static string? WriteIllustration(string folder, ReportFormat format, ReportData data)
-    {
-        var path = Path.Combine(folder, format.FileName);
-        var (bytes, error) = DecisionChart.TryDraw(() =>
-        {
-            using var image = new MemoryStream();
-            format.Write(data, image);
-            return image.ToArray();
-        });
-        if (bytes is null)
-        {
-            File.Delete(path);
-            return $"{format.FileName}: {error}";
-        }
-
-        AtomicFile.Write(path, stream => stream.Write(bytes));
-        return null;
     }
 
     private static Task WriteSeriesAsync(Stream to, IReadOnlyList<CellSeries> series)
@@ -90,7 +67,7 @@ public static class RunWriter
     }
 
     /// <summary>Writes a short summary for scripts: the cell counts, the result hash and the errors.</summary>
-    private static void WriteChecks(Stream to, RunOutcome outcome, List<string> warnings)
+    private static void WriteChecks(Stream to, RunOutcome outcome)
     {
         using var json = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         json.WriteStartObject();
@@ -109,9 +86,6 @@ public static class RunWriter
             json.WriteEndObject();
         }
 
-        json.WriteEndArray();
-        json.WriteStartArray("warnings");
-        warnings.ForEach(json.WriteStringValue);
         json.WriteEndArray();
         json.WriteEndObject();
     }

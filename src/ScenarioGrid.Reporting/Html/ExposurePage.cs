@@ -1,10 +1,8 @@
-using System.Text;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
@@ -12,7 +10,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>The exposure of a book or a campaign as one self-contained HTML file.</summary>
-public sealed class ExposurePage : IDocumentView
+public sealed class ExposurePage : HtmlDocument
 {
     /// <param name="exposure">The figures.</param>
     /// <param name="warnings">The warnings about the input files.</param>
@@ -40,57 +38,40 @@ public sealed class ExposurePage : IDocumentView
         Facts = "Computed without simulation.";
     }
 
-    private ExposurePage(List<FiguresView> sections, IEnumerable<Diagnostic> warnings)
+    private ExposurePage(List<ReportSection> sections, IEnumerable<Diagnostic> warnings)
     {
-        sections.Insert(1, new FiguresView("warnings", "Warnings", "Warnings about the files")
+        sections.Insert(1, new ReportSection("warnings", "Warnings about the files")
         {
             Sentences = [.. warnings.Select(warning => warning.ToString())],
         });
-        var charts = sections.Select(section => section.Chart).OfType<Chart>();
-        Sections = sections.FindAll(section => section.HasContent);
-        Charts = new ChartSet(new ChartData([], [], [], null), [], [.. charts]);
+        Sections = sections;
+        Facts = "Computed from the full book, without simulation.";
     }
 
-    public required string Name { get; init; }
+    private static ReportSection CreateReserves(PositionBook book) =>
+        new("reserves", "Reserves") { Tables = ReserveTables.Create(book) };
 
-    public string Description => "";
-
-    public string Facts { get; } = "Computed from the full book, without simulation.";
-
-    public required string EngineVersion { get; init; }
-
-    public ChartSet Charts { get; }
-
-    public IReadOnlyList<SectionView> Sections { get; }
-
-    /// <summary>Writes the HTML.</summary>
-    public void Write(Stream to) =>
-        to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, IDocumentView>(this)));
-
-    private static FiguresView CreateReserves(PositionBook book) =>
-        new("reserves", "Reserves", "Reserves") { Tables = ReserveTables.Create(book) };
-
-    private static List<FiguresView> CreateSections(IReadOnlyList<string> sentences, IEnumerable<MemoBlock> blocks)
+    private static List<ReportSection> CreateSections(IReadOnlyList<string> sentences, IEnumerable<MemoBlock> blocks)
     {
-        var sections = blocks.Select(block => new FiguresView(block.Id, block.Title, block.Title)
+        var sections = blocks.Select(block => new ReportSection(block.Id, block.Title)
         {
             Sentences = [.. block.Notes.Select(note => $"{note.Label}: {note.Text}")],
             Tables = block.Tables,
         });
-        return [new FiguresView("summary", "Summary", "Summary") { Sentences = sentences }, .. sections];
+        return [new ReportSection("summary", "Summary") { Sentences = sentences }, .. sections];
     }
 
-    private static List<FiguresView> CreateSections(BookExposure exposure)
+    private static List<ReportSection> CreateSections(BookExposure exposure)
     {
         var text = new ExposureText(exposure);
-        var summary = new FiguresView("summary", "Summary", "Summary")
+        var summary = new ReportSection("summary", "Summary")
         {
             Sentences = text.Shock is { } shock ? [.. text.Summary, shock] : text.Summary,
             Note = ExposureText.Assumptions,
         };
-        List<FiguresView> sections = [summary, CreateReserves(exposure.Book)];
+        List<ReportSection> sections = [summary, CreateReserves(exposure.Book)];
         void Add(string id, string title, Chart? chart, params MemoTable[] tables) =>
-            sections.Add(new FiguresView(id, title, title) { Chart = chart, Tables = tables });
+            sections.Add(new ReportSection(id, title) { Charts = chart is null ? [] : [chart], Tables = tables });
 
         Add("moves", "Price moves", ExposureCharts.CreatePriceMoves(exposure), text.PriceMoves, text.Shortfalls);
         Add("depegs", "Depegs", ExposureCharts.CreateDepegs(exposure), text.Depegs, text.DepegShortfalls);

@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Reporting.Charts;
-using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Web.Pages;
@@ -26,9 +25,7 @@ public sealed class PathView(PathSelection selection, PathSeries series)
     public IReadOnlyList<string> Outcomes => field ??=
         [.. series.Timeline.Where(line => line.Seconds is null).Skip(Remarks.Count).Select(line => line.Text)];
 
-    public ChartSet Charts { get; } = PathChart.Create(series);
-
-    public FigureView Figure => FigureView.FromChart(Charts.Charts[0]);
+    public IEnumerable<Chart> Charts => PathChart.Create(series);
 
     /// <summary>The command that replays the path, or null for a stress case, which it cannot select.</summary>
     public string? TraceCommand => selection.StressCase is null

@@ -12,6 +12,9 @@
     if (current.isEqualNode(updated)) return;
     if (current.nodeName !== updated.nodeName) {
       current.replaceWith(updated.cloneNode(true));
+    } else if (current.nodeName === 'CHART-FIGURE') {
+      const hasSameData = current.querySelector('script').isEqualNode(updated.querySelector('script'));
+      if (!hasSameData) current.replaceWith(updated.cloneNode(true));
     } else if (current.nodeType === Node.TEXT_NODE) {
       current.data = updated.data;
     } else {
@@ -38,8 +41,7 @@
       current.dataset.version = updated.dataset.version;
       current.addEventListener('load', () => {
         for (const fold of current.contentDocument.querySelectorAll('.fold')) fold.open = unfolded.includes(fold.parentElement.id);
-        // The charts of the unfolded sections take up their space only after the toggle events.
-        setTimeout(() => current.contentWindow.scrollTo(0, scrollY));
+        current.contentWindow.scrollTo(0, scrollY);
       }, { once: true });
       current.contentWindow.location.reload();
     }
@@ -54,7 +56,7 @@
     if (updated.querySelector('iframe')) updateReport(document.querySelector('iframe'), updated.querySelector('iframe'));
   };
 
-  const scripts = page => [...page.scripts].map(s => s.getAttribute('src')).filter(s => !s?.startsWith('/page.js')).join();
+  const scripts = page => [...page.scripts].map(s => s.getAttribute('src')).filter(s => s && !s.startsWith('/page.js')).join();
 
   // Returns false if the server did not respond with a page.
   const fetchUpdate = async () => {

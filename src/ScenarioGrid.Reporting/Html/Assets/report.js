@@ -1,436 +1,504 @@
-// Draws the charts of a report from the embedded JSON. Text is inserted only through textContent.
+// Draws every chart with ECharts. Charts/Chart.cs describes the data. Names are never inserted as HTML.
 (() => {
   'use strict';
-  const root = document.documentElement;
-  const page = JSON.parse(document.getElementById('report-data').textContent);
-  const cells = page.cells;
-  const standings = ['dominated', 'frontier', 'recommended', 'stopped'];
-  const rowOf = new Map(cells.rows.map(row => [row[0], row]));
-  const views = [];
-  const maxTableRows = 2000;
 
-  // --- Formatting ---
+  const fontSize = 11.5;
+  const fontFamily = getComputedStyle(document.body).fontFamily;
+  const cross = 'path://M2 0L5 3L8 0L10 2L7 5L10 8L8 10L5 7L2 10L0 8L3 5L0 2Z';
+  const symbols = { bad: cross, unsure: 'diamond' };
+  const plainNumber = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 4 });
+  const compactNumber = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 4, notation: 'compact' });
 
-  // Creating a number format is about a hundred times slower than using one.
-  const formats = {};
-  const formatOf = digits => formats[digits] ??= new Intl.NumberFormat('en-US', { maximumSignificantDigits: digits });
-  const number = (value, digits = 4) => {
-    if (value === null || value === undefined || Number.isNaN(value)) return '–';
+  // --- Text and colours ---
+
+  function formatValue(value, unit) {
+    if (Number.isNaN(value)) return 'no value';
+    if (!Number.isFinite(value)) return '∞';
     const size = Math.abs(value);
-    return size !== 0 && (size < 1e-4 || size >= 1e9)
-      ? value.toExponential(2).replace('e+', 'e').replace('-', '\u2212')
-      : formatOf(digits).format(value).replace('-', '\u2212');
-  };
+    const digits = size > 0 && size < 1e-4
+      ? size.toExponential(1)
+      : (size < 1e4 ? plainNumber : compactNumber).format(size).replace('K', 'k');
+    const sign = value < 0 ? '−' : '';
+    if (unit.name === 'USD') return `${sign}$${digits}`;
+    return sign + (unit.name === '%' ? `${digits}%` : `${digits} ${unit.name}`.trim());
+  }
 
-  const createElement = (tag, text, className) => {
-    const element = document.createElement(tag);
-    if (text !== undefined) element.textContent = text;
-    if (className) element.className = className;
-    return element;
-  };
+  function measureText(text, weight = 400) {
+    return echarts.format.getTextRect(text, `${weight} ${fontSize}px ${fontFamily}`).width;
+  }
 
-  const withUnit = (text, unit) => unit ? `${text} ${unit}` : text;
-  const color = name => getComputedStyle(root).getPropertyValue('--' + name).trim();
-  const setting = (column, value) =>
-    column.labels ? column.labels[value] : withUnit(number(value), column.unit);
+  function createText(text, x, y, style) {
+    return { type: 'text', x, y, z: 20, silent: true, style: { text, fontSize, fontFamily, lineHeight: 14, ...style } };
+  }
 
-  const stoppedMark = square => square.itemStyle?.decal ? ' (stopped early)' : '';
-  const nameOf = row => cells.names[row[0]];
-  const statusOf = row => [page.standings[row[1]], nameOf(row)].filter(Boolean).join(', ');
+  function createTooltip(lines) {
+    const tooltip = document.createElement('div');
+    tooltip.className = 'tip';
+    for (const line of lines) {
+      tooltip.appendChild(document.createElement('div')).textContent = line;
+    }
+    return tooltip;
+  }
 
-  const estimate = (row, i) => {
-    const at = 3 + cells.settings.length + 3 * i;
-    const unit = cells.objectives[i].unit;
-    const interval = row[at + 1] === row[at + 2] ? '' : ` (${number(row[at + 1])} to ${number(row[at + 2])})`;
-    return withUnit(number(row[at]), unit) + interval;
-  };
+  function readColours(element) {
+    const style = getComputedStyle(element);
+    const names = ['page', 'panel', 'ink', 'muted', 'line', 'faint', 'accent', 'teal', 'violet', 'choice', 'good',
+      'bad', 'unsure', 'good-back', 'bad-back'];
+    return Object.fromEntries(names.map(name => [name, style.getPropertyValue(`--${name}`).trim()]));
+  }
 
-  // --- Tooltips ---
+  // --- Axes ---
 
-  const createTooltip = (title, lines) => {
-    const tip = createElement('div', undefined, 'tip');
-    tip.append(createElement('strong', title));
-    const list = createElement('dl');
-    for (const [name, value] of lines) list.append(createElement('dt', name), createElement('dd', value));
-    tip.append(list);
-    return tip;
-  };
+  // Converts base units to positions on an axis. JSON has infinite values as strings. They go to the end of the axis.
+  function createScale(axis, values) {
+    const numbers = [...values, axis.limit?.value].map(Number);
+    const largest = numbers.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0) / axis.unit.factor;
+    const end = numbers.includes(Infinity) ? 1.3 * largest || 1 : undefined;
+    return {
+      axis,
+      end,
+      place: value => (Number(value) === Infinity ? end : value / axis.unit.factor),
+      format: value => axis.categories?.[value] ?? formatValue(value / axis.unit.factor, axis.unit),
+    };
+  }
 
-  const tooltips = {
-    cell: hit => {
-      const row = rowOf.get((hit.value || hit.data)[0]);
-      if (!row) return '';
-      return createTooltip(`Cell ${row[0]} \u00b7 ${statusOf(row)}`, [
-        ...cells.settings.map((column, i) => [column.name, setting(column, row[3 + i])]),
-        ...cells.objectives.map((column, i) => [column.name, estimate(row, i)]),
+  function createAxis({ axis, end, place }, colours) {
+    const option = {
+      type: { logarithmic: 'log', date: 'time' }[axis.scale] ?? 'value',
+      scale: axis.scale === 'fitted',
+      min: axis.min && place(axis.min),
+      max: end ?? (axis.max && place(axis.max)),
+      splitNumber: 4,
+      axisLine: { show: false, onZero: false },
+      axisTick: { show: false },
+      splitLine: { lineStyle: { color: colours.line } },
+      axisLabel: { color: colours.muted, fontSize, lineHeight: 14, hideOverlap: true },
+      nameTextStyle: { color: colours.muted, fontSize, lineHeight: 14 },
+    };
+    if (axis.categories) {
+      option.type = 'category';
+      option.data = axis.categories;
+    } else if (axis.ticks) {
+      option.axisLabel.customValues = axis.ticks.map(tick => place(tick.value));
+      option.axisLabel.formatter = value => axis.ticks.find(tick => place(tick.value) === value)?.label ?? '';
+    } else if (axis.scale !== 'date') {
+      option.axisLabel.formatter = value => formatValue(value === end ? Infinity : value, axis.unit);
+      option.axisLabel.showMaxLabel = end === undefined ? undefined : true;
+    }
+    return option;
+  }
+
+  // --- Series on two axes ---
+
+  function createPoints(series, x, y, colours) {
+    const size = series.points.length > 100 ? 5 : 9;
+    const data = series.points.map(point => {
+      const colour = colours[point.colour ?? series.colour];
+      const outline = { color: colours.panel, borderColor: colour, borderWidth: point.colour === 'bad' ? 1 : 1.5 };
+      return {
+        value: [x.place(point.x), y.place(point.y)],
+        lines: point.tooltip,
+        symbol: symbols[point.colour] ?? 'circle',
+        symbolSize: point.isProminent ? 14 : size,
+        itemStyle: point.isHollow ? outline : { color: colour },
+      };
+    });
+    return {
+      type: series.style === 'bars' ? 'bar' : 'line',
+      name: series.name,
+      color: colours[series.colour],
+      data,
+      z: series.colour === 'faint' ? 3 : 4,
+      barMaxWidth: 40,
+      symbol: 'circle',
+      showSymbol: series.style !== 'line',
+      showAllSymbol: true,
+      lineStyle: { width: series.style === 'points' ? 0 : 2 },
+    };
+  }
+
+  // Draws the intervals of a series as one band, or as one whisker per point. An open end reaches the edge.
+  function createIntervals(series, x, y, colours) {
+    const points = series.points.filter(point => point.low !== undefined && !Number.isNaN(point.high - point.low));
+    const colour = colours[series.colour];
+    const renderItem = ({ dataIndex, coordSys }, api) => {
+      const locate = (point, value) => {
+        const [left, top] = api.coord([x.place(point.x), y.place(value)]);
+        const edge = value > 0 ? coordSys.y : coordSys.y + coordSys.height;
+        return [left, Number.isFinite(top) ? top : edge];
+      };
+      const trace = list => [...list.map(p => locate(p, p.low)), ...list.map(p => locate(p, p.high)).reverse()];
+      if (series.style !== 'band') {
+        return { type: 'polyline', shape: { points: trace([points[dataIndex]]) }, style: { stroke: colour } };
+      }
+      const style = { fill: colour, opacity: 0.16 };
+      return dataIndex === 0 ? { type: 'polygon', shape: { points: trace(points) }, style } : null;
+    };
+    const finite = value => (Number.isFinite(value) ? y.place(value) : null);
+    const data = points.map(point => [x.place(point.x), finite(point.low), finite(point.high)]);
+    return { type: 'custom', renderItem, data, encode: { x: 0, y: [1, 2] }, clip: true, silent: true, z: 2 };
+  }
+
+  // Shades the area within the limits and the ranges, and draws the marks. Its invisible point keeps the limits in view.
+  function createBackground(plot, x, y, colours) {
+    const bounds = ({ axis: { limit }, place }) => {
+      if (!limit) return [undefined, undefined];
+      return limit.isUpper ? [undefined, place(limit.value)] : [place(limit.value), undefined];
+    };
+    const [left, right] = bounds(x);
+    const [bottom, top] = bounds(y);
+    const areas = plot.ranges.map(range => [
+      { xAxis: x.place(range.from), itemStyle: { color: colours.line } }, { xAxis: x.place(range.to) },
+    ]);
+    if (plot.x.limit || plot.y.limit) {
+      const itemStyle = { color: colours['good-back'], borderColor: colours.good, borderWidth: 1, borderType: 'dashed' };
+      areas.unshift([
+        { coord: [left ?? -Infinity, bottom ?? -Infinity], itemStyle }, { coord: [right ?? Infinity, top ?? Infinity] },
       ]);
-    },
-    grid: (hit, option) => createTooltip(option.series[0].name, [
-      [option.xAxis.name, option.xAxis.data[hit.value[0]]],
-      [option.yAxis.name, option.yAxis.data[hit.value[1]]],
-      ['value', number(hit.value[2]) + stoppedMark(hit.data)],
-    ]),
-    category: hits => {
-      const lines = hits.filter(h => h.value !== undefined)
-        .map(h => [h.seriesName, Array.isArray(h.value) ? h.value.slice(1).map(v => number(v)).join(' to ') : number(h.value)]);
-      return createTooltip(hits[0].name || hits[0].axisValueLabel, lines);
-    },
-    fan: (hits, option) => {
-      const median = hits.find(h => h.seriesType === 'line') || hits[0];
-      const at = median.dataIndex;
-      const lines = option.series.map(s => [s.name, s.data[at].slice(1).map(v => number(v)).join(' to ')]).reverse();
-      return createTooltip(`${option.xAxis.name.split(' ')[0]} ${number(median.value[0])} ${option.xAxis.name.replace(/^.*\(|\)$/g, '')}`, lines);
-    },
-  };
-
-  // --- Custom series ---
-
-  const shapes = {
-    // A band is a polygon along the lower edge and back along the upper edge. A gap in the data starts a new one.
-    band: data => (params, api) => {
-      if (params.dataIndex !== 0) return null;
-      const runs = [[]];
-      for (const point of data()) {
-        if (point[1] === null || point[2] === null) runs.push([]);
-        else runs[runs.length - 1].push(point);
-      }
-      const style = api.style();
-      return {
-        type: 'group',
-        children: runs.filter(run => run.length > 1).map(run => ({
-          type: 'polygon',
-          shape: {
-            points: [...run.map(p => api.coord([p[0], p[1]])), ...run.map(p => api.coord([p[0], p[2]])).reverse()],
-          },
-          style: { fill: style.fill, opacity: style.opacity, stroke: 'none' },
-        })),
-      };
-    },
-    whisker: () => (params, api) => {
-      if (!Number.isFinite(api.value(1)) || !Number.isFinite(api.value(2))) return null;
-      const [low, high] = [api.coord([api.value(0), api.value(1)]), api.coord([api.value(0), api.value(2)])];
-      return {
-        type: 'line',
-        shape: { x1: low[0], y1: low[1], x2: high[0], y2: high[1] },
-        style: { stroke: color('ink'), lineWidth: 2 },
-      };
-    },
-    // The confidence interval of a horizontal bar. Each row has two bars, and the first series is on top.
-    span: () => (params, api) => {
-      const [low, high] = [api.coord([api.value(1), api.value(0)]), api.coord([api.value(2), api.value(0)])];
-      const y = low[1] + (params.seriesIndex === 1 ? -8.4 : 8.4);
-      return {
-        type: 'line',
-        shape: { x1: low[0], y1: y, x2: high[0], y2: y },
-        style: { stroke: color('ink'), lineWidth: 2 },
-      };
-    },
-    cross: () => (params, api) => {
-      const [x, xLow, xHigh] = params.encode.x.map(d => api.value(d));
-      const [y, yLow, yHigh] = params.encode.y.map(d => api.value(d));
-      const style = { stroke: api.style().fill, opacity: api.style().opacity, lineWidth: 1, fill: 'none' };
-      const box = params.coordSys; // Non-positive values have no position on a logarithmic axis.
-      const inside = ([left, top]) => [Number.isFinite(left) ? Math.max(left, box.x) : box.x,
-        Number.isFinite(top) ? Math.min(top, box.y + box.height) : box.y + box.height];
-      const line = (from, to) => {
-        const [a, b] = [inside(api.coord(from)), inside(api.coord(to))];
-        return { type: 'line', shape: { x1: a[0], y1: a[1], x2: b[0], y2: b[1] }, style };
-      };
-      // An arm without a bound is a short dashed line in its direction.
-      const [left, top] = inside(api.coord([x, y]));
-      const arm = (bound, end, dx, dy) => Number.isFinite(bound) ? line([x, y], end) : {
-        type: 'line',
-        shape: { x1: left, y1: top, x2: Math.max(left + 28 * dx, box.x), y2: Math.min(top + 28 * dy, box.y + box.height) },
-        style: { ...style, lineDash: [3, 3] },
-      };
-      const children = [
-        arm(xLow, [xLow, y], -1, 0), arm(xHigh, [xHigh, y], 1, 0),
-        arm(yLow, [x, yLow], 0, 1), arm(yHigh, [x, yHigh], 0, -1),
-      ];
-      return { type: 'group', children };
-    },
-  };
-
-  // --- Conversion of the JSON to ECharts options ---
-
-  const rowsOf = which => which === 'all' ? cells.rows
-    : cells.rows.filter(row => which === 'named' ? nameOf(row) : standings[row[1]] === which);
-
-  const resolve = (value, view) => {
-    if (Array.isArray(value)) return value.map(item => resolve(item, view));
-    if (value === null || typeof value !== 'object') return value;
-    if ('$color' in value) return color(value.$color);
-    if ('$number' in value) {
-      return hit => number(hit !== null && typeof hit === 'object' ? hit.value[2] : hit, value.$number);
     }
-    if ('$name' in value) return hit => nameOf(hit.value);
-    if ('$cells' in value) return rowsOf(value.$cells);
-    if ('$tooltip' in value) return hit => tooltips[value.$tooltip](hit, view.option);
-    const result = {};
-    for (const [key, item] of Object.entries(value)) {
-      if (item !== null && typeof item === 'object' && '$render' in item) {
-        result[key] = shapes[item.$render](() => result.data);
-      } else if (item !== null) {
-        result[key] = resolve(item, view);
-      }
-    }
-    return result;
-  };
-
-  const isObject = value => value !== null && typeof value === 'object' && !Array.isArray(value);
-  const merge = (base, patch) => {
-    const result = { ...base };
-    for (const [key, item] of Object.entries(patch)) {
-      if (key === 'series') result.series = base.series.map((s, i) => item[i] ? merge(s, item[i]) : s);
-      else result[key] = isObject(item) && isObject(base[key]) ? merge(base[key], item) : item;
-    }
-    return result;
-  };
-
-  // --- Views: the state of each chart on the page ---
-
-  const keyOf = view => view.pickers.map(p => p.selectedIndex).join('|');
-
-  // Adapts the labels to the available space. Heat map values are shown only if they fit into their cells, and a
-  // crowded vertical axis skips labels.
-  const fit = view => {
-    for (const [axis, maxWidth] of [[view.option.xAxis, view.plot.clientWidth - 150], [view.option.yAxis, view.plot.clientHeight - 70]]) {
-      if (axis && axis.nameTruncate) axis.nameTruncate.maxWidth = maxWidth;
-    }
-    const yAxis = view.option.yAxis;
-    if (yAxis && yAxis.type === 'category') {
-      const maxLabels = Math.max(1, Math.floor((view.plot.clientHeight - 120) / 20));
-      if (yAxis.data.length > maxLabels) yAxis.axisLabel.interval = Math.ceil(yAxis.data.length / maxLabels) - 1;
-    }
-    for (const series of view.option.series) {
-      if (series.type !== 'heatmap') continue;
-      const cellWidth = (view.plot.clientWidth - 130) / view.option.xAxis.data.length;
-      const high = (view.plot.clientHeight - 120) / view.option.yAxis.data.length;
-      series.label.show = series.label.show && cellWidth >= 40 && high >= 16;
-    }
-  };
-
-  const draw = view => {
-    const patch = view.chart.patches[keyOf(view)];
-    view.option = resolve(patch ? merge(view.chart.option, patch) : view.chart.option, view);
-    fit(view);
-    view.echart.setOption(view.option, true);
-    view.positions = new Map();
-    view.option.series.forEach((series, seriesIndex) => {
-      if (!series.cells) return;
-      const rows = series.data || view.option.dataset[series.datasetIndex].source;
-      rows.forEach((row, dataIndex) => view.positions.set(row[0], { seriesIndex, dataIndex }));
-    });
-    if (view.details.open) fillTable(view);
-  };
-
-  // Identical pickers on other charts follow the selection. If two pickers of a chart would select the same item, they
-  // swap.
-  const pick = (view, picker) => {
-    if (view.chart.pickers.length > 1 && !(keyOf(view) in view.chart.patches)) {
-      const duplicate = view.pickers.find(p => p !== picker && p.selectedIndex === picker.selectedIndex);
-      if (duplicate) duplicate.selectedIndex = picker.last;
-    }
-    view.pickers.forEach(p => { p.last = p.selectedIndex; });
-    draw(view);
-    for (const other of views) {
-      const follower = other !== view && other.pickers.find(p => p.title === picker.title && p.length === picker.length
-        && [...p.options].every((o, i) => o.textContent === picker.options[i].textContent));
-      if (follower && follower.selectedIndex !== picker.selectedIndex && view.chart.pickers.length !== 3) {
-        follower.selectedIndex = picker.selectedIndex;
-        follower.last = picker.selectedIndex;
-        draw(other);
-      }
-    }
-  };
-
-  const addPickers = view => {
-    const container = view.figure.querySelector('.pickers');
-    view.pickers = view.chart.pickers.map(picker => {
-      const label = createElement('label', picker.name + ' ');
-      const select = createElement('select');
-      select.title = picker.name;
-      picker.choices.forEach(choice => select.append(createElement('option', choice)));
-      select.selectedIndex = picker.picked;
-      select.last = picker.picked;
-      select.addEventListener('change', () => pick(view, select));
-      label.append(select);
-      if (picker.choices.length > 1) container.append(label);
-      return select;
-    });
-  };
-
-  // --- Charts as tables ---
-
-  const tables = {
-    cells: () => ({
-      head: ['cell', 'status', ...cells.settings.map(c => c.name), ...cells.objectives.map(c => `${c.name} (95 % interval)`)],
-      rows: [...cells.rows].sort((a, b) => b[1] - a[1] || a[0] - b[0]).map(row => [
-        String(row[0]), statusOf(row), ...cells.settings.map((c, i) => setting(c, row[3 + i])),
-        ...cells.objectives.map((c, i) => estimate(row, i)),
-      ]),
-    }),
-    columns: view => {
-      const option = view.option;
-      const names = (option.yAxis.type === 'category' ? option.yAxis : option.xAxis).data;
-      const first = option.series[0].data;
-      return {
-        head: view.chart.head,
-        rows: first.map((point, i) => [
-          names ? names[i] : number(point[0]),
-          ...option.series.flatMap(s => Array.isArray(s.data[i]) ? s.data[i].slice(1).map(v => number(v)) : [number(s.data[i])]),
-        ]),
-      };
-    },
-    grid: view => ({
-      head: [view.option.xAxis.name, view.option.yAxis.name, view.option.series[0].name],
-      rows: view.option.series[0].data.map(item => {
-        const [x, y, value] = item.value || item;
-        return [view.option.xAxis.data[x], view.option.yAxis.data[y], number(value) + stoppedMark(item)];
-      }),
-    }),
-  };
-
-  // On a narrow screen, a wide table becomes a list of cards that show each value next to its column title.
-  const enableCards = table => {
-    const names = [...table.querySelectorAll('th')].map(cell => cell.textContent);
-    if (names.length < 4 || table.matches('.stress-cases, .map, .intervals, #memo-parameters table')) return;
-    table.classList.add('cards');
-    for (const row of table.tBodies[0].rows) [...row.cells].forEach((cell, i) => { cell.dataset.name = names[i]; });
-  };
-
-  const fillTable = view => {
-    const { head, rows } = tables[view.chart.table](view);
-    const table = createElement('table');
-    const top = createElement('tr');
-    head.forEach(text => { const cell = createElement('th', text); cell.scope = 'col'; top.append(cell); });
-    const body = createElement('tbody');
-    for (const row of rows.slice(0, maxTableRows)) {
-      const line = createElement('tr');
-      row.forEach(text => line.append(createElement('td', text)));
-      body.append(line);
-    }
-    const heading = createElement('thead');
-    heading.append(top);
-    table.append(heading, body);
-    enableCards(table);
-    const container = view.details.querySelector('.table-box');
-    container.replaceChildren(table);
-    if (rows.length > maxTableRows) {
-      container.append(createElement('p', `Showing ${maxTableRows} of ${rows.length} rows. All are in cells.csv.`, 'note'));
-    }
-  };
-
-  // --- Linked highlighting of a configuration in all charts and tables ---
-
-  let highlighted = null;
-  const highlight = (cell, from) => {
-    if (highlighted === cell) return;
-    for (const view of views) {
-      if (highlighted !== null && view !== from && view.positions.has(highlighted)) view.echart.dispatchAction({ type: 'downplay', ...view.positions.get(highlighted) });
-      if (cell !== null && view !== from && view.positions.has(cell)) view.echart.dispatchAction({ type: 'highlight', ...view.positions.get(cell) });
-    }
-    document.querySelectorAll('tr.lit').forEach(row => row.classList.remove('lit'));
-    if (cell !== null) document.querySelectorAll(`tr[data-cell="${cell}"]`).forEach(row => row.classList.add('lit'));
-    highlighted = cell;
-  };
-
-  const cellAt = event => {
-    const row = event.target.closest ? event.target.closest('tr[data-cell]') : null;
-    return row ? Number(row.dataset.cell) : null;
-  };
-
-  // --- Start ---
-
-  const start = figure => {
-    const chart = page.charts.find(c => c.id === figure.dataset.chart);
-    const plot = figure.querySelector('.plot');
-    plot.style.height = chart.height + 'px';
-    plot.style.minWidth = chart.widthMin + 'px';
-    const view = { chart, figure, plot, positions: new Map(), details: figure.querySelector('details') };
-    view.echart = echarts.init(plot, null, { renderer: 'svg' });
-    addPickers(view);
-    views.push(view);
-    draw(view);
-    view.details.addEventListener('toggle', () => { if (view.details.open) fillTable(view); });
-    const cellOf = hit => hit.value && view.option.series[hit.seriesIndex].cells ? hit.value[0] : null;
-    view.echart.on('mouseover', hit => { if (cellOf(hit) !== null) highlight(cellOf(hit), view); });
-    view.echart.on('mouseout', () => highlight(null, view));
-    let width = plot.clientWidth;
-    new ResizeObserver(() => {
-      if (plot.clientWidth === width || plot.clientWidth === 0) return;
-      width = plot.clientWidth;
-      view.echart.resize();
-      draw(view);
-    }).observe(plot);
-  };
-
-  const isDark = () => (root.dataset.theme || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
-  const button = document.getElementById('theme');
-  const redraw = () => {
-    if (button) button.textContent = isDark() ? '\u2600 Light' : '\u263e Dark';
-    views.forEach(draw);
-  };
-  if (button) button.addEventListener('click', () => { root.dataset.theme = isDark() ? 'light' : 'dark'; redraw(); });
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
-
-  document.querySelectorAll('table').forEach(enableCards);
-  redraw();
-
-  // A chart in a folded section has no size, so it is drawn when the section is first opened.
-  const folds = [...document.querySelectorAll('details.fold')];
-  const startVisible = () => {
-    for (const figure of document.querySelectorAll('figure[data-chart]')) {
-      if (!figure.closest('details:not([open])') && !views.some(view => view.figure === figure)) start(figure);
-    }
-  };
-  folds.forEach(fold => fold.addEventListener('toggle', startVisible));
-
-  // A link into the appendix opens the section that contains its target.
-  const reveal = hash => {
-    const target = document.getElementById(hash.slice(1));
-    const fold = target?.closest('#appendix section')?.querySelector('details.fold');
-    if (!fold) return;
-    fold.open = true;
-    startVisible();
-    target.scrollIntoView();
-  };
-  addEventListener('hashchange', () => reveal(location.hash));
-  document.addEventListener('click', event => reveal(event.target.closest?.('a[href^="#"]')?.hash ?? ''));
-  startVisible();
-  reveal(location.hash);
-
-  for (const type of ['mouseover', 'focusin']) {
-    document.addEventListener(type, event => { const cell = cellAt(event); if (cell !== null) highlight(cell, null); });
-  }
-  for (const type of ['mouseout', 'focusout']) {
-    document.addEventListener(type, event => { if (cellAt(event) !== null) highlight(null, null); });
+    const first = plot.series[0]?.points[0];
+    return {
+      type: 'line',
+      silent: true,
+      symbol: 'none',
+      data: [[left ?? right ?? x.place(first?.x), bottom ?? top ?? y.place(first?.y)]],
+      markArea: { silent: true, z: -1, data: areas },
+      markLine: {
+        silent: true,
+        z: 1,
+        symbol: 'none',
+        precision: 12,
+        label: { show: false },
+        lineStyle: { color: colours.faint },
+        data: plot.marks.map(mark => ({ xAxis: x.place(mark.value) })),
+      },
+    };
   }
 
-  // Always print with the light theme and with the appendix unfolded. The browser does not report the width of the
-  // paper, so charts get a width that fits both A4 and US Letter.
-  const printWidth = 680;
-  const setWidths = width => {
-    for (const view of views) {
-      view.plot.style.width = width;
-      view.echart.resize();
+  function listValues(plot, x, y, position) {
+    const lines = plot.series.flatMap(series => {
+      const point = series.points.find(candidate => x.place(candidate.x) === position);
+      if (!point) return [];
+      const range = `${y.format(point.low)} to ${y.format(point.high)}`;
+      if (series.style === 'band') return `${series.name}: ${range}`;
+      return `${series.name}: ${y.format(point.y)}${point.low === undefined ? '' : ` (${range})`}`;
+    });
+    return [x.format(position * plot.x.unit.factor), ...lines];
+  }
+
+  // Returns the labels within the plot, most important first. Each has one or more places at which it may stand.
+  function listLabels(plot, locate, area, colours) {
+    const points = plot.series.flatMap(series => series.points).filter(point => point.label);
+    const ofPoint = point => ({
+      text: point.label,
+      anchors: [locate(point)],
+      colour: point.isProminent ? colours.ink : colours.muted,
+      isBold: point.isProminent,
+    });
+    const ofSeries = series => ({
+      text: series.name,
+      anchors: series.points.map(locate).reverse(),
+      colour: colours[series.colour === 'faint' ? 'muted' : series.colour],
+      isBold: series.colour !== 'faint',
+    });
+    const ofMark = mark => ({
+      text: mark.label,
+      anchors: [8, 24, area.height - 8].map(offset => [locate({ x: mark.value ?? mark.from, y: 1 })[0], area.y + offset]),
+      colour: colours.ink,
+    });
+    return [
+      ...points.filter(point => point.isProminent).map(ofPoint),
+      ...[...plot.marks, ...plot.ranges].map(ofMark),
+      ...plot.series.filter(series => series.isLabelled).map(ofSeries),
+      ...points.filter(point => !point.isProminent).map(ofPoint),
+    ];
+  }
+
+  // ECharts can only hide or shift labels that collide. This tries each side of a point, and prefers one that covers
+  // no point or line. A label without room is left out, and its text remains in the tooltip.
+  function placeLabels(labels, obstacles, area, colours) {
+    const taken = [];
+    const height = 14;
+    return labels.flatMap(label => {
+      const fontWeight = label.isBold ? 600 : 400;
+      const width = measureText(label.text, fontWeight);
+      const offsets = [[10, -7], [7, -20], [-width / 2, -23], [-width - 10, -7], [-width - 5, -21], [7, 6],
+        [-width / 2, 9], [-width - 5, 7]];
+      const boxes = label.anchors.flatMap(([x, y]) =>
+        offsets.map(([dx, dy]) => new echarts.graphic.BoundingRect(x + dx - 2, y + dy, width + 4, height)));
+      const free = boxes.filter(box => area.contain(box.x, box.y) && area.contain(box.x + box.width, box.y + height)
+        && !taken.some(other => other.intersect(box)));
+      const costs = free.map(box => obstacles.filter(obstacle => obstacle.intersect(box))
+        .reduce((sum, obstacle) => sum + obstacle.width, 0));
+      const best = free[costs.indexOf(Math.min(...costs))];
+      if (!best || (!label.isBold && label.anchors.length === 1 && Math.min(...costs) >= 8)) return [];
+      taken.push(best);
+      const style = { fill: label.colour, fontWeight, stroke: colours.panel, lineWidth: 2.5 };
+      return createText(label.text, best.x + 2, best.y, style);
+    });
+  }
+
+  // Returns a square for each point, and small squares along the lines between points.
+  function listObstacles(plot, locate) {
+    const square = ([x, y], size) => new echarts.graphic.BoundingRect(x - size / 2, y - size / 2, size, size);
+    return plot.series.filter(series => /points/i.test(series.style)).flatMap(series => {
+      const places = series.points.map(locate);
+      const squares = places.map(place => square(place, 8));
+      for (let i = 1; i < places.length && series.style === 'connectedPoints'; i++) {
+        const length = echarts.vector.dist(places[i - 1], places[i]);
+        for (let along = 0; along < length; along += 6) {
+          squares.push(square(echarts.vector.lerp([], places[i - 1], places[i], along / length), 1));
+        }
+      }
+      return squares;
+    });
+  }
+
+  function drawCartesian(view, plot, colours, top) {
+    const points = plot.series.flatMap(series => series.points);
+    const x = createScale(plot.x, points.map(point => point.x));
+    const y = createScale(plot.y, points.map(point => point.y));
+    const width = view.getWidth();
+    const xAxis = { ...createAxis(x, colours), splitLine: { show: false } };
+    if (plot.x.categories?.length <= 6) {
+      const labelWidth = (width - 90) / plot.x.categories.length - 6;
+      Object.assign(xAxis.axisLabel, { interval: 0, width: labelWidth, overflow: 'break' });
     }
-    redraw();
-  };
-  let before;
-  addEventListener('beforeprint', () => {
-    before ??= { theme: root.dataset.theme, closed: folds.filter(fold => !fold.open) };
-    root.dataset.theme = 'light';
-    folds.forEach(fold => { fold.open = true; });
-    startVisible();
-    setWidths(`${printWidth}px`);
-  });
-  addEventListener('afterprint', () => {
-    if (!before) return;
-    if (before.theme === undefined) delete root.dataset.theme; else root.dataset.theme = before.theme;
-    setWidths('');
-    before.closed.forEach(fold => { fold.open = false; });
-    before = undefined;
-  });
-  root.dataset.ready = 'true';
+    const names = plot.series.filter(series => series.isLabelled).map(series => measureText(series.name, 600) + 16);
+    const right = Math.max(16, ...names.filter(nameWidth => nameWidth < width / 3));
+    const bottom = (plot.hasLegend ? 24 : 0) + (plot.x.name ? 18 : 0);
+    const textStyle = { color: colours.muted, fontSize };
+    view.setOption({
+      grid: { left: 2, right, top: top + 30, bottom: bottom + 2, outerBoundsMode: 'same' },
+      legend: { show: plot.hasLegend, type: 'scroll', bottom: 0, itemHeight: 9, textStyle, pageTextStyle: textStyle },
+      tooltip: points.some(point => point.tooltip)
+        ? {}
+        : { trigger: 'axis', formatter: ([hit]) => createTooltip(listValues(plot, x, y, hit.value[0])) },
+      xAxis,
+      yAxis: createAxis(y, colours),
+      series: [
+        createBackground(plot, x, y, colours),
+        ...plot.series.map(series => createIntervals(series, x, y, colours)),
+        ...plot.series.filter(series => series.style !== 'band').map(series => createPoints(series, x, y, colours)),
+      ],
+    });
+
+    const grid = view.getModel().getComponent('grid').coordinateSystem.getRect();
+    const area = new echarts.graphic.BoundingRect(grid.x, grid.y - 12, width - grid.x, grid.height + 19);
+    const locate = point => view.convertToPixel('grid', [x.place(point.x), y.place(point.y)]);
+    const title = { fill: colours.muted, width: width - 4, overflow: 'truncate' };
+    view.setOption({
+      graphic: [
+        createText(plot.y.name && `↑ ${plot.y.name}`, 0, top + 3, title),
+        createText(plot.x.name, width / 2, view.getHeight() - bottom + 3, { ...title, align: 'center' }),
+        ...placeLabels(listLabels(plot, locate, grid, colours), listObstacles(plot, locate), area, colours),
+      ],
+    });
+  }
+
+  // --- Parallel coordinates ---
+
+  function drawParallel(view, plot, colours, top) {
+    const scales = plot.axes.map((axis, i) => createScale(axis, plot.lines.map(line => line.values[i])));
+    const gap = view.getWidth() / scales.length;
+    const parallelAxis = scales.map((scale, dim) => {
+      const axis = { ...createAxis(scale, colours), dim, z: 6, axisLine: { lineStyle: { color: colours.faint } } };
+      Object.assign(axis.axisLabel, { color: colours.ink, textBorderColor: colours.panel, textBorderWidth: 3 });
+      return axis;
+    });
+    const data = plot.lines.map(line => ({
+      value: line.values.map((value, i) => scales[i].place(value)),
+      lines: line.tooltip,
+      lineStyle: { color: colours[line.colour], width: line.isChosen ? 4 : 1, opacity: line.isChosen ? 1 : 0.4 },
+    }));
+    const style = { fill: colours.muted, align: 'center', width: gap - 10, height: 42, overflow: 'break' };
+    view.setOption({
+      parallel: { left: gap / 2, right: gap / 2, top: top + 56, bottom: 12 },
+      parallelAxis,
+      series: [{ type: 'parallel', progressive: 0, data }],
+      graphic: plot.axes.map((axis, i) =>
+        createText(axis.name, gap * (i + 0.5), top + 4, { ...style, lineOverflow: 'truncate' })),
+    });
+  }
+
+  // --- Where the loss spreads ---
+
+  function drawSpread(view, { source, losses }, colours, top) {
+    const width = view.getWidth();
+    const sourceWidth = 76;
+    const left = source ? sourceWidth + 0.08 * width : 0;
+    const rowHeight = Math.min(48, (view.getHeight() - top - 6) / losses.length);
+    const start = (top + 6 + view.getHeight() - rowHeight * losses.length) / 2;
+    const middle = start + rowHeight * losses.length / 2;
+    const names = losses.map(loss => (rowHeight >= 32 ? `${loss.name}\n${loss.type}` : loss.name));
+    const nameWidth = Math.min(0.3 * width, Math.max(...names.map(name => measureText(name))) + 4);
+    const textWidth = Math.max(...losses.map(loss => measureText(loss.text)));
+    const labels = (data, style) => {
+      const axis = { ...createAxis({ axis: { categories: data } }, colours), inverse: true };
+      Object.assign(axis.axisLabel, { interval: 0, color: colours.ink }, style);
+      return axis;
+    };
+    const bars = (field, color) => ({
+      type: 'bar',
+      color,
+      barGap: '-100%',
+      barWidth: 10,
+      itemStyle: { borderRadius: 2 },
+      data: losses.map(loss => ({ value: loss[field], lines: [loss.name, `${loss.type}: ${loss.text}`] })),
+    });
+    const box = (shape, fill) => ({ type: 'rect', z: -1, silent: true, shape: { ...shape, r: 6 }, style: { fill } });
+
+    // The losses of one chain are adjacent, and share a box.
+    const graphic = [...new Set(losses.map(loss => loss.chain))].map(chain => {
+      const y = start + rowHeight * losses.findIndex(loss => loss.chain === chain);
+      const height = rowHeight * losses.filter(loss => loss.chain === chain).length;
+      return box({ x: left, y: y + 1.5, width: width - left, height: height - 3 }, colours.page);
+    });
+    if (source) {
+      const style = { align: 'center', width: sourceWidth - 4, overflow: 'truncate' };
+      const amount = source.text.replace(' → ', '\n→ ');
+      graphic.push(
+        box({ x: 0, y: middle - 42, width: sourceWidth, height: 84 }, colours['bad-back']),
+        createText(source.name, sourceWidth / 2, middle - 33, { ...style, fill: colours.ink, fontWeight: 600 }),
+        createText(source.type, sourceWidth / 2, middle - 18, { ...style, fill: colours.muted }),
+        createText(amount, sourceWidth / 2, middle + 4, { ...style, fill: colours.ink }));
+    }
+    for (const loss of losses.filter(candidate => candidate.dependsOnSource)) {
+      const y2 = start + rowHeight * (losses.indexOf(loss) + 0.5);
+      const y1 = middle + (y2 - middle) / 4;
+      const bend = (sourceWidth + left) / 2;
+      const shape = { x1: sourceWidth, y1, cpx1: bend, cpy1: y1, cpx2: bend, cpy2: y2, x2: left, y2 };
+      const stroke = loss.after > 0 ? colours.accent : colours.faint;
+      graphic.push({ type: 'bezierCurve', silent: true, shape, style: { stroke, lineWidth: 1.5 } });
+    }
+    const height = rowHeight * losses.length;
+    view.setOption({
+      grid: { left: left + nameWidth + 12, right: textWidth + 14, top: start, height, outerBoundsMode: 'none' },
+      xAxis: { show: false, max: 'dataMax' },
+      yAxis: [labels(names, { width: nameWidth, overflow: 'truncate' }), labels(losses.map(loss => loss.text))],
+      series: [bars('before', colours.faint), bars('after', colours.accent)],
+      graphic,
+    });
+  }
+
+  // --- The element ---
+
+  // Draws a plot below a margin of `top` pixels.
+  function draw(view, plot, colours, top = 0) {
+    view.setOption({
+      animation: false,
+      useUTC: true,
+      textStyle: { fontFamily },
+      tooltip: {
+        confine: true,
+        padding: 0,
+        backgroundColor: colours.panel,
+        borderColor: colours.line,
+        formatter: hit => (hit.data.lines ? createTooltip(hit.data.lines) : ''),
+      },
+    }, true);
+    const drawPlot = { cartesian: drawCartesian, parallel: drawParallel, spread: drawSpread }[plot.type];
+    drawPlot(view, plot, colours, top);
+  }
+
+  const getMinWidth = plot => 130 * (plot.axes?.length ?? 0);
+
+  class ChartFigure extends HTMLElement {
+    connectedCallback() {
+      this.chart = JSON.parse(this.querySelector('script').textContent);
+      this.picker = this.querySelector('select');
+      this.canvas = this.querySelector('.plot');
+      this.canvas.style.minWidth = `${getMinWidth(this.plot)}px`;
+      this.picker?.addEventListener('change', () => this.redraw());
+      this.querySelector('button').addEventListener('click', () => this.saveImage());
+      this.observer = new ResizeObserver(() => this.redraw());
+      this.observer.observe(this.canvas);
+    }
+
+    disconnectedCallback() {
+      this.observer.disconnect();
+      this.view?.dispose();
+    }
+
+    get plot() {
+      return this.chart.plots[this.picker?.selectedIndex ?? 0];
+    }
+
+    // A chart in a folded section has no size, so it is first drawn when the section is opened.
+    redraw() {
+      if (this.canvas.clientWidth === 0) return;
+      this.view ??= echarts.init(this.canvas, null, { renderer: 'svg' });
+      this.view.clear();
+      this.view.resize();
+      draw(this.view, this.plot, readColours(this));
+    }
+
+    // The image is always light, and has one size whatever the window.
+    saveImage() {
+      this.classList.add('light');
+      const colours = readColours(this);
+      this.classList.remove('light');
+      const width = Math.max(640, getMinWidth(this.plot));
+      const view = echarts.init(document.createElement('div'), null, { renderer: 'canvas', width, height: 400 });
+      draw(view, this.plot, colours, 56);
+      view.setOption({
+        title: {
+          text: [this.chart.title, this.plot.name].filter(Boolean).join(': '),
+          subtext: this.chart.caption,
+          left: 0,
+          top: 2,
+          padding: 0,
+          itemGap: 6,
+          textStyle: { color: colours.ink, fontSize: 15, width, overflow: 'truncate' },
+          subtextStyle: { color: colours.muted, width, overflow: 'break', lineHeight: 14 },
+        },
+      });
+      const link = document.createElement('a');
+      link.href = addMargin(view.renderToCanvas({ pixelRatio: 2 }), colours.panel).toDataURL();
+      link.download = `${this.chart.id}.png`;
+      link.click();
+      view.dispose();
+    }
+  }
+
+  function addMargin(image, colour) {
+    const margin = 32;
+    const canvas = document.createElement('canvas');
+    canvas.width = image.width + 2 * margin;
+    canvas.height = image.height + 2 * margin;
+    const context = canvas.getContext('2d');
+    context.fillStyle = colour;
+    context.fillRect(0, 0, canvas.width, canvas.height);
+    context.drawImage(image, margin, margin);
+    return canvas;
+  }
+
+  // --- The page ---
+
+  function redrawAll() {
+    document.querySelectorAll('chart-figure').forEach(figure => figure.redraw());
+  }
+
+  function unfold(hash) {
+    document.getElementById(hash.slice(1))?.querySelector('.fold')?.setAttribute('open', '');
+  }
+
+  // Printing uses the light colours and a fixed width, with every section unfolded.
+  function preparePrint() {
+    const closed = document.querySelectorAll('.fold:not([open])');
+    const setPrinting = isPrinting => {
+      closed.forEach(fold => fold.toggleAttribute('open', isPrinting));
+      document.body.classList.toggle('light', isPrinting);
+      document.body.classList.toggle('printing', isPrinting);
+      redrawAll();
+    };
+    setPrinting(true);
+    addEventListener('afterprint', () => setPrinting(false), { once: true });
+  }
+
+  customElements.define('chart-figure', ChartFigure);
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redrawAll);
+  addEventListener('beforeprint', preparePrint);
+  addEventListener('click', event => unfold(event.target.closest('a[href^="#"]')?.hash ?? ''));
+  unfold(location.hash);
 })();

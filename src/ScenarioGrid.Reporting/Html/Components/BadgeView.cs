@@ -27,11 +27,6 @@ public sealed record BadgeView(string Text, string Style = "plain")
     /// <summary>Returns the badge for the reason of a configuration.</summary>
     public static BadgeView FromReason(CellReason reason) => Create(VerdictWords.FromReason(reason));
 
-    /// <summary>Returns the badge that marks a configuration as recommended, on the frontier or dominated.</summary>
-    public static BadgeView FromStatus(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell
-        ? new BadgeView($"\u25c6 {data.GetStanding(cell)}", "choice")
-        : new BadgeView(data.GetStanding(cell));
-
     private static BadgeView Create(VerdictWords words) => Create(words.Text, words.Style);
 
     /// <summary>Creates a badge with a symbol, so that it can be read without colour.</summary>

@@ -15,7 +15,8 @@ public sealed class MonitorView(
 {
     public const int MaxCharts = 32;
 
-    public PageFrame Frame => MonitorText.CreateFrame(status.Name);
+    public PageFrame Frame =>
+        MonitorText.CreateFrame(status.Name) with { Scripts = ["echarts.js", "report.js", "page.js"] };
 
     public MonitorStatus Status => status;
 
