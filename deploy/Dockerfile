@@ -33,7 +33,7 @@ COPY src/ src/
 # The project Web embeds the example campaigns.
 COPY examples/ examples/
 # The project Reporting embeds the definitions of terms.
-COPY docs/concepts.md docs/
+COPY docs/glossary.md docs/
 RUN dotnet publish --no-restore -c Release -r "$(cat rid)" --self-contained false -p:PublishReadyToRun=true \
     -o /app src/ScenarioGrid.Silo
 

@@ -60,6 +60,21 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         return run.Manifest.Status ?? RunStatus.Incomplete;
     }
 
+    /// <summary>Computes the map of the reported configuration. Returns null if the run can have none.</summary>
+    public static async Task<StressMap?> ComputeMapAsync(RunFolder folder, RunOutcome outcome, ParallelOptions options)
+    {
+        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed
+            || outcome.Frontier.FindReported(outcome.Campaign.Current) is not { } cell)
+        {
+            return null;
+        }
+
+        var result = outcome.Results.First(other => other.Cell == cell.Index);
+        var runner = new LocalCaseRunner(folder.Campaign, options);
+        return await Task.Run(
+            () => StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner), options.CancellationToken);
+    }
+
     /// <summary>Gathers the evidence in this process. Returns it as it is stored, so that readers see the same.
     /// </summary>
     private async Task<DecisionEvidence> DecideAsync(CancellationToken stop)
@@ -90,8 +105,9 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     {
         try
         {
-            if (outcome.Map is null && Environment.GetEnvironmentVariable(MapVariable) != "0"
-                && await Task.Run(() => ComputeMapAsync(outcome, stop), stop) is { } map)
+            var isWanted = Environment.GetEnvironmentVariable(MapVariable) != "0"
+                && StressMapper.IsDefaultFor(run.Campaign);
+            if (isWanted && outcome.Map is null && await ComputeMapAsync(run, outcome, CreateOptions(stop)) is { } map)
             {
                 var mapped = outcome with { Map = map };
                 RunWriter.WriteForReaders(run, mapped);
@@ -109,20 +125,6 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         }
 
         return outcome;
-    }
-
-    /// <summary>Computes the map of the reported configuration. Returns null if the run can have none.</summary>
-    private async Task<StressMap?> ComputeMapAsync(RunOutcome outcome, CancellationToken stop)
-    {
-        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed
-            || outcome.Frontier.FindReported(outcome.Campaign.Current) is not { } cell)
-        {
-            return null;
-        }
-
-        var result = outcome.Results.First(other => other.Cell == cell.Index);
-        var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop));
-        return await StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner);
     }
 
     private ParallelOptions CreateOptions(CancellationToken stop) =>

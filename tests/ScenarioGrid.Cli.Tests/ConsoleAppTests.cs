@@ -121,7 +121,7 @@ public class ConsoleAppTests
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.StartsWith("cell,status,", ended.Out, StringComparison.Ordinal);
         Assert.Equal(5, ended.OutLines.Length);
-        Assert.StartsWith("small-01: 4 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
+        Assert.StartsWith("small-01: 4 configurations x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
         Assert.Contains(Path.Combine("small-01", "summary.md"), ended.Error, StringComparison.Ordinal);
     }
 

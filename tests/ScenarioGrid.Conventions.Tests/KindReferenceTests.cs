@@ -44,7 +44,7 @@ public class KindReferenceTests
     [Fact]
     public void Every_concept_protocol_and_key_has_a_page()
     {
-        var terms = Regex.Matches(Repository.Read("docs/concepts.md"), @"(?m)^- \*\*([^*(.]+)")
+        var terms = Regex.Matches(Repository.Read("docs/glossary.md"), @"(?m)^- \*\*([^*(.]+)")
             .Select(match => match.Groups[1].Value.Trim());
         using var schema = JsonDocument.Parse(Repository.Read("examples/scenariogrid.schema.json"));
         var keys = schema.RootElement.GetProperty("properties").EnumerateObject().Select(key => key.Name);

@@ -41,7 +41,7 @@ public sealed record EvaluatedCell(
 
     /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
     public string Title => string.Create(
-        CultureInfo.InvariantCulture, $"cell {Index}{(Name is null ? "" : ", ")}{Name}");
+        CultureInfo.InvariantCulture, $"configuration {Index}{(Name is null ? "" : ", ")}{Name}");
 
     /// <summary>False for an extra cell outside the sweep, such as a preset.</summary>
     public bool IsSwept { get; init; } = true;

@@ -20,7 +20,7 @@ internal sealed class MissingCellsStep : IDecisionStep
     private const int MaxCellsPerAxis = 4;
 
     /// <inheritdoc/>
-    public string Name => "added cells";
+    public string Name => "added configurations";
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)

@@ -17,7 +17,7 @@ internal sealed class StoppedCellsStep : IDecisionStep
     private const int ClosestCandidates = 3;
 
     /// <inheritdoc/>
-    public string Name => "stopped cells";
+    public string Name => "stopped configurations";
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)

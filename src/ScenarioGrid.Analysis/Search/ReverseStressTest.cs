@@ -129,7 +129,7 @@ public sealed class ReverseStressTest
         var baseCase = await search.EvaluateBaseCaseAsync();
         if (baseCase.Result.Error is { } error)
         {
-            throw new SearchException($"the base case could not be computed: {error}");
+            throw new SearchException($"the scenario could not be computed: {error}");
         }
 
         var assessment = Assess(_latestRound, baseCase.Result);

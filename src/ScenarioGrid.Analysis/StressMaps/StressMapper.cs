@@ -13,6 +13,21 @@ namespace ScenarioGrid.Analysis.StressMaps;
 /// <remarks>A campaign has no map if all its limits are exact, or if its horizon cuts off a shock.</remarks>
 public static class StressMapper
 {
+    /// <summary>Returns true if a run needs a map: it judges a proposal or its only configuration in a price shock.
+    /// </summary>
+    /// <remarks>Other runs compare configurations, and get a map only on request.</remarks>
+    public static bool IsDefaultFor(Campaign campaign)
+    {
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed);
+        if (campaign.Proposal is null && cells.Count > 1)
+        {
+            return false;
+        }
+
+        var inputs = new ScenarioInputs(campaign, cells.Settings(campaign.Proposal ?? 0));
+        return campaign.Shocks.Any(shock => shock.MovesPrice && inputs.GetSeverity(shock.Name) > 0);
+    }
+
     /// <summary>Maps a configuration of a finished run, with the random numbers of its sweep.</summary>
     /// <returns>The map, or null. A scenario that hides a loss has none, because its squares would hide it too.
     /// </returns>

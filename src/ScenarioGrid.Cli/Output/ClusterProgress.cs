@@ -8,6 +8,8 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>Shows the progress of a campaign on a cluster.</summary>
 internal sealed class ClusterProgress(Terminal terminal)
 {
+    private const int MaxSiloRows = 16;
+
     private static readonly TimeSpan RateWindow = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
@@ -16,24 +18,25 @@ internal sealed class ClusterProgress(Terminal terminal)
 
     /// <summary>Shows the latest status.</summary>
     /// <param name="status">The status of the campaign.</param>
-    /// <param name="silos">The number of working silos, or null if it is unknown.</param>
-    public void Show(CampaignStatus status, int? silos)
+    /// <param name="silos">The silos, or null if they are unknown.</param>
+    public void Show(CampaignStatus status, SiloSummary[]? silos)
     {
         var now = _clock.Elapsed;
-        _samples.Enqueue(new Sample(now, status.Done, status.PathTicks));
+        _samples.Enqueue(new Sample(now, status.Done));
         while (_samples.Count > 2 && now - _samples.Peek().At > RateWindow)
         {
             _samples.Dequeue();
         }
 
         ReportProblem(status);
-        var text = FormatProgress(status, silos);
+        var text = FormatProgress(status, silos?.Count(silo => silo.State is SiloSummary.Working or "draining"));
         terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
         {
             Step = status is { State: CampaignState.Auditing, Tasks: { } tasks }
                 ? tasks.Step
                 : FormatState(status.State),
             Fraction = GetCompletedFraction(status),
+            Rows = [.. (silos ?? []).Take(MaxSiloRows).Select(CreateRow)],
             IsLoggedByDefault = true,
         });
     }
@@ -53,7 +56,7 @@ internal sealed class ClusterProgress(Terminal terminal)
     /// <param name="campaign">The id of the campaign.</param>
     /// <param name="cells">The number of cells on which silos disagree.</param>
     public static string DescribeDispute(string campaign, long cells) =>
-        Invariant($"DISPUTED: silos disagree on {cells} cells; list them with: scenariogrid logs {campaign}; ")
+        Invariant($"DISPUTED: silos disagree on {cells} configurations; list them with: scenariogrid logs {campaign}; ")
         + $"recompute them on a third silo with: scenariogrid retry {campaign}";
 
     /// <summary>Returns the state, cell counts and verdict of a campaign in one line.</summary>
@@ -69,7 +72,7 @@ internal sealed class ClusterProgress(Terminal terminal)
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
         return Invariant($"{status.Campaign} {FormatState(status.State)}{duration}: ")
-            + Invariant($"{status.Done}/{status.Cells} cells, ")
+            + Invariant($"{status.Done}/{status.Cells} configurations, ")
             + Invariant($"{status.Failed} failed{disputed}{passing}{undecided}{repeated}{hash}{reason}")
             + $"; status: {status.Status.ToCode()}";
     }
@@ -82,18 +85,22 @@ internal sealed class ClusterProgress(Terminal terminal)
     private static double GetCompletedFraction(CampaignStatus status) =>
         ProgressUpdate.GetShare(status.Done + (status.Tasks?.PartialCells ?? 0), status.Done, status.Cells);
 
+    private static ProgressRow CreateRow(SiloSummary silo)
+    {
+        var busy = silo.State == SiloSummary.Unresponsive ? 0 : silo.Slots.Count(slot => slot != SiloSummary.Idle);
+        var state = silo.State == SiloSummary.Working
+            ? Invariant($"{busy}/{silo.Slots.Length} workers busy")
+            : silo.State;
+        var text = Invariant($"  silo {silo.Host}: {state}, tasks done: {silo.Cells}");
+        return new ProgressRow(text, (double)busy / Math.Max(1, silo.Slots.Length));
+    }
+
     private string FormatProgress(CampaignStatus status, int? silos)
     {
         var first = _samples.Peek();
         var last = _samples.Last();
         var seconds = (last.At - first.At).TotalSeconds;
-        var rate = "";
         var eta = "";
-        if (seconds > 0 && last.PathTicks > first.PathTicks)
-        {
-            rate = $"  {Terminal.FormatCount((last.PathTicks - first.PathTicks) / seconds)} path-ticks/s";
-        }
-
         if (seconds > 0 && last.Done > first.Done && status.Done < status.Cells)
         {
             var cellsLeft = status.Cells * (1 - GetCompletedFraction(status));
@@ -105,11 +112,11 @@ internal sealed class ClusterProgress(Terminal terminal)
         var count = silos is null ? "" : Invariant($"  {silos} {noun}");
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
         var state = status.State == CampaignState.Running ? "" : $"  {FormatState(status.State)}";
-        var cells = Invariant($"cells {status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
+        var cells = Invariant($"configurations {status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
         return status is { State: CampaignState.Auditing, Tasks: not null }
-            ? $"{status.DescribeTasks()}{rate}{count}{failed}"
-            : cells + rate + eta + count + failed + state;
+            ? $"{status.DescribeTasks()}{count}{failed}"
+            : cells + eta + count + failed + state;
     }
 
-    private sealed record Sample(TimeSpan At, long Done, long PathTicks);
+    private sealed record Sample(TimeSpan At, long Done);
 }

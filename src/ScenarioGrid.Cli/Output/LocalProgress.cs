@@ -61,7 +61,8 @@ internal sealed class LocalProgress(Terminal terminal, RunFolder run)
             : "";
         var failed = progress.Failed > 0 ? Invariant($"  failed {progress.Failed}") : "";
         var rate = Terminal.FormatCount(progress.PathTicks / seconds / run.Campaign.Ticks);
-        var text = Invariant($"cells {progress.Done}/{progress.Cells}: {share:0 %}  {rate} paths/s{eta}{failed}");
+        var text = Invariant(
+            $"configurations {progress.Done}/{progress.Cells}: {share:0 %}  {rate} paths/s{eta}{failed}");
         terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, progress.Done, progress.Cells)
         {
             Fraction = share,

@@ -10,30 +10,33 @@ internal sealed class ProgressDisplay : IDisposable
 
     private readonly TaskCompletionSource _closed = new();
     private readonly Task _rendering;
-    private ProgressTask? _task;
+    private ProgressTask[] _tasks = [];
 
-    /// <summary>Shows an empty bar.</summary>
-    public ProgressDisplay(IAnsiConsole console)
+    /// <summary>Shows an empty bar in each row.</summary>
+    public ProgressDisplay(IAnsiConsole console, int rowCount)
     {
+        RowCount = rowCount;
         var description = new TaskDescriptionColumn { Alignment = Justify.Left };
         _rendering = console.Progress()
             .AutoClear(true)
             .Columns(new ProgressBarColumn { Width = BarWidth }, description)
             .StartAsync(context =>
             {
-                _task = context.AddTask("starting", maxValue: 1);
+                _tasks = [.. Enumerable.Range(0, rowCount).Select(_ => context.AddTask("starting", maxValue: 1))];
                 return _closed.Task;
             });
     }
 
-    /// <summary>Sets the text and the completed fraction, which is null if the total is unknown.</summary>
-    public void Update(string text, double? fraction)
+    public int RowCount { get; }
+
+    /// <summary>Sets the text and the bar of each row.</summary>
+    public void Update(IReadOnlyList<ProgressRow> rows)
     {
-        if (_task is { } task)
+        foreach (var (task, row) in _tasks.Zip(rows))
         {
-            task.Description = Markup.Escape(StyledText.Sanitise(text));
-            task.IsIndeterminate = fraction is null;
-            task.Value = fraction ?? 0;
+            task.Description = Markup.Escape(StyledText.Sanitise(row.Text));
+            task.IsIndeterminate = row.Fraction is null;
+            task.Value = row.Fraction ?? 0;
         }
     }
 

@@ -17,6 +17,11 @@ internal enum ProgressPhase
     Analyse,
 }
 
+/// <summary>A row below the progress, such as the load of one silo.</summary>
+/// <param name="Text">The description for a person.</param>
+/// <param name="Fraction">The filled share of its bar, or null if it is unknown.</param>
+internal sealed record ProgressRow(string Text, double? Fraction);
+
 /// <summary>The state of long work.</summary>
 /// <param name="Phase">The kind of work.</param>
 /// <param name="Text">The description for a person.</param>
@@ -29,6 +34,9 @@ internal sealed record ProgressUpdate(ProgressPhase Phase, string Text, long? Do
 
     /// <summary>The step within the phase, or null. A new step is always reported.</summary>
     public string? Step { get; init; }
+
+    /// <summary>The rows below the progress.</summary>
+    public IReadOnlyList<ProgressRow> Rows { get; init; } = [];
 
     /// <summary>Whether redirected output contains the update even without <c>--progress</c>.</summary>
     public bool IsLoggedByDefault { get; init; }

@@ -35,11 +35,16 @@ internal sealed class ProgressWriter(ProgressMode mode, TimeProvider time, Actio
             return;
         }
 
+        var showsRows = mode != ProgressMode.Json && milestone.Tenth != _lastMilestone?.Tenth;
         _lastMilestone = milestone;
         _lastWritten = time.GetTimestamp();
         var text = StyledText.Sanitise(update.Text);
         var phase = update.Phase.ToString().ToLowerInvariant();
         Write(text, new { type = "progress", Seconds, phase, update.Done, update.Total, update.Fraction, text });
+        foreach (var row in showsRows ? update.Rows : [])
+        {
+            writeLine(StyledText.Sanitise(row.Text));
+        }
     }
 
     /// <summary>Writes a note, a warning or an error, in every mode.</summary>

@@ -80,11 +80,19 @@ internal sealed class RowWriter : IDisposable
         }
         else if (_format == "table")
         {
-            _terminal.WriteTable(_columns.Select(c => c.ToUpperInvariant()).ToList(), _table);
+            _terminal.WriteTable(_columns.Select(ToHeading).ToList(), _table);
         }
 
         Flush(0);
     }
+
+    /// <summary>Returns the heading of a column. Programs know a configuration as a cell.</summary>
+    private static string ToHeading(string key) => key switch
+    {
+        "cell" => "CONFIGURATION",
+        "cells" => "CONFIGURATIONS",
+        _ => key.ToUpperInvariant(),
+    };
 
     /// <summary>Writes a cell value as JSON.</summary>
     public static void WriteValue(Utf8JsonWriter json, object? value)

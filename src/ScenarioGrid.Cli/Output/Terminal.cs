@@ -123,8 +123,14 @@ internal sealed class Terminal
         {
             if (_canShowBar && Lines.Mode == ProgressMode.Auto)
             {
-                Progress ??= new ProgressDisplay(CreateConsole(Console.Error));
-                Progress.Update(update.Text, update.Fraction);
+                ProgressRow[] rows = [new(update.Text, update.Fraction), .. update.Rows];
+                if (Progress is null || Progress.RowCount != rows.Length)
+                {
+                    Progress?.Dispose();
+                    Progress = new ProgressDisplay(CreateConsole(Console.Error), rows.Length);
+                }
+
+                Progress.Update(rows);
             }
             else
             {

@@ -151,13 +151,14 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
         if (!_folders.ContainsKey(id) && !await TryLoadAsync(id))
         {
             terminal.WriteMessage(
-                FormattableString.Invariant($"{purpose}: {round.Sweep.Only!.Count} cells x {round.PathsText} paths"));
+                FormattableString.Invariant(
+                    $"{purpose}: {round.Sweep.Only!.Count} configurations x {round.PathsText} paths"));
             await SubmitAsync(id, round, followUp);
             var status = await CollectAsync(id, purpose, stop);
             PathTicks += status.PathTicks;
             if (status.Failed > 0)
             {
-                terminal.WriteMessage(FormattableString.Invariant($"{purpose}: {status.Failed} cells failed"));
+                terminal.WriteMessage(FormattableString.Invariant($"{purpose}: {status.Failed} configurations failed"));
             }
         }
 
@@ -294,7 +295,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
             progress.ReportProblem(current);
             var seconds = clock.Elapsed.TotalSeconds * (current.Cells - current.Done) / Math.Max(1, current.Done);
             var eta = current.Done == 0 ? "" : $"  ETA {Terminal.FormatDuration(seconds)}";
-            var text = FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} cells{eta}");
+            var text = FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} configurations{eta}");
             terminal.ShowProgress(
                 new ProgressUpdate(ProgressPhase.Search, text, current.Done, current.Cells) { Step = id });
             return Task.CompletedTask;

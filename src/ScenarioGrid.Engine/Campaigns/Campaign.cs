@@ -342,6 +342,9 @@ public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values,
     /// <summary>The members of the group that <see cref="Target"/> names, or else that target alone.</summary>
     public IReadOnlyList<string> Targets { get => field ?? [Target]; init; }
 
+    /// <summary>True if the shock moves the price of a market.</summary>
+    public bool MovesPrice => Kind.Shock?.StressInput == WellKnownNames.Ports.LogShift;
+
     /// <summary>The library crisis that contains this shock, or null.</summary>
     public CrisisOrigin? Crisis { get; init; }
 

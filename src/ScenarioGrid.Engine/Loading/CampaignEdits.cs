@@ -135,6 +135,15 @@ public static class CampaignEdits
             $"presets={{{string.Join(", ", presets)}}}");
     }
 
+    /// <summary>Returns the settings for which <c>--set</c> changes the proposal instead of the scenario.</summary>
+    public static IEnumerable<string> ListProposedKeys(this Campaign campaign)
+    {
+        var named = campaign.ListNamedSettings();
+        return named.Keys.FirstOrDefault(Preset.IsProposalName) is { } proposal
+            ? named[proposal].Keys.Union(named[""].Keys)
+            : [];
+    }
+
     /// <summary>Returns the text of each preset's settings. The last entry is "current", with an empty name.</summary>
     internal static OrderedDictionary<string, Dictionary<string, string>> ListNamedSettings(this Campaign campaign)
     {

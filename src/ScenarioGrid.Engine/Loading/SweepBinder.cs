@@ -68,25 +68,26 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
         }
 
         var lastCell = sweep.Cells + sweep.ExtraCells.Count - 1;
-        long[] only = [.. list.Items.Select(item => keys.As<SpecScalar>(item, "only", "cell numbers") is { } number
+        long[] only = [.. list.Items.Select(item => keys.As<SpecScalar>(item, "only", "numbers") is { } number
             && NumberText.ParseInteger("only", number.Text, 0, lastCell).TryGet(number, Problems, out var cell)
                 ? cell : 0)];
         if (only.Length == 0 || only.Zip(only.Skip(1)).Any(pair => pair.First >= pair.Second))
         {
-            Problems.Add(list, "ORDER", "'only' must list at least one cell, in ascending order and without repeats");
+            Problems.Add(list, "ORDER",
+                "'only' must list at least one configuration, in ascending order and without repeats");
         }
 
         if (current is { } currentCell && !only.Contains(currentCell))
         {
             Problems.Warn(list, "CURRENT_OMITTED", FormattableString.Invariant(
-                $"only omits cell {currentCell}, the current configuration, ")
+                $"only omits {currentCell}, the current configuration, ")
                 + "so the verdict will not be about it; add it to the list");
         }
 
         if (sweep.Presets.FirstOrDefault(preset => preset.IsProposal) is { } proposal && !only.Contains(proposal.Cell))
         {
             Problems.Warn(list, "PROPOSAL_OMITTED", FormattableString.Invariant(
-                $"only omits cell {proposal.Cell}, the proposal, so it will not be assessed; add it to the list"));
+                $"only omits {proposal.Cell}, the proposal, so it will not be assessed; add it to the list"));
         }
 
         long? Renumber(long? cell) =>

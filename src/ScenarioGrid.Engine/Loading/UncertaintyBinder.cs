@@ -60,7 +60,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         foreach (var axis in varied.Where(a => a.ListedLevels is [var only] && only == system.GetBaseValue(a)))
         {
             keys.Problems.Warn(map.TryGet(axis.Name, out var node) ? node : map, "NO_EFFECT",
-                $"{axis.Name} lists only its value in the base case, and adds no stress case; change or remove it");
+                $"{axis.Name} lists only its value in the scenario, and adds no stress case; change or remove it");
         }
 
         double[] baseValues = [.. axes.Select(system.GetBaseValue)];
@@ -119,7 +119,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 var name = string.Join(", ", changed.Select(a => axes[a].Text(settings[a])));
                 if (name.Length == 0)
                 {
-                    keys.Problems.Warn(stressCase, "NO_EFFECT", "this case equals the base case; change or remove it");
+                    keys.Problems.Warn(stressCase, "NO_EFFECT", "this case equals the scenario; change or remove it");
                     continue;
                 }
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
@@ -78,6 +79,19 @@ public sealed class WhatIfInputs
         return (changesAxis ? _complete : _campaign.WithAllCells()).WithOverrides(overrides);
     }
 
+    /// <summary>Returns the label of the input that an error of <see cref="Apply"/> concerns, or null.</summary>
+    public string? FindLabel(Diagnostic error)
+    {
+        if (error.File.Split(' ', 2) is not ["--set", var setting])
+        {
+            return null;
+        }
+
+        bool Sets(WhatIfInput input) => setting.EndsWith($".{input.Name}", StringComparison.Ordinal)
+            || input.GetOverrides(input.Value).Any(text => text.StartsWith($"{setting}=", StringComparison.Ordinal));
+        return All.FirstOrDefault(Sets)?.Label;
+    }
+
     private static string GetCondition(LimitSpec limit) =>
         limit.Text[..(limit.Text.IndexOf(limit.Symbol, StringComparison.Ordinal) + limit.Symbol.Length)];
 
@@ -121,6 +135,9 @@ public sealed class WhatIfInputs
         var input = new WhatIfInput(InputGroup.Terms, axis.Name, axis.Label, text)
         {
             Choices = choices.Count == 0 ? [] : [.. choices.Union([text])],
+            Slider = axis is { Setting: { } setting } && axis.Unit != Axis.MultipleUnit
+                ? InputSlider.ForParameter(text, value, setting, axis.IsSwept ? axis.Bounds.High : 0)
+                : null,
             IsProposed = _complete.VariesOnlyDecisions || _complete.Proposal is not null,
         };
 
@@ -139,7 +156,13 @@ public sealed class WhatIfInputs
             var input = FromParameter(shock.Name, shock.Path, parameter, shock.Values[index]);
             var isSize = shock.Kind.Phrase?.Size is { } size ? parameter.Name == size : rank == 0;
             var needsPlus = isSize && shock.Kind.Phrase is { RequiresSign: true } && shock.Values[index] > 0;
-            yield return input with { IsMain = isSize, Value = needsPlus ? $"+{input.Value}" : input.Value };
+            var isPriceChange = isSize && shock is { MovesPrice: true, Kind.Phrase.Scale: SizeScale.RelativeChange };
+            yield return input with
+            {
+                IsMain = isSize,
+                Label = isPriceChange ? $"Price change ({shock.Name})" : input.Label,
+                Value = needsPlus ? $"+{input.Value}" : input.Value,
+            };
         }
     }
 
@@ -179,6 +202,7 @@ public sealed class WhatIfInputs
         return new WhatIfInput(InputGroup.Stress, $"{owner}.{parameter.Name}", label, text)
         {
             Choices = choices,
+            Slider = InputSlider.ForParameter(text, value, parameter),
             GetOverrides = changed => [$"{path}.{parameter.Name}={changed}"],
         };
     }
@@ -188,7 +212,11 @@ public sealed class WhatIfInputs
         var condition = GetCondition(limit);
         var figure = MeasureLabels.Get(_complete, limit.Measure, limit.Statistic);
         var label = $"{char.ToUpperInvariant(figure[0])}{figure[1..]}\u00a0{limit.Symbol}";
-        return new WhatIfInput(InputGroup.Limits, condition, label, limit.Text[condition.Length..].Trim());
+        var bound = limit.Text[condition.Length..].Trim();
+        return new WhatIfInput(InputGroup.Limits, condition, label, bound)
+        {
+            Slider = InputSlider.ForLimit(bound, limit.Limit),
+        };
     }
 
     /// <summary>Returns the overrides that add settings to the proposal, and create it if there is none.</summary>

@@ -65,7 +65,7 @@ internal sealed class CampaignLifecycle(
         var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
         await ledger.RewriteAsync(shards.Concat(cases), Reopen, GetProgress());
         writer.Update(Campaign with { IsRetrying = false });
-        writer.Log($"{failed} failed cells are computed again");
+        writer.Log($"{failed} failed configurations are computed again");
     }
 
     /// <summary>Makes tasks of the cases that the decision has asked for.</summary>
@@ -167,7 +167,7 @@ internal sealed class CampaignLifecycle(
             var cells = audit.Invalid.Values.Sum(invalid => invalid.Count);
             Step = TaskProgress.Sweep;
             writer.Count(CounterNames.Reopened, cells);
-            writer.Log($"audit: {cells} cells have no valid result and are computed again");
+            writer.Log($"audit: {cells} configurations have no valid result and are computed again");
             await ledger.RewriteAsync(
                 audit.Invalid.Keys,
                 shard => shard.Record.Reopen(audit.Invalid[shard.Number].Indices, ledger.IsVerified),
@@ -189,7 +189,7 @@ internal sealed class CampaignLifecycle(
             writer.Add(await writer.RetryAsync(new ShardReader(services.Store, Campaign).PrepareDeletionOfCasesAsync));
         }
 
-        writer.Log($"completed: {audit.Done} cells, {audit.Failed} failed, sha256 {audit.Hash}");
+        writer.Log($"completed: {audit.Done} configurations, {audit.Failed} failed, sha256 {audit.Hash}");
         await EndAsync(Campaign with
         {
             State = CampaignState.Completed,
@@ -200,7 +200,8 @@ internal sealed class CampaignLifecycle(
             Undecided = audit.HasLimits ? audit.Assessment.Counts.Undecided : null,
         });
         services.Log.LogInformation(
-            "campaign {Campaign} is completed: {Cells} cells, sha256 {Hash}", Campaign.Id, audit.Done, audit.Hash);
+            "campaign {Campaign} is completed: {Cells} configurations, sha256 {Hash}",
+            Campaign.Id, audit.Done, audit.Hash);
     }
 
     /// <summary>Ends the disputes over cases that the corrected decision did not ask for.</summary>

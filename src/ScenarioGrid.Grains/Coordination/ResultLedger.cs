@@ -279,7 +279,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         else if (result.Error is not null)
         {
             GridMeter.Quarantined.Add(1);
-            writer.Log($"cell {result.Cell} failed: {result.Error}");
+            writer.Log($"configuration {result.Cell} failed: {result.Error}");
         }
     }
 }

@@ -40,7 +40,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         if (queuedCells + cells > limits.MaxQueuedCells)
         {
             throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
-                $"the queue has {queuedCells:N0} cells, and {cells:N0} more would exceed the limit of ")
+                $"the queue has {queuedCells:N0} configurations, and {cells:N0} more would exceed the limit of ")
                 + FormattableString.Invariant($"{limits.MaxQueuedCells:N0}: try later"));
         }
 
@@ -95,10 +95,10 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
 
         var needs = FormattableString.Invariant($"the results need {newBytes / BytesPerMb:N0} MB and the store has ");
         var fitting = Math.Max(0, freeBytes - size.DecisionBytes) / Math.Max(1, size.ResultBytes);
-        var room = FormattableString.Invariant($", with room for {fitting:N0} of the {cells:N0} cells");
+        var room = FormattableString.Invariant($", with room for {fitting:N0} of the {cells:N0} configurations");
         throw newBytes > memory.Limit
             ? new GridException(GridErrorCode.Invalid, needs + FormattableString.Invariant(
-                $"{memory.Limit / BytesPerMb:N0} MB in total{room}: use fewer cells or measures, or a larger store"))
+                $"{memory.Limit / BytesPerMb:N0} MB in total{room}: sweep or store less, or use a larger store"))
             : LacksMemory(needs + FormattableString.Invariant(
                 $"{freeBytes / BytesPerMb:N0} MB left{room}: remove campaigns that have ended, or try later"));
     }

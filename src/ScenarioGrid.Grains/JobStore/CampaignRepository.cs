@@ -246,7 +246,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         };
         var admission = new StoreEffect.Put(
             StoreKeys.Admission, [.. record.GetIncarnation(), .. BitConverter.GetBytes(now)]);
-        var log = CreateLogEffect(id, now, $"retry of {failed} failed cells");
+        var log = CreateLogEffect(id, now, $"retry of {failed} failed configurations");
         return (retrying, [lastAdmission, admission, new StoreEffect.Include(StoreKeys.Active, id), log]);
     });
 
@@ -381,7 +381,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             new StoreEffect.Put(StoreKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
             new StoreEffect.Include(StoreKeys.Campaigns, id), new StoreEffect.Include(StoreKeys.Active, id),
             CreateLogEffect(id, record.SubmittedMs,
-                $"accepted: {record.Cells} cells from {record.Owner}, engine {record.Engine}"),
+                $"accepted: {record.Cells} configurations from {record.Owner}, engine {record.Engine}"),
         ]));
     }
 

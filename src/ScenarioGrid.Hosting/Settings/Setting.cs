@@ -70,7 +70,8 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "time-slice-timeout-seconds", "60", "time after which a worker thread is considered stuck and is replaced");
 
     public static Setting SharingMegabytes { get; } = new(
-        "sharing-megabytes", null, "MiB for sharing work between cells; 0: off; default: 1/8 of memory, at most 1024",
+        "sharing-megabytes", null,
+        "MiB for sharing work between configurations; 0: off; default: 1/8 of memory, at most 1024",
         RecordingStore.EnvironmentVariable);
 
     public static Setting RetentionDays { get; } = new(
@@ -83,10 +84,11 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "table-megabytes-per-owner", "128", "MiB of tables, such as price series, that one owner may have stored");
 
     public static Setting CellsWaiting { get; } = new(
-        "cells-waiting", "5000000", "maximum number of queued cells over all campaigns");
+        "cells-waiting", "5000000", "maximum number of queued configurations over all campaigns");
 
     public static Setting VerifiedPercent { get; } = new(
-        "verified-percent", "2", "percentage of cells that two silos compute, in order to detect a faulty silo");
+        "verified-percent", "2",
+        "percentage of configurations that two silos compute, in order to detect a faulty silo");
 
     public static Setting ConnectionsFile { get; } = new(
         "connections-file", null, "file that names RPC endpoints and webhook targets, readable only by its owner");

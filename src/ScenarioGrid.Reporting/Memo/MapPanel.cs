@@ -38,7 +38,7 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, base-case estimates{(IsInDollars ? " in USD" : "")}{subject}";
+        Caption = $"{_limit.Label}, estimates{(IsInDollars ? " in USD" : "")}{subject}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
@@ -59,6 +59,19 @@ public sealed class MapPanel
 
     /// <summary>The rows, each with its level followed by its squares. The tested square is in brackets.</summary>
     public IReadOnlyList<MemoRow> Rows { get; }
+
+    /// <summary>The notice of exact limits that the tested square breaches, or null.</summary>
+    /// <remarks>The squares then have no colour, and their marks cover only the other limits.</remarks>
+    public string? Banner
+    {
+        get
+        {
+            var labels = _breachedExact.Select(limit => MeasureLabels.Get(_campaign, _campaign.Limits[limit].Measure));
+            return _breachedExact.Length == 0
+                ? null
+                : $"{Over} Breached before any simulation: {Prose.List(labels)}. The map shows only the other limits.";
+        }
+    }
 
     /// <summary>The explanation of the marks, and of what the map leaves out.</summary>
     public string Legend
@@ -121,9 +134,12 @@ public sealed class MapPanel
         return squares.All(square => square.Verdict == Verdict.Pass) && harshest.Length > 0 ? harshest : null;
     }
 
-    /// <summary>Returns the tightest of all limits, which decides the mark of a square that has estimates.</summary>
-    private LimitResult FindMark(Estimate[] square) =>
-        LimitResult.FindTightest(_campaign, LimitResult.Evaluate(_campaign, square))!;
+    /// <summary>Returns the limit that decides the mark of a square that has estimates.</summary>
+    private LimitResult FindMark(Estimate[] square)
+    {
+        var results = LimitResult.Evaluate(_campaign, square).ExceptBy(_breachedExact, result => result.Limit);
+        return LimitResult.FindTightest(_campaign, results)!;
+    }
 
     /// <summary>Returns the tightest of the limits that the edges describe, or null after an error.</summary>
     private LimitResult? FindTightest(int row, int column)
@@ -172,8 +188,9 @@ public sealed class MapPanel
         var figure = _limit.FormatSampled(square[_map.Limit]);
         var text = (IsInDollars ? BookFigures.RemoveSymbol(figure, Usd.Info) : figure) + mark;
         text += IsDecidedByOther(square) ? OtherLimit : "";
+        Verdict? colour = _breachedExact.Length == 0 ? verdict : null;
         var isTested = row == TestedRow && column == _map.Columns.Tested;
-        return new MemoValue(isTested ? $"[{text}]" : text, verdict) { IsTested = isTested };
+        return new MemoValue(isTested ? $"[{text}]" : text, colour) { IsTested = isTested };
     }
 
     private bool IsDecidedByOther(Estimate[] square) =>

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Reporting.Reference;
 
-/// <summary>A term that <c>docs/concepts.md</c> defines. That file is embedded in this assembly.</summary>
+/// <summary>A term that <c>docs/glossary.md</c> defines. That file is embedded in this assembly.</summary>
 /// <param name="Title">The term as it is written there, such as "Value at risk (VaR)".</param>
 /// <param name="Names">The term itself, followed by the abbreviations and synonyms in parentheses.</param>
 /// <param name="Definition">The definition as plain text.</param>
@@ -19,7 +19,7 @@ internal sealed partial record Term(string Title, IReadOnlyList<string> Names, s
 
     private static Term[] Read()
     {
-        using var reader = new StreamReader(typeof(Term).Assembly.GetManifestResourceStream("concepts.md")!);
+        using var reader = new StreamReader(typeof(Term).Assembly.GetManifestResourceStream("glossary.md")!);
         var text = reader.ReadToEnd().ReplaceLineEndings("\n").Replace("\n  ", " ", StringComparison.Ordinal);
         return [.. Entry().Matches(text).Select(Parse)];
     }

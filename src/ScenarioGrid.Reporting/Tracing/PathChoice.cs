@@ -58,8 +58,8 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
         }
         catch (ScenarioFaultException fault)
         {
-            return new PathChoice(fault.At.Path, ": the cell fails on it", string.Create(CultureInfo.InvariantCulture,
-                $"cell {cell} fails on path {fault.At.Path}, which is traced"));
+            return new PathChoice(fault.At.Path, ": it ends in a fault", string.Create(CultureInfo.InvariantCulture,
+                $"configuration {cell} fails on path {fault.At.Path}, which is traced"));
         }
     }
 

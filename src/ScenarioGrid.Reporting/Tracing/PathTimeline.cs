@@ -233,7 +233,9 @@ public sealed class PathTimeline
         string Duration(double seconds) => Figures.Format(seconds, Second.Info);
         if (spans.Count <= MaxIntervalsListed)
         {
-            return spans.Select(s => CreateEvent(s.From, s.Until - s.From, $"for {Duration(s.Until - s.From)}"));
+            string Length(double start, double end) =>
+                end >= _recording.SimulatedSeconds ? "until the end of the simulation" : $"for {Duration(end - start)}";
+            return spans.Select(s => CreateEvent(s.From, s.Until - s.From, Length(s.From, s.Until)));
         }
 
         var (total, from, until) = source.Track.GetTimeWhere(predicate).FindGrowth();

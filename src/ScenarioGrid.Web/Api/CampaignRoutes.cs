@@ -43,9 +43,9 @@ internal static class CampaignRoutes
             .WithSummary("Submits the campaign file in the body. The response is sent once the campaign is stored.")
             .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml();
         changing.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().ProducesErrors(404)
-            .WithName("cancelCampaign").WithSummary("Cancels a running campaign. Finished cells stay readable.");
+            .WithName("cancelCampaign").WithSummary("Cancels a running campaign. Its results stay readable.");
         changing.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().ProducesErrors(404, 409)
-            .WithName("retryCampaign").WithSummary("Recomputes the failed cells of a completed campaign.");
+            .WithName("retryCampaign").WithSummary("Recomputes the failed configurations of a completed campaign.");
         changing.MapDelete("{id}", RemoveAsync).Produces(204).ProducesErrors(404, 409).WithName("removeCampaign")
             .WithSummary("Deletes a campaign that has ended, together with its results.");
     }

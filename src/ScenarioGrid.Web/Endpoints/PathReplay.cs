@@ -31,7 +31,7 @@ internal static class PathReplay
         if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
         {
             throw new RunFolderException("this would take too long for a page; "
-                + $"for the base case, use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
+                + $"for the scenario, use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
         }
 
         var traced = stressCase is { } index ? GetStressCase(folder, cell, index) : null;

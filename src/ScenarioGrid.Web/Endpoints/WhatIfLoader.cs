@@ -185,6 +185,13 @@ internal sealed class WhatIfLoader
         var offered = inputs.All.Where(input => input.Group != InputGroup.Terms || _view.Book?.Proposal is null);
         _view = _view with { Inputs = [.. offered] };
         var values = _view.Choice.Inputs.IntersectBy(_view.Inputs.Select(input => input.Name), entry => entry.Key);
-        return inputs.Apply(values.ToDictionary());
+        try
+        {
+            return inputs.Apply(values.ToDictionary());
+        }
+        catch (CampaignException e) when (inputs.FindLabel(e.Diagnostics[0]) is { } label)
+        {
+            throw Reject($"{label}: {e.Diagnostics[0].Message}");
+        }
     }
 }

@@ -11,6 +11,8 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="path">The requested path, which may not exist: a number, "worst" or "median".</param>
 public sealed class PathSelection(string run, TraceableCells configurations, long cell, string path)
 {
+    private const int MaxListedCells = 500;
+
     public string Run => run;
 
     public string PageUrl => PageUrls.ForRun(run) + PageUrls.Replay;
@@ -26,8 +28,8 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     public IReadOnlyList<string> CaseNames { get; } =
     [
         .. from named in configurations.Campaign.NamedCases
-           from name in configurations.Campaign.StressCases.All.Select(c => c.Name).Prepend("base case")
-           select named.Name.Length > 0 ? $"{named.Name}, {name}" : name,
+           from name in configurations.Campaign.StressCases.All.Select(c => c.Name).Prepend("")
+           select JoinNames(named.Name, name),
     ];
 
     /// <summary>The position of the selected stress case in the campaign, or null for the base case.</summary>
@@ -84,17 +86,25 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     /// <summary>Links to the worst and the median path.</summary>
     public IEnumerable<LinkView> PathLinks => RankedPaths.Select(name => CreateLink(name, cell, name));
 
+    /// <summary>The configurations to choose from. In a large sweep, they are those around the selected one.</summary>
+    public IEnumerable<long> ListedCells
+    {
+        get
+        {
+            var count = (int)Math.Min(MaxListedCells, configurations.Grid.Count);
+            var first = Math.Clamp(cell - count / 2, 0, configurations.Grid.Count - count);
+            return Enumerable.Range(0, count).Select(offset => first + offset);
+        }
+    }
+
     /// <summary>The settings of the cell, and the ways in which the replay differs from the run.</summary>
     public IEnumerable<string> Notes
     {
         get
         {
-            var settings = configurations.Grid.Settings(cell);
-            if (settings.Length > 0)
+            if (configurations.Grid.Axes.Count > 0)
             {
-                var labels = configurations.Grid.Axes
-                    .Select((axis, i) => $"{axis.Name} {axis.FormatValue(settings[i])}");
-                yield return string.Join(", ", labels);
+                yield return DescribeCell(cell);
             }
 
             if (configurations.Tightest?.Attack is { } attack && cell == configurations.DefaultCell)
@@ -107,6 +117,14 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     private string[] RankedPaths =>
         PathChoice.CanRank(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
 
+    /// <summary>Returns the values of a configuration, such as "Outflow limit 12M USD, Supply cap 10M USD".</summary>
+    public string DescribeCell(long number)
+    {
+        var grid = configurations.Grid;
+        var values = grid.Axes.Zip(grid.Settings(number), (axis, value) => $"{axis.Label} {axis.FormatValue(value)}");
+        return grid.Axes.Count == 0 ? "As in the campaign" : string.Join(", ", values);
+    }
+
     /// <summary>Returns a title such as "Current, path 3: the worst of 64 by bad debt".</summary>
     internal string CreateTitle(PathSeries series)
     {
@@ -114,9 +132,16 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
         var choice = recommendation?.Cell.Index == cell ? configurations.ChoiceName : null;
         var name = configurations.Campaign.GetCellName(cell) ?? choice;
         var subject = name is null ? $"Configuration {cell}" : Prose.Capitalise(name);
-        var inCase = Case > 0 ? $" with {CaseNames[(int)Case]}" : "";
+        var inCase = Case > 0 || CaseNames.Count > CasesPerName ? $" with {CaseNames[(int)Case]}" : "";
         return $"{subject}{inCase}, path {series.Choice.Path}{series.Choice.Reason}";
     }
+
+    private static string JoinNames(string namedCase, string stressCase) => (namedCase, stressCase) switch
+    {
+        ("", "") => "scenario",
+        ("", _) or (_, "") => namedCase + stressCase,
+        _ => $"{namedCase}, {stressCase}",
+    };
 
     private LinkView CreateLink(string text, long toCell, string toPath) =>
         new(text, PageUrl + PageUrls.CreatePathQuery(toCell, toPath, Case), toCell == cell && toPath == path);

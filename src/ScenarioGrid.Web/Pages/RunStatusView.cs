@@ -54,8 +54,8 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { Done: 0 } => "There are no results yet.",
         { State: "completed" } => "",
         { State: "running" } => "The run is not complete, so the recommendation may still change.",
-        { Owner.Length: > 0 } => "The report covers only some of the cells.",
-        _ => $"The report covers only some of the cells. Continue with: scenariogrid resume {run.Id}",
+        { Owner.Length: > 0 } => "The report covers only some of the configurations.",
+        _ => $"The report covers only some of the configurations. Continue with: scenariogrid resume {run.Id}",
     };
 
     internal static string FormatDuration(double seconds) => Figures.Format(Math.Round(seconds), Second.Info);

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Primitives;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Starters.Lending;
@@ -13,7 +14,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Subject">An asset of its book, or a mode as "modes.NAME".</param>
 /// <param name="Term">The term, as it follows the subject in a change.</param>
 /// <param name="Value">The proposed value of the term.</param>
-public sealed record WhatIfChoice(string Source, string Lender, string Subject, string Term, string Value)
+public sealed partial record WhatIfChoice(string Source, string Lender, string Subject, string Term, string Value)
 {
     internal const string RunPrefix = "run/";
     internal const string ExamplePrefix = "example/";
@@ -50,7 +51,7 @@ public sealed record WhatIfChoice(string Source, string Lender, string Subject, 
         {
             string[] typed = Value.Length > 0 ? [$"{Subject}.{Term}={Value}"] : [];
             var more = More.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-            return [.. Changes, .. typed, .. more];
+            return [.. Changes.Concat(typed).Concat(more).Select(ToFileSyntax)];
         }
     }
 
@@ -83,10 +84,23 @@ public sealed record WhatIfChoice(string Source, string Lender, string Subject, 
         {
             Tab = Get("tab"),
             EditedText = text is null || ComputeHash(text) == Get("opened") ? null : text,
-            Inputs = inputs.ToDictionary(name => name[InputPrefix.Length..], Get),
+            Inputs = inputs.ToDictionary(name => name[InputPrefix.Length..], name => ToFileSyntax(Get(name))),
             Protocol = protocol,
             Changes = ReadAll("change"),
             More = Get("more"),
         };
     }
+
+    /// <summary>Rewrites a number as reports print it, such as "70,000" or "$12M", for a campaign file.</summary>
+    internal static string ToFileSyntax(string text)
+    {
+        var plain = GroupedDigits().Replace(text, match => match.Value.Replace(",", "", StringComparison.Ordinal));
+        return Dollars().Replace(plain, "$1 USD").Replace('\u2212', '-').Replace('\u00a0', ' ');
+    }
+
+    [GeneratedRegex("(?<![0-9.,])[1-9][0-9]{0,2}(,[0-9]{3})+(?![0-9,])")]
+    private static partial Regex GroupedDigits();
+
+    [GeneratedRegex(@"\$([0-9.]+[kMB]?)")]
+    private static partial Regex Dollars();
 }

@@ -16,6 +16,24 @@
     history.replaceState(null, '', `${location.pathname}?${new URLSearchParams(fields)}${location.hash}`);
   };
 
+  // --- Sliders. Each writes into its text field, which alone is submitted. ---
+
+  const moveSliders = () => inputsTab.querySelectorAll('[type=range]').forEach(slider => {
+    const text = document.getElementById(slider.dataset.for).value;
+    const [, number, suffix] = /^([+-]?[\d.]*)(.*)$/.exec(text.replace(/[\s,]/g, ''));
+    const hasSameUnit = number !== '' && suffix === slider.dataset.suffix.replace(/\s/g, '');
+    if (hasSameUnit) slider.value = Number(number);
+    slider.classList.toggle('off-scale', !hasSameUnit);
+    slider.ariaValueText = text;
+  });
+
+  const writeSliderValue = slider => {
+    const field = document.getElementById(slider.dataset.for);
+    const sign = slider.min < 0 && slider.value > 0 ? '+' : '';
+    field.value = sign + slider.valueAsNumber + slider.dataset.suffix;
+    return field;
+  };
+
   // --- The answer ---
 
   async function* readEvents(response) {
@@ -45,6 +63,7 @@
     if (isValid && !page.getElementById('book-form') !== !document.getElementById('book-form')) copy(bookTab, page);
     areInputsOutdated &&= !isValid;
     document.querySelectorAll('[data-live]').forEach(part => copy(part, page));
+    moveSliders();
     saveUrl();
   };
 
@@ -103,7 +122,9 @@
 
   const clearProposedValue = () => { form.elements.value.value = form.elements.state.value = ''; };
 
-  form.addEventListener('input', ({ target }) => {
+  form.addEventListener('input', event => {
+    const target = event.target.type === 'range' ? writeSliderValue(event.target) : event.target;
+    moveSliders();
     if (!('stated' in target.dataset)) areInputsOutdated = true;
     else if (target.value === target.dataset.stated) target.removeAttribute('name');
     else target.name = target.id;
@@ -141,6 +162,8 @@
     document.getElementById(`${chosen.name}-tab`).dispatchEvent(new Event('tabshown'));
     saveUrl();
   }));
+
+  moveSliders();
 
   // An error of the server's page, such as a rejected run, stays until the next edit.
   if (!error.textContent) scheduleUpdate(0);

@@ -52,8 +52,10 @@ public sealed partial class WhatIfTests
         var position = page.Locator("#estimates:not([aria-busy]) .position").First;
         await Expect(position).ToHaveTextAsync("\u2717 breach");
 
+        await page.Locator("[data-for='set.price-jump.size']").FillAsync("40");
+        await Expect(size).ToHaveValueAsync("+40 %");
         await size.FillAsync("-700 %");
-        await Expect(page.Locator("#error")).ToContainTextAsync("size");
+        await Expect(page.Locator("#error")).ToContainTextAsync("Price change");
         await Expect(page.Locator("#estimates")).ToBeEmptyAsync();
         await size.FillAsync("-1 %");
         await size.PressAsync("Enter");

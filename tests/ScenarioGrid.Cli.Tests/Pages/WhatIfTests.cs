@@ -50,6 +50,40 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Theory]
+    [InlineData("70,000", "70000")]
+    [InlineData("wstETH.supplyCap=1,250,000.5", "wstETH.supplyCap=1250000.5")]
+    [InlineData("$1.2M", "1.2M USD")]
+    [InlineData("\u221230 %", "-30 %")]
+    [InlineData("0,125", "0,125")]
+    [InlineData("7,5 %", "7,5 %")]
+    public void A_number_is_read_as_reports_print_it_but_a_decimal_comma_is_not_dropped(string typed, string read) =>
+        Assert.Equal(read, WhatIfChoice.ToFileSyntax(typed));
+
+    [Theory]
+    [InlineData("price-jump.size", "40 %", "Price change (price-jump)")]
+    [InlineData("pool.liquidity", "much", "Pool liquidity")]
+    [InlineData("vaults.liquidationThreshold", "700 %", "Liquidation threshold")]
+    public void An_error_names_its_field(string name, string value, string label)
+    {
+        var inputs = new WhatIfInputs(Bind(Crash));
+
+        var error = Assert.Throws<CampaignException>(
+            () => inputs.Apply(new Dictionary<string, string> { [name] = value }));
+
+        Assert.Equal(label, inputs.FindLabel(error.Diagnostics[0]));
+    }
+
+    [Fact]
+    public void The_slider_of_a_price_change_covers_falls_and_rises_that_are_possible()
+    {
+        var slider = new WhatIfInputs(Bind(Crash)).All.Single(input => input.Name == "price-jump.size").Slider!;
+
+        Assert.InRange(slider.Min, -99, -50);
+        Assert.InRange(slider.Max, 50, 300);
+        Assert.Equal((1, " %"), (slider.Step, slider.Suffix));
+    }
+
+    [Theory]
     [Trait("Length", "Long")]
     [InlineData("bridge")]
     [InlineData("options")]

@@ -105,7 +105,7 @@ public sealed class FullStoreTests : IAsyncLifetime
         var rejection = await Assert.ThrowsAsync<GridException>(
             () => campaigns.AcceptAsync(Submission("b"), "b", 10, "ann", "1", size));
 
-        Assert.Contains("with room for 0 of the 10 cells", rejection.Message, StringComparison.Ordinal);
+        Assert.Contains("with room for 0 of the 10 configurations", rejection.Message, StringComparison.Ordinal);
     }
 
     [SkippableFact]

@@ -38,7 +38,7 @@ internal static class PlanCommand
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers), RunForecast.MaxWorkers);
             var plan = new ScenarioPlan(campaign);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var cost = terminal.ShowWhile("timing a sample of cells", () => RunForecast.Measure(campaign));
+            var cost = terminal.ShowWhile("timing a sample of configurations", () => RunForecast.Measure(campaign));
             Print(plan, cost, workerCount, parsed.GetValue(output)!, terminal);
             return ExitCode.Ok;
         });
@@ -79,8 +79,8 @@ internal static class PlanCommand
             ? Text($"{workers} of {Environment.ProcessorCount} cores")
             : Text($"a cluster of {workers:N0} cores like this machine's");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));
-        terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
-        Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
+        terminal.WriteItem("sweep      ", Text($"{Prose.Count(plan.Cells.Count, "configuration")}  ({design})"));
+        Terminal.WriteLine(Text($"paths      {campaign.PathsText} per configuration, in blocks of {plan.BlockPaths}"));
         terminal.WriteItem("time grid  ", campaign.Grid.Describe());
         Terminal.WriteLine($"scenario   {ValidateCommand.CountParts(campaign)}");
         terminal.WriteItem("memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program "
@@ -138,7 +138,7 @@ internal static class PlanCommand
 
         if (plan.Cells.Count > MaxCellsShown)
         {
-            terminal.WriteMessage(Text($"showing {MaxCellsShown} of {plan.Cells.Count:N0} cells"));
+            terminal.WriteMessage(Text($"showing {MaxCellsShown} of {plan.Cells.Count:N0} configurations"));
         }
     }
 

@@ -37,7 +37,8 @@ internal static class ValidateCommand
 
                 var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
                 Terminal.WriteLine(
-                    $"{parsed.GetValue(input.File)}: valid: {CountParts(campaign)}, {Prose.Count(cells, "cell")} "
+                    $"{parsed.GetValue(input.File)}: valid: {CountParts(campaign)}, "
+                    + $"{Prose.Count(cells, "configuration")} "
                     + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks"));
                 Terminal.WriteLine($"time grid: {campaign.Grid.Describe()}");
                 PrintInputData(campaign);

@@ -17,7 +17,7 @@ internal static class CancelCommand
             DefaultValueFactory = _ => "",
         };
         return builder.Create("cancel", "Cancel a campaign.\n\n"
-            + "The finished cells of a campaign remain available to 'show'.\n\n"
+            + "The finished configurations of a campaign remain available to 'show'.\n\n"
             + "Example: scenariogrid cancel coupled-crisis-01 --reason \"wrong seed\"", async (link, parsed, _, _) =>
         {
             var name = parsed.GetValue(builder.Campaign)!;

@@ -10,7 +10,7 @@ internal static class RetryCommand
     public static Command Create()
     {
         var builder = new CampaignCommandBuilder();
-        return builder.Create("retry", "Recompute the failed, damaged or disputed cells.\n\n"
+        return builder.Create("retry", "Recompute the failed, damaged or disputed configurations.\n\n"
             + "The campaign must have completed. The next 'show' updates the local run folder.\n\n"
             + "Example: scenariogrid retry coupled-crisis-01",
             async (link, parsed, terminal, _) =>
@@ -19,8 +19,8 @@ internal static class RetryCommand
             var id = before.Campaign;
             await link.Service.RetryAsync(id, ClusterConnection.Caller);
             Terminal.WriteLine(before.Failed > 0
-                ? FormattableString.Invariant($"{id}: {before.Failed} cells will be recomputed")
-                : $"{id}: no cell failed; checking all results and recomputing any that are damaged");
+                ? FormattableString.Invariant($"{id}: {before.Failed} configurations will be recomputed")
+                : $"{id}: no configuration failed; checking all results and recomputing any that are damaged");
             terminal.WriteMessage($"next: scenariogrid watch {id}, or: scenariogrid show {id}");
             return ExitCode.Ok;
         });

@@ -61,6 +61,12 @@ internal static class SubmitCommand
             CommonOptions.CheckCampaign(response.Campaign);
             var isDetached = parsed.GetValue(noWait);
             PrintResponse(campaign, response, parsed.GetValue(output)!, isDetached, terminal);
+            if (address is HttpAddress http)
+            {
+                var site = http.Urls[0].GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped).TrimEnd('/');
+                terminal.WriteMessage($"in a browser: {site}/runs/{response.Campaign}");
+            }
+
             return isDetached ? ExitCode.Ok : await CollectAsync(
                 link, campaign.Catalog, response.Campaign,
                 parsed.GetValue(runs)!, parsed.GetValue(output)!, terminal, stop);
@@ -75,7 +81,7 @@ internal static class SubmitCommand
         Campaign campaign, SubmitResponse response, string output, bool isDetached, Terminal terminal)
     {
         var repeatNote = response.IsNew ? "" : ", already submitted";
-        terminal.WriteMessage(FormattableString.Invariant($"{response.Campaign}: {response.Cells} cells ")
+        terminal.WriteMessage(FormattableString.Invariant($"{response.Campaign}: {response.Cells} configurations ")
             + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{repeatNote}"));
         if (isDetached && output == "json")
         {
@@ -113,7 +119,7 @@ internal static class SubmitCommand
             using var folder = await RemoteRun.OpenAsync(link.ToRemoteCluster(catalog), id, runs);
             folder.Continue(DateTime.UtcNow);
             var progress = new ClusterProgress(terminal);
-            var silos = new SiloCount(link);
+            var silos = new SiloList(link);
             var preliminary = new PreliminaryPrinter(terminal, folder);
             async Task ShowAsync(CampaignStatus latest)
             {

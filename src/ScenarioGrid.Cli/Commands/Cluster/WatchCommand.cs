@@ -85,7 +85,7 @@ internal static class WatchCommand
         ClusterConnection link, List<string> pending, Terminal terminal, CancellationToken stop)
     {
         var total = pending.Count;
-        var silos = new SiloCount(link);
+        var silos = new SiloList(link);
         var progress = new ClusterProgress(terminal);
         var statuses = new List<RunStatus>();
         while (true)

@@ -32,13 +32,14 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
         AllowMultipleArgumentsPerToken = false,
     };
 
-    public Option<int?> Paths { get; } = new("--paths") { Description = "Monte Carlo paths per cell", HelpName = "n" };
+    public Option<int?> Paths { get; } =
+        new("--paths") { Description = "Monte Carlo paths per configuration", HelpName = "n" };
 
     public Option<long?> Seed { get; } = new("--seed") { Description = "Random seed", HelpName = "n" };
 
     public Option<string[]> Cells { get; } = new("--cells")
     {
-        Description = "Run only the current configuration, the proposal and the cells with these settings, as in "
+        Description = "Run only the current configuration, the proposal and those with these settings, as in "
             + "--cells twap.window=30m,1h (repeatable)",
         HelpName = "setting=level",
         AllowMultipleArgumentsPerToken = false,
@@ -46,7 +47,7 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
 
     public Option<bool> Exhaustive { get; } = new("--exhaustive")
     {
-        Description = "Evaluate every cell in full, instead of stopping those that clearly fail",
+        Description = "Evaluate every configuration in full, instead of stopping those that clearly fail",
     };
 
     public Option<string?> Data { get; } = new("--data")
@@ -204,11 +205,12 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
 
         Terminal.WriteWarnings(campaign.Warnings);
         var overridden = (parsed.GetValue(Set) ?? []).Select(setting => setting.Split('=')[0]).ToHashSet();
+        overridden.ExceptWith(overridden.Count > 0 ? campaign.ListProposedKeys() : []);
         bool IsReplaced(Axis axis) => axis.Unit != Axis.MultipleUnit
             && axis.Members.Any(member => overridden.Any(name => NamePattern.Covers(name, member.Name)));
         foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && IsReplaced(axis)))
         {
-            Terminal.WriteError($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value in its cells; "
+            Terminal.WriteError($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value; "
                 + $"select levels with --cells {axis.Name}=VALUE, "
                 + $"or replace them with --set sweep.{axis.Name}=[VALUE]");
         }

@@ -25,17 +25,17 @@ internal static class CellName
         }
 
         CommonOptions.Require(
-            !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
+            !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a configuration by its number");
         var state = StoredDecision.GetState(folder);
         var isRefused = name == Recommended
             && (StoredDecision.IsLost(folder) || state.Frontier.Recommendation?.Action == RecommendedAction.None);
         return (isRefused ? null : ComparedCell.FindDefault(state)) ?? throw new CommandException(
-            ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
+            ExitCode.Usage, $"{folder.Id} recommends no configuration; name one by its number");
     }
 
     /// <summary>Returns the number of a cell of a campaign that has not been run.</summary>
     public static long Find(Campaign campaign, string name, string file) => FindInCampaign(campaign, name, file)
-        ?? throw new CommandException(ExitCode.Usage, "only a run has a recommended cell; name the run, not its file");
+        ?? throw new CommandException(ExitCode.Usage, "only a run has a recommendation; name the run, not its file");
 
     /// <summary>Returns the number of a cell, or null if it depends on the results.</summary>
     private static long? FindInCampaign(Campaign campaign, string name, string source)
@@ -51,7 +51,7 @@ internal static class CellName
         }
 
         CommonOptions.Require(name is "" or Current or Recommended,
-            $"'{name}' is not a cell; write its number, current or recommended, or the name of a preset");
+            $"'{name}' is not a configuration; write its number, current or recommended, or the name of a preset");
         CommonOptions.Require(name != Current || campaign.Current is not null,
             $"{source} has no current configuration; add current: to its campaign");
         return name == Recommended ? null : campaign.Current;

@@ -116,7 +116,7 @@ internal sealed class RunInput
             folder.Continue(DateTime.UtcNow);
             if (status.Done > folder.Count)
             {
-                var text = FormattableString.Invariant($"fetching {status.Done - folder.Count} cells ...");
+                var text = FormattableString.Invariant($"fetching {status.Done - folder.Count} configurations ...");
                 terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Fetch, text));
             }
 

@@ -25,8 +25,9 @@ internal static class BalanceCommand
         };
         var output = CommonOptions.Output();
         var command = new Command("balance", "Find the best configuration by adaptive search.\n\n"
-            + "Evaluates a coarse sample of the sweep, then refines around the most promising cells. The resulting "
-            + "run contains the cells that were evaluated. Only listed values are tried, so sweep fine ranges, such as "
+            + "Evaluates a coarse sample of the sweep, then refines around the most promising configurations. "
+            + "The run contains those that were evaluated. Only listed values are tried, "
+            + "so sweep fine ranges, such as "
             + "{from: 1M USD, to: 100M USD, steps: 41, scale: log}.\n\n"
             + "Example: scenariogrid balance campaign.yaml" + ClusterOption.Help);
         command.Aliases.Add("search");
@@ -62,7 +63,7 @@ internal static class BalanceCommand
                 var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
                 var cells = campaign.Sweep.Cells + campaign.Sweep.ExtraCells.Count;
                 var summary = FormattableString.Invariant(
-                    $"{results.Count} of {cells} cells, {work} path-ticks in {duration}");
+                    $"{results.Count} of {cells} configurations, {work} path-ticks in {duration}");
                 RunHints.PrintNextSteps(folder, summary, terminal);
                 return ExitCode.FromStatus(status);
             }, stop);

@@ -23,8 +23,8 @@ internal static class CompareCommand
     public static Command Create()
     {
         var from = new RunInput(Cell(
-            "from", "Baseline: a run, or run:cell, where cell is a number, a preset, current or recommended"));
-        var to = Cell("to", "Run or cell to compare with the baseline");
+            "from", "Baseline: a run, or run:configuration with a number, a preset, current or recommended"));
+        var to = Cell("to", "Run or configuration to compare with the baseline");
         var limits = new Option<string[]>("--fail-if")
         {
             Description = "Fail on a change such as 'vaults.badDebt.p99 > +5 %' (repeatable)",
@@ -32,8 +32,8 @@ internal static class CompareCommand
         };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("compare", "Compare two runs, or two cells of one.\n\n"
-            + "If no cell is given, the current configuration is used, otherwise the recommended one. The exit code "
+        var command = new Command("compare", "Compare two runs, or two configurations of one.\n\n"
+            + "By default, the current configuration is used, otherwise the recommended one. The exit code "
             + "is 99 if a --fail-if condition holds at 95 % confidence, and 98 if it is undecided.\n\n"
             + "Example: scenariogrid compare oracle-window-01:current oracle-window-01:recommended"
             + ClusterOption.RunHelp);
@@ -113,7 +113,7 @@ internal static class CompareCommand
 
     private static Argument<string> Cell(string name, string description)
     {
-        var argument = new Argument<string>(name) { Description = description, HelpName = "run[:cell]" };
+        var argument = new Argument<string>(name) { Description = description, HelpName = "run[:configuration]" };
         argument.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         return argument;
     }
@@ -146,24 +146,25 @@ internal static class CompareCommand
         var state = folder.IsLarge ? null : StoredDecision.GetState(folder);
         var grid = state?.Grid ?? folder.Grid;
         CommonOptions.Require(number < grid.Count, string.Create(CultureInfo.InvariantCulture,
-            $"{folder.Id} has no cell {number}; its cells are 0 to {grid.Count - 1}"));
+            $"{folder.Id} has no configuration {number}; its configurations are 0 to {grid.Count - 1}"));
         var results = state?.Results ?? folder.Read();
         var result = results.FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
-            ExitCode.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
+            ExitCode.NotFound, FormattableString.Invariant($"configuration {number} of {folder.Id} has no result yet"));
         if (result.Error is not null)
         {
             throw new CommandException(
-                ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
+                ExitCode.Failed,
+                FormattableString.Invariant($"configuration {number} of {folder.Id} failed: {result.Error}"));
         }
 
         var compared = new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result);
         if (compared.HasShortBaseCase)
         {
             var failedCase = result.StressCases.Count == 0
-                ? "the base case"
+                ? "the scenario"
                 : $"stress case '{compared.Campaign.StressCases.All[result.StressCases.Count - 1].Name}'";
             Terminal.WriteError(string.Create(CultureInfo.InvariantCulture,
-                $"warning: cell {number} of {folder.Id} clearly fails {failedCase} and was stopped after "
+                $"warning: configuration {number} of {folder.Id} clearly fails {failedCase} and was stopped after "
                 + $"{result.Paths} paths, so every difference is undecided; run the campaign with --exhaustive"));
         }
 

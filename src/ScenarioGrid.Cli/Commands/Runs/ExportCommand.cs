@@ -32,10 +32,10 @@ internal static class ExportCommand
         };
         var isLong = new Option<bool>("--long")
         {
-            Description = "Write one row per cell, case and figure of the limits and objectives",
+            Description = "Write one row per configuration, case and figure of the limits and objectives",
         };
         var command = new Command("export", "Export all results as CSV, JSON or Parquet.\n\n"
-            + "Writes one row per cell, with its settings and statistics in base units.\n\n"
+            + "Writes one row per configuration, with its settings and statistics in base units.\n\n"
             + "Example: scenariogrid export oracle-window-01 --format parquet --out cells.parquet"
             + ClusterOption.RunHelp);
         run.AddTo(command);

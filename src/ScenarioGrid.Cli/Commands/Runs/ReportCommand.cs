@@ -1,7 +1,9 @@
 using System.CommandLine;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
@@ -26,25 +28,59 @@ internal static class ReportCommand
             Description = "File to write, or - for standard output (default: in the run folder)",
             HelpName = "file",
         };
+        var map = new Option<bool>("--map")
+        {
+            Description = "Simulate the stress map if the run has none, and keep it for later reports",
+        };
         var command = new Command("report", "Regenerate the report of a run.\n\n"
             + "Example: scenariogrid report oracle-window-01 --format md --out -" + ClusterOption.RunHelp);
         run.AddTo(command);
-        CommonOptions.AddTo(command, format, to);
+        CommonOptions.AddTo(command, format, to, map);
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(noColor: true);
             using var folder = await run.OpenAsync(parsed, terminal, stop);
             CommonOptions.Require(!folder.IsLarge, FormattableString.Invariant(
-                $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.MaxCellsInMemory}; ")
+                $"{folder.Id} has {folder.Grid.Count} configurations, but reports hold {RunFolder.MaxCellsInMemory}; ")
                 + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
             var outcome = await Cancellable.RunAsync(
                 () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);
+            if (parsed.GetValue(map) && outcome.Map is null)
+            {
+                outcome = await AddMapAsync(folder, outcome, terminal, stop);
+            }
+
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
             OutputFile.Write(file, stream => writer.Write(new ReportData(outcome), stream));
             ShowCommand.WarnIfUnfinished(folder, terminal);
             return ExitCode.Ok;
         });
         return command;
+    }
+
+    private static async Task<RunOutcome> AddMapAsync(
+        RunFolder folder, RunOutcome outcome, Terminal terminal, CancellationToken stop)
+    {
+        CommonOptions.Require(EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog),
+            $"{folder.Id} was computed by another engine version, so a map would not match it; run the campaign again");
+        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Analyse, "simulating the stress map"));
+        var options = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = stop,
+        };
+        var mapped = outcome with { Map = await RunPipeline.ComputeMapAsync(folder, outcome, options) };
+        terminal.HideProgress();
+        if (mapped.Map is null)
+        {
+            terminal.WriteMessage($"{folder.Id} has no stress map; a map needs a complete and tested run, "
+                + "with a simulated limit that a stress affects within the horizon");
+        }
+        else
+        {
+            StoredMap.Save(folder, mapped);
+        }
+
+        return mapped;
     }
 }

@@ -25,7 +25,7 @@ internal static class ResumeCommand
         };
         var command = new Command("resume",
             "Continue an interrupted run, or add paths to a run.\n\n"
-            + "Only missing and damaged cells and evidence are computed.\n\n"
+            + "Only missing and damaged configurations and evidence are computed.\n\n"
             + "Example: scenariogrid resume oracle-window-01 --paths 4096")
         {
             run, paths, runs, workers, output, noColor,
@@ -60,7 +60,7 @@ internal static class ResumeCommand
             if (folder.Manifest.Cluster is { } cluster && folder.Count < folder.Grid.Count)
             {
                 terminal.WriteMessage(
-                    $"{folder.Id} was fetched from {cluster}; the missing cells are computed on this machine; "
+                    $"{folder.Id} was fetched from {cluster}; the missing configurations are computed on this machine; "
                     + $"to fetch them instead: scenariogrid show {folder.Id} --cluster {cluster}");
             }
 

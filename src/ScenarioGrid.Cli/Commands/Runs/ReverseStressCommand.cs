@@ -20,7 +20,7 @@ internal static class ReverseStressCommand
         var input = new CampaignArguments(search.Cluster);
         var cell = new Option<long?>("--cell")
         {
-            Description = "Cell to test (default: the current configuration, otherwise the scenario's settings)",
+            Description = "Configuration to test (default: the current one, otherwise the scenario's settings)",
             HelpName = "n",
         };
         var output = CommonOptions.Output("table", "json");
@@ -79,7 +79,7 @@ internal static class ReverseStressCommand
     {
         null => "The scenario's settings",
         _ when cell == campaign.Current => "The current settings",
-        _ => FormattableString.Invariant($"The settings of cell {cell}"),
+        _ => FormattableString.Invariant($"The settings of configuration {cell}"),
     };
 
     private static void PrintJson(ReverseStressResult result, IEnumerable<string> sentences, string engine)

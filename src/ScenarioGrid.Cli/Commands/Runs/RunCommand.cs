@@ -62,9 +62,9 @@ internal static class RunCommand
         var initialCells = folder.Count;
         var progress = new LocalProgress(terminal, folder);
         folder.Work.PhaseBegan += progress.ShowPhase;
-        var resumeNote = initialCells > 0 ? FormattableString.Invariant($", {initialCells} cells already done") : "";
+        var resumeNote = initialCells > 0 ? FormattableString.Invariant($", {initialCells} already done") : "";
         terminal.WriteMessage(FormattableString.Invariant(
-            $"{folder.Id}: {Prose.Count(folder.Grid.Count, "cell")} x {folder.Campaign.PathsText} paths x ")
+            $"{folder.Id}: {Prose.Count(folder.Grid.Count, "configuration")} x {folder.Campaign.PathsText} paths x ")
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{resumeNote}"));
         try
         {
@@ -72,14 +72,14 @@ internal static class RunCommand
             var pipeline = new RunPipeline(folder, sweep, new TerminalScreen(terminal, output)) { Workers = workers };
             var status = await pipeline.RunAsync(stop);
             var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
-            var summary = $"{Prose.Count(folder.Count - initialCells, "cell")} in {duration}";
+            var summary = $"{Prose.Count(folder.Count - initialCells, "configuration")} in {duration}";
             RunHints.PrintNextSteps(folder, summary, terminal);
             return ExitCode.FromStatus(status);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             terminal.WriteMessage(FormattableString.Invariant(
-                $"interrupted with {folder.Count} of {folder.Grid.Count} cells; ")
+                $"interrupted with {folder.Count} of {folder.Grid.Count} configurations; ")
                 + $"continue with: {RunHints.FormatResumeCommand(folder)}");
             return ExitCode.Interrupted;
         }
@@ -92,7 +92,7 @@ internal static class RunCommand
         catch (Exception)
         {
             terminal.WriteMessage(
-                $"aborted; the finished cells are saved; continue with: {RunHints.FormatResumeCommand(folder)}");
+                $"aborted; the results so far are saved; continue with: {RunHints.FormatResumeCommand(folder)}");
             throw;
         }
     }

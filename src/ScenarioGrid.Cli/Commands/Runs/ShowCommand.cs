@@ -75,14 +75,14 @@ internal static class ShowCommand
         else if (folder.Manifest.State != "completed")
         {
             var command = RunHints.FormatResumeCommand(folder);
-            terminal.WriteMessage($"{folder.Id} has every cell but no report; write it with: {command}");
+            terminal.WriteMessage($"{folder.Id} has every configuration but no report; write it with: {command}");
         }
     }
 
     private static string DescribeMissingCells(RunFolder folder)
     {
         var id = folder.Id;
-        var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} cells");
+        var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} configurations");
         if (!folder.HasLock && RunFolder.IsLocked(folder.FullPath))
         {
             return $"{id} is running: {count} so far";

@@ -32,8 +32,8 @@ public static class TraceCommand
         var run = new RunInput(source);
         var cell = new Option<string>("--cell")
         {
-            Description = "Cell number, or current, recommended or the name of a preset",
-            HelpName = "cell",
+            Description = "Configuration number, or current, recommended or the name of a preset",
+            HelpName = "configuration",
             Required = true,
         };
         var path = new Option<string>("--path")
@@ -120,7 +120,7 @@ public static class TraceCommand
         ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
     {
         var settings = OutcomePrinter.FormatSettings(plan.Cells, plan.Cells.Settings(cell));
-        terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
+        terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"configuration {cell}"))
             + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Reason}"));
         var timeline = new PathTimeline(PathRecording.Record(plan, cell, traced.Path, stop));
         foreach (var line in timeline.Lines)
@@ -179,7 +179,7 @@ public static class TraceCommand
     private static void PrintMeasures(Campaign campaign, long cell, int path, double[] measures, Terminal terminal)
     {
         terminal.WriteMessage(string.Create(
-            CultureInfo.InvariantCulture, $"cell {cell}, path {path}, measures of the whole path:"));
+            CultureInfo.InvariantCulture, $"configuration {cell}, path {path}, measures of the whole path:"));
         var width = campaign.Measures.Max(m => m.Name.Length);
         for (var m = 0; m < measures.Length; m++)
         {
@@ -193,7 +193,7 @@ public static class TraceCommand
     private static long CheckCell(ScenarioPlan plan, long cell) => cell < plan.Cells.Count
         ? cell
         : throw new CommandException(ExitCode.NotFound,
-            FormattableString.Invariant($"there is no cell {cell}; cells are 0 to {plan.Cells.Count - 1}"));
+            FormattableString.Invariant($"there is no configuration {cell}; choose 0 to {plan.Cells.Count - 1}"));
 
     private static PathChoice ChoosePath(ScenarioPlan plan, long cell, string text, double[][]? ranking)
     {

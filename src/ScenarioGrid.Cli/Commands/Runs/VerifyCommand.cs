@@ -22,14 +22,14 @@ internal static class VerifyCommand
         var run = new RunInput();
         var cells = new Option<string?>("--cells")
         {
-            Description = "Number of cells to check, or all (default: 5 % of the cells, between 3 and 50)",
+            Description = "Number of configurations to check, or all (default: 5 %, between 3 and 50)",
             HelpName = "n",
         };
-        var cell = new Option<long?>("--cell") { Description = "Check this cell only", HelpName = "n" };
+        var cell = new Option<long?>("--cell") { Description = "Check this configuration only", HelpName = "n" };
         var output = CommonOptions.Output("table", "json");
         var command = new Command("verify",
             "Check that a run is reproducible bit for bit.\n\n"
-            + "Recomputes a sample of cells locally with another block size. The exit code is 1 if any result "
+            + "Recomputes a sample of configurations locally with another block size. The exit code is 1 if any result "
             + "differs. With --cells all, the simulations after the sweep are checked too."
             + "\n\nExample: scenariogrid verify oracle-window-01 --cells 10"
             + ClusterOption.RunHelp);
@@ -49,7 +49,7 @@ internal static class VerifyCommand
             {
                 var message = requestedCell is null
                     ? $"{folder.Id} has no results to check"
-                    : FormattableString.Invariant($"{folder.Id} has no result of cell {requestedCell}");
+                    : FormattableString.Invariant($"{folder.Id} has no result of configuration {requestedCell}");
                 throw new CommandException(ExitCode.NotFound, message);
             }
 
@@ -147,11 +147,12 @@ internal static class VerifyCommand
         }
 
         var equal = count - different.Count;
-        Terminal.WriteLine(FormattableString.Invariant($"{folder.Id}: {count} of {folder.Count} cells checked, ")
+        Terminal.WriteLine(
+            FormattableString.Invariant($"{folder.Id}: {count} of {folder.Count} configurations checked, ")
             + FormattableString.Invariant($"{equal} equal, {different.Count} different"));
         foreach (var cell in different.Take(20))
         {
-            Terminal.WriteLine(FormattableString.Invariant($"cell {cell} differs"));
+            Terminal.WriteLine(FormattableString.Invariant($"configuration {cell} differs"));
         }
 
         if (isDecisionEqual is { } isReproduced)

@@ -21,8 +21,8 @@ public class AuthoringCommandTests(SmallRun run)
     public async Task A_plan_names_cells_paths_ticks_memory_and_time()
     {
         var table = (await ConsoleRun.RunAsync("plan", SmallRun.File)).Expect(ExitCode.Ok);
-        Assert.Contains("cells      12  (twap.window 3 x pool.fee 4)", table.Out, StringComparison.Ordinal);
-        Assert.Contains("showing 5 of 12 cells", table.Error, StringComparison.Ordinal);
+        Assert.Contains("12 configurations  (twap.window 3 x pool.fee 4)", table.Out, StringComparison.Ordinal);
+        Assert.Contains("showing 5 of 12 configurations", table.Error, StringComparison.Ordinal);
 
         var onCluster = await ConsoleRun.RunAsync("plan", SmallRun.File, "--workers", "4096", "-o", "json");
         using var json = JsonDocument.Parse(onCluster.Expect(ExitCode.Ok).Out);
@@ -42,7 +42,7 @@ public class AuthoringCommandTests(SmallRun run)
         var ended = (await ConsoleRun.RunAsync(
             "plan", SmallRun.File, "-o", "csv", "--set", Windows, "--set", Fees)).Expect(ExitCode.Ok);
         Assert.Equal(6, ended.OutLines.Length);
-        Assert.Contains("showing 5 of 5,000,000 cells", ended.Error, StringComparison.Ordinal);
+        Assert.Contains("showing 5 of 5,000,000 configurations", ended.Error, StringComparison.Ordinal);
 
         // The command allocates an amount that depends on timing, so only the plan itself is measured.
         var problems = new DiagnosticBag();

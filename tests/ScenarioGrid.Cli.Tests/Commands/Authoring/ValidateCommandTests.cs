@@ -112,7 +112,7 @@ public class ValidateCommandTests
     public async Task A_valid_file_is_summarised_on_standard_output()
     {
         var ended = (await ConsoleRun.RunAsync("validate", SmallRun.File)).Expect(ExitCode.Ok);
-        var summary = $"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 cells x 64 paths x 240 ticks";
+        var summary = $"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 configurations x 64 paths x 240 ticks";
         Assert.StartsWith($"{summary}\ntime grid: 240 ticks of ", ended.Out, StringComparison.Ordinal);
         Assert.Empty(ended.Error);
     }

@@ -17,7 +17,8 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await StartFinishedAsync();
         var ended = (await RunOnAsync(cluster, "watch", "small-01")).Expect(ExitCode.Ok);
-        Assert.StartsWith("small-01 completed in 60 s: 12/12 cells, 0 failed, sha256 ", Assert.Single(ended.OutLines),
+        Assert.StartsWith("small-01 completed in 60 s: 12/12 configurations, 0 failed, sha256 ",
+            Assert.Single(ended.OutLines),
             StringComparison.Ordinal);
     }
 
@@ -41,7 +42,8 @@ public class RemoteCommandTests(SmallRun run)
             return Task.CompletedTask;
         };
         var ended = (await RunOnAsync(cluster, "watch", "small-01")).Expect(ExitCode.Ok);
-        Assert.Equal("cells 6/12: 50 %  1 silo", ended.ErrorLines[0]);
+        Assert.Equal("configurations 6/12: 50 %  1 silo", ended.ErrorLines[0]);
+        Assert.Matches(@"silo .*: \d+/\d+ workers busy", ended.ErrorLines[1]);
         Assert.Single(ended.OutLines);
     }
 
@@ -52,7 +54,7 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.StartAsync();
         cluster.Service.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         using var child = CliProcess.Start("watch", "small-01", "--cluster", cluster.Address);
-        await child.WaitForMessageAsync("cells 0/12");
+        await child.WaitForMessageAsync("configurations 0/12");
         child.Signal("INT");
         Assert.Contains("small-01 is still running; follow it with: scenariogrid watch small-01",
             (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted).Error, StringComparison.Ordinal);
@@ -70,7 +72,7 @@ public class RemoteCommandTests(SmallRun run)
         (await RunOnAsync(cluster, command, "small-01")).Expect(ExitCode.Ok);
         var ended = (await RunOnAsync(cluster, command, "small-01", "oth", "--timeout", "1m")).Expect(ExitCode.Failed);
         Assert.Equal(2, ended.OutLines.Length);
-        Assert.Contains("other completed in 60 s: 12/12 cells, 1 failed", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("other completed in 60 s: 12/12 configurations, 1 failed", ended.Out, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -143,7 +145,7 @@ public class RemoteCommandTests(SmallRun run)
         cluster.Service.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         var ended = (await RunOnAsync(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(
             ExitCode.Ok);
-        Assert.Equal("small-01 cancelled: 0/12 cells, 0 failed: wrong seed & more; status: incomplete",
+        Assert.Equal("small-01 cancelled: 0/12 configurations, 0 failed: wrong seed & more; status: incomplete",
             Assert.Single(ended.OutLines));
     }
 
@@ -159,7 +161,7 @@ public class RemoteCommandTests(SmallRun run)
         var details = (await RunOnAsync(cluster, [.. show, "--details"])).Expect(ExitCode.Ok);
         Assert.Contains("cell 8 failed", details.Out, StringComparison.Ordinal);
 
-        Assert.Equal("small-01: 2 cells will be recomputed",
+        Assert.Equal("small-01: 2 configurations will be recomputed",
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
         campaign.AddResults(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);

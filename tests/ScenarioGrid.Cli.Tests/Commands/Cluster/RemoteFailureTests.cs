@@ -80,7 +80,7 @@ public class RemoteFailureTests(SmallRun run)
         campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
         cluster.Service.Campaigns["small-01"] = campaign;
         const string Warning =
-            "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
+            "small-01: DISPUTED: silos disagree on 2 configurations; list them with: scenariogrid logs small-01; "
             + "recompute them on a third silo with: scenariogrid retry small-01";
         foreach (var command in new[] { "wait", "watch" })
         {

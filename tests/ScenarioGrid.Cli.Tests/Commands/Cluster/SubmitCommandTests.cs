@@ -16,7 +16,8 @@ public class SubmitCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.StartAsync();
         var ended = (await Submit(cluster, "--no-wait", "--priority", "high", "--block", "128")).Expect(ExitCode.Ok);
         Assert.Equal(["small-01"], ended.OutLines);
-        Assert.StartsWith("small-01: 12 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
+        Assert.StartsWith("small-01: 12 configurations x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
+        Assert.Matches(@"http://\S+/runs/small-01", ended.Error);
         var submission = cluster.Service["small-01"].Submission;
         Assert.Equal(
             (128, Priority.High, false), (submission.BlockPaths, submission.Priority, submission.IsPartitioned));
@@ -47,7 +48,8 @@ public class SubmitCommandTests(SmallRun run)
         Assert.Equal("small-01", ended.OutLines[0]);
         Assert.NotEmpty(ended.MemoLines);
         Assert.Equal(run.Result.MemoLines, ended.MemoLines);
-        Assert.Contains("small-01 completed in 60 s: 12/12 cells, 0 failed", ended.Error, StringComparison.Ordinal);
+        Assert.Contains("small-01 completed in 60 s: 12/12 configurations, 0 failed", ended.Error,
+            StringComparison.Ordinal);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.Equal(
             Directory.GetFiles(run.Run).Select(f => Path.GetFileName(f)).Order(StringComparer.Ordinal),
@@ -96,7 +98,8 @@ public class SubmitCommandTests(SmallRun run)
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
         Assert.Contains("5 of 12 configurations have a result", ended.Out, StringComparison.Ordinal);
-        Assert.Contains("small-01 cancelled: 5/12 cells, 0 failed: enough", ended.Error, StringComparison.Ordinal);
+        Assert.Contains("small-01 cancelled: 5/12 configurations, 0 failed: enough", ended.Error,
+            StringComparison.Ordinal);
     }
 
     [SkippableFact]
@@ -106,7 +109,7 @@ public class SubmitCommandTests(SmallRun run)
         using var folder = new TempFolder();
         using var child = CliProcess.Start(
             "submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path);
-        await child.WaitForMessageAsync("cells 0/12");
+        await child.WaitForMessageAsync("configurations 0/12");
         child.Signal("INT");
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted);
         Assert.Equal(["small-01"], ended.OutLines);
@@ -124,9 +127,9 @@ public class SubmitCommandTests(SmallRun run)
         using (var child = CliProcess.Start(
             "submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path))
         {
-            await child.WaitForMessageAsync("cells 0/12");
+            await child.WaitForMessageAsync("configurations 0/12");
             cluster.Service["small-01"].AddResults(small.Results.Take(7).Reverse());
-            await child.WaitForMessageAsync("cells 7/12");
+            await child.WaitForMessageAsync("configurations 7/12");
             child.Signal("KILL");
             Assert.Equal(137, (await child.WaitForExitAsync()).Exit);
         }

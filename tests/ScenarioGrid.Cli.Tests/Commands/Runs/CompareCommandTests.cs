@@ -39,7 +39,7 @@ public class CompareCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("done:12", "done", "its cells are 0 to 11")]
+    [InlineData("done:12", "done", "its configurations are 0 to 11")]
     [InlineData("done:best", "done", "write its number, current or recommended")]
     [InlineData("done:current", "done", "add current: to its campaign")]
     public async Task An_invalid_cell_is_a_usage_error(string from, string to, string text) =>

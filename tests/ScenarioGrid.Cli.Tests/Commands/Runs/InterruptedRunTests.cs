@@ -31,7 +31,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
         Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
         var resumed = (await ConsoleRun.RunAsync("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Matches(
-            @"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells already done", resumed.ErrorLines[0]);
+            @"done: 12 configurations x 64 paths x 240 ticks, \d+ workers, \d+ already done", resumed.ErrorLines[0]);
         Assert.Equal(ResumeCommandTests.HashFiles(reference.Run), ResumeCommandTests.HashFiles(_folder[Id]));
     }
 
@@ -42,7 +42,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
         var ended = (await RunUntilSignalAsync("INT")).Expect(ExitCode.Interrupted);
 
         Assert.Matches(
-            @"^interrupted with [1-9]\d* of 12 cells; continue with: scenariogrid resume .+done'?$",
+            @"^interrupted with [1-9]\d* of 12 configurations; continue with: scenariogrid resume .+done'?$",
             ended.ErrorLines[^1]);
         Assert.Equal("interrupted", State);
         var shown = (await ConsoleRun.RunAsync("show", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);

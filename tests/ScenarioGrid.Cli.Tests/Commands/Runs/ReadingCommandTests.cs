@@ -133,16 +133,17 @@ public class ReadingCommandTests(SmallRun run)
             .Expect(ExitCode.CannotWrite).ErrorLines);
 
     [Theory]
-    [InlineData("3 of 12 cells checked, 3 equal, 0 different")]
+    [InlineData("3 of 12 configurations checked, 3 equal, 0 different")]
     [InlineData(
-        "12 of 12 cells checked, 12 equal, 0 different\nthe simulations after the sweep are equal", "--cells", "all")]
-    [InlineData("5 of 12 cells checked, 5 equal, 0 different", "--cells", "5")]
-    [InlineData("1 of 12 cells checked, 1 equal, 0 different", "--cell", "7")]
+        "12 of 12 configurations checked, 12 equal, 0 different\nthe simulations after the sweep are equal",
+        "--cells", "all")]
+    [InlineData("5 of 12 configurations checked, 5 equal, 0 different", "--cells", "5")]
+    [InlineData("1 of 12 configurations checked, 1 equal, 0 different", "--cell", "7")]
     public async Task Verify_reproduces_the_results_of_a_run(string found, params string[] args) =>
         Assert.Equal($"done: {found}\n", (await Of(["verify", "done", .. args])).Out);
 
     [Fact]
-    public async Task Verify_reports_a_missing_cell() => Assert.Equal("done has no result of cell 12",
+    public async Task Verify_reports_a_missing_cell() => Assert.Equal("done has no result of configuration 12",
         Assert.Single((await ConsoleRun.RunAsync("verify", "done", "--runs", run.Root, "--cell", "12"))
             .Expect(ExitCode.NotFound).ErrorLines));
 

@@ -65,7 +65,7 @@ public class ResultTablesTests(SmallRun run)
         using var rows = JsonDocument.Parse(export.Out);
         Assert.Equal(estimates, rows.RootElement.EnumerateArray()
             .Select(row => (row.GetProperty("paths").GetInt32(), row.GetProperty("twap_lag_mean").GetDouble())));
-        Assert.StartsWith("cell 0 (twap.window = 10m)", trace.Out, StringComparison.Ordinal);
+        Assert.StartsWith("configuration 0 (twap.window = 10m)", trace.Out, StringComparison.Ordinal);
     }
 
     private async Task<List<T>> ReadColumnAsync<T>(string table, string column)

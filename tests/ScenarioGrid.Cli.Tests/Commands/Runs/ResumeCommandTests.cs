@@ -17,7 +17,7 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         var before = HashFiles(copy["done"]);
         var ended = (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        Assert.Contains("0 cells in", ended.Error, StringComparison.Ordinal);
+        Assert.Contains("0 configurations in", ended.Error, StringComparison.Ordinal);
         Assert.Equal(before, HashFiles(copy["done"]));
     }
 
@@ -158,7 +158,7 @@ public class ResumeCommandTests(SmallRun run)
         Assert.Contains("its results have the hash", Assert.Single(
             (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
             StringComparison.Ordinal);
-        Assert.Contains("12 cells in", (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path))
+        Assert.Contains("12 configurations in", (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path))
             .Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
         Assert.Equal((hash, before), (RunManifest.Read(manifest).ResultHash, HashFiles(copy["done"])));
     }

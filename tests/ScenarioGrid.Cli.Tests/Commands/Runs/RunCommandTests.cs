@@ -1,5 +1,4 @@
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Runs;
@@ -79,27 +78,31 @@ public class RunCommandTests(SmallRun run)
         (await ConsoleRun.RunAsync("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(ExitCode.Ok);
     }
 
-    [Fact]
+    [Theory]
     [Trait("Length", "Long")]
-    public async Task A_run_for_a_program_has_no_stress_map_until_a_reader_resumes_it()
+    [InlineData("sweep={}", true)]
+    [InlineData("presets={proposal: {vaults.liquidationThreshold: 70 %}}", true)]
+    [InlineData("seed=11", false)]
+    public async Task A_reader_gets_a_stress_map_for_one_judged_configuration_and_otherwise_on_request(
+        string setting, bool isMapped)
     {
         using var folder = new TempFolder();
         var environment = new Dictionary<string, string> { [RunPipeline.MapVariable] = "1" };
-        string[] scenario = ["--set", "sweep={}", "--set", "limits=[pool.volume.mean < 1B USD]", "--paths", "16"];
-        string[] place = ["--runs", folder.Path];
-        Task<string> ReadAsync(string file) => File.ReadAllTextAsync(Path.Combine(folder["mapped"], file));
+        var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml");
+        string[] scenario = ["--set", setting, "--set", "limits=[vaults.badDebt.p50 < 5M USD]"];
+        string[] run = ["mapped", "--runs", folder.Path];
+        var report = Path.Combine(folder["mapped"], "report.html");
+        bool HasMap() => File.ReadAllText(report).Contains("id=\"stress-map\"", StringComparison.Ordinal);
 
-        using var first = CliProcess.StartWith(
-            environment, ["run", SmallRun.File, .. scenario, .. place, "--id", "mapped", "-o", "json"]);
+        using var first = CliProcess.StartWith(environment, ["run", file, .. scenario, "-o", "json", "--id", .. run]);
         var forProgram = await first.WaitForExitAsync();
-        Assert.DoesNotContain(MapPanel.Title, await ReadAsync("summary.md"), StringComparison.Ordinal);
-        using var second = CliProcess.StartWith(environment, ["resume", "mapped", .. place]);
-        var forReader = (await second.WaitForExitAsync()).Expect(forProgram.Exit);
-
-        Assert.Contains("Columns: liquidity is", forReader.Out, StringComparison.Ordinal);
-        Assert.Contains("id=\"stress-map\"", await ReadAsync("report.html"), StringComparison.Ordinal);
-        Assert.Equal(forProgram.Out.Trim(), (await ReadAsync("report.json")).Trim());
-        Assert.Equal(forReader.Out, (await ConsoleRun.RunAsync(["show", "mapped", .. place])).Out);
+        Assert.False(HasMap());
+        using var second = CliProcess.StartWith(environment, ["resume", .. run]);
+        (await second.WaitForExitAsync()).Expect(forProgram.Exit);
+        Assert.Equal(isMapped, HasMap());
+        (await ConsoleRun.RunAsync(["report", .. run, "--map"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["report", .. run])).Expect(ExitCode.Ok);
+        Assert.True(HasMap());
     }
 
     [Fact]

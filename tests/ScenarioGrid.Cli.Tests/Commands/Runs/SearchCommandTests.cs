@@ -18,7 +18,7 @@ public class SearchCommandTests(SmallRun run)
         var ended = (await ConsoleRun.RunAsync("balance", SmallRun.File, "--runs", folder.Path, "--id", "found"))
             .Expect(ExitCode.Ok);
 
-        Assert.Contains("the whole grid: 12 cells", ended.Error, StringComparison.Ordinal);
+        Assert.Contains("the whole grid: 12 configurations", ended.Error, StringComparison.Ordinal);
         Assert.Equal([folder["found"]], Directory.GetDirectories(folder.Path));
         Assert.Contains("only: [", await File.ReadAllTextAsync(Path.Combine(folder["found"], "campaign.yaml")),
             StringComparison.Ordinal);
@@ -44,7 +44,7 @@ public class SearchCommandTests(SmallRun run)
             .Expect(ExitCode.Ok);
 
         using var json = JsonDocument.Parse(ended.Out);
-        Assert.StartsWith("The settings of cell 11 fail with the volatility of eth at ",
+        Assert.StartsWith("The settings of configuration 11 fail with the volatility of eth at ",
             json.RootElement.GetProperty("sentences")[0].GetString(), StringComparison.Ordinal);
         Assert.True(json.RootElement.GetProperty("points")[0].GetProperty("distance").GetDouble() > 0);
         Assert.Equal([file], Directory.GetFileSystemEntries(folder.Path));

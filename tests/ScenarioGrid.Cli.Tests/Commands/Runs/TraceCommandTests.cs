@@ -23,7 +23,7 @@ public class TraceCommandTests(SmallRun run)
         var worst = Array.IndexOf(values, values.Max());
         Assert.Equal(
             [
-                $"cell 8 (twap.window = 30m, pool.fee = 5 bps), path {worst}: the worst of 64 by oracle lag",
+                $"configuration 8 (twap.window = 30m, pool.fee = 5 bps), path {worst}: the worst of 64 by oracle lag",
                 .. new PathTimeline(PathRecording.Record(plan, 8, worst)).Lines,
             ],
             ended.OutLines);
@@ -138,7 +138,7 @@ public class TraceCommandTests(SmallRun run)
         (await ConsoleRun.RunAsync("trace", SmallRun.File, "--cell", "0", "--ticks", range)).Expect(ExitCode.Usage);
 
     [Theory]
-    [InlineData("there is no cell 12; cells are 0 to 11", ExitCode.NotFound, "--cell", "12")]
+    [InlineData("there is no configuration 12; choose 0 to 11", ExitCode.NotFound, "--cell", "12")]
     [InlineData("there is no path '64'; paths are 0 to 63, worst or median", ExitCode.NotFound, "--cell", "0", "--path",
         "64")]
     [InlineData("--ticks is '5..999'; write times within 4 h, as in 0s..90s, or ticks within 0..239", ExitCode.Usage,

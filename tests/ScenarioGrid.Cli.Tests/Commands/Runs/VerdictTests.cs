@@ -112,6 +112,15 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Fact]
+    public async Task Setting_a_swept_parameter_of_a_proposal_gives_no_warning()
+    {
+        var ended = await ConsoleRun.RunAsync("validate", VerdictFile,
+            "--set", "presets={proposal: {b.liquidity: 20M USD}}", "--set", "b.liquidity=30M USD");
+
+        Assert.DoesNotContain("SWEPT", ended.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Setting_a_swept_parameter_gives_a_warning()
     {
         var ended = await ConsoleRun.RunAsync(

@@ -139,18 +139,15 @@ public sealed class StressMapTests
     }
 
     [Theory]
-    [InlineData("1M USD", Verdict.Fail)]
+    [InlineData("1M USD", null)]
     [InlineData("1B USD", Verdict.Pass)]
-    public async Task Every_square_shows_the_breach_of_an_exact_limit(string bound, Verdict expected)
+    public async Task The_breach_of_an_exact_limit_gives_a_banner_and_neutral_squares(string bound, Verdict? expected)
     {
         var screen = await DescribeAsync(
             $"eth.price.p50 > 1 USD, bridge.quorumLoss < {bound}", $"{Crash}, size: -30 %}}", Bridge);
 
-        var holds = expected == Verdict.Pass;
         Assert.All(GetSquares(screen.Map!), square => Assert.Equal(expected, square.Verdict));
-        Assert.All(GetSquares(screen.Map!), square => Assert.Equal(holds, !square.Text.Contains("\u2717\u2020")));
-        Assert.Equal(holds, !screen.Map!.Legend.Contains("lost quorum", StringComparison.Ordinal));
-        Assert.Equal(holds, screen.Breaks.Any(list => list.Heading.StartsWith("No square", StringComparison.Ordinal)));
+        Assert.Equal(expected is null, screen.Map!.Banner is not null);
     }
 
     [Fact]

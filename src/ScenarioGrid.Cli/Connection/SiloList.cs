@@ -4,29 +4,29 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>
-/// A cached count of the working silos. It is unknown to callers who may not read the cluster status.
+/// A cached list of the silos. It is unknown to callers who may not read the cluster status.
 /// </summary>
 /// <param name="link">The cluster.</param>
-internal sealed class SiloCount(ClusterConnection link)
+internal sealed class SiloList(ClusterConnection link)
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(2);
 
     private readonly Stopwatch _clock = new();
-    private int? _count;
+    private SiloSummary[]? _silos;
     private bool _isForbidden;
 
-    /// <summary>Returns the number of working or draining silos, or null if it is unknown.</summary>
-    public async Task<int?> GetAsync()
+    /// <summary>Returns the silos, or null if they are unknown.</summary>
+    public async Task<SiloSummary[]?> GetAsync()
     {
         if (_isForbidden || (_clock.IsRunning && _clock.Elapsed < RefreshInterval))
         {
-            return _count;
+            return _silos;
         }
 
         try
         {
             var cluster = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
-            _count = cluster.Silos.Count(s => s.State is "working" or "draining");
+            _silos = cluster.Silos;
         }
         catch (GridException e) when (e.Code == GridErrorCode.Forbidden)
         {
@@ -34,6 +34,6 @@ internal sealed class SiloCount(ClusterConnection link)
         }
 
         _clock.Restart();
-        return _count;
+        return _silos;
     }
 }
